@@ -32,6 +32,7 @@ import toystore.config.ProductCsv;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.db.log.GroupContact;
+import toystore.db.log.GroupMembership;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogStatus;
 import toystore.db.log.ReplicatedLog;
@@ -100,6 +101,11 @@ class OrderComparisonTest {
 
     @Override
     public void setDeclinesLeadership(boolean declines) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public GroupMembership membership() {
       throw new UnsupportedOperationException();
     }
 

@@ -10,11 +10,14 @@ import java.util.List;
  * their next start, but not longer.
  */
 public interface GroupMembership {
+  /** The only member of a group would lose entries with the loss of its disk. */
+  int FEWEST_MEMBERS = 2;
+
   /**
-   * The members of the group, ordered by id. The last change may not be committed yet. Empty if
-   * this member does not know the members yet.
+   * The names of the members of the group. The last change may not be committed yet. Empty if this
+   * member does not know the members yet.
    */
-  List<Member> members();
+  List<String> names();
 
   /**
    * Adds a member to the group. Only the leader can do this. The new member must be running, with
@@ -43,4 +46,20 @@ public interface GroupMembership {
    *     again
    */
   void removeMember(String name, Duration timeout) throws IOException;
+
+  /**
+   * Checks the rules of {@link #removeMember} that depend only on the names of the members.
+   *
+   * @throws IOException if the leader must not remove the member
+   */
+  static void requireRemovable(String name, String leader, List<String> members)
+      throws IOException {
+    if (name.equals(leader)) {
+      throw new IOException(name + " leads; another member must lead before it can be removed");
+    }
+    if (members.contains(name) && members.size() <= FEWEST_MEMBERS) {
+      throw new IOException(
+          "without " + name + ", the group would have fewer than " + FEWEST_MEMBERS + " members");
+    }
+  }
 }

@@ -35,11 +35,8 @@ public final class MemberRejoin {
     /** Asks another member for its current status. */
     PeerStatus status(String member) throws IOException;
 
-    /**
-     * Asks another member whether it knows who the members of the group are; see {@link
-     * ReplicatedLog#knowsMembers}.
-     */
-    boolean knowsMembers(String member) throws IOException;
+    /** Asks another member who the members are; see {@link GroupMembership#names}. */
+    List<String> members(String member) throws IOException;
   }
 
   /**
@@ -84,8 +81,8 @@ public final class MemberRejoin {
    * have a leader again.
    *
    * @param timeout the time limit for the other members to apply the entry
-   * @throws IOException if another member does not answer or does not apply the entry in time, or
-   *     if there is no leader
+   * @throws IOException if another member does not answer or does not apply the entry in time, if
+   *     there is no leader, or if the group has a member that the settings do not name
    */
   public static RejoinPoint findRejoinPoint(LogGroup group, Peers peers, Duration timeout)
       throws IOException {
@@ -104,7 +101,7 @@ public final class MemberRejoin {
     long term = 0;
     for (String name : names) {
       term = Math.max(term, awaitApplied(peers, name, entry.index(), deadline).term());
-      awaitMembersKnown(peers, name, deadline);
+      requireAllInSettings(group, awaitMembers(peers, name, deadline));
     }
     LOG.log(
         Level.INFO,
@@ -139,13 +136,30 @@ public final class MemberRejoin {
         last);
   }
 
-  private static void awaitMembersKnown(Peers peers, String member, long deadline)
+  private static List<String> awaitMembers(Peers peers, String member, long deadline)
       throws IOException {
-    while (!peers.knowsMembers(member)) {
+    List<String> members = peers.members(member);
+    while (members.isEmpty()) {
       if (System.nanoTime() - deadline >= 0) {
         throw new IOException(member + " does not know yet who the members of the group are");
       }
       pause();
+      members = peers.members(member);
+    }
+    return members;
+  }
+
+  /** The rejoining member may have voted for any member, but can ask only those in its settings. */
+  private static void requireAllInSettings(LogGroup group, List<String> members)
+      throws IOException {
+    for (String name : members) {
+      if (Member.named(name, group.members()) == null) {
+        throw new IOException(
+            name
+                + " is a member of the group, but the settings of "
+                + group.self().name()
+                + " do not name it");
+      }
     }
   }
 

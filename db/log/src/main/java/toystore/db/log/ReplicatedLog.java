@@ -1,7 +1,6 @@
 package toystore.db.log;
 
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A log on which the members of a group agree. Each member applies the committed entries of the log
@@ -64,16 +63,8 @@ public interface ReplicatedLog extends AutoCloseable {
    */
   void setDeclinesLeadership(boolean declines);
 
-  /** Changes the members of the group. Null if the engine cannot do this. */
-  default @Nullable GroupMembership membership() {
-    return null;
-  }
-
-  /** Whether this member knows who the members of the group are. */
-  default boolean knowsMembers() {
-    GroupMembership membership = membership();
-    return membership == null || !membership.members().isEmpty();
-  }
+  /** Names and changes the members of the group. */
+  GroupMembership membership();
 
   /** Whether this member is the leader and is ready for commands. */
   boolean leads();

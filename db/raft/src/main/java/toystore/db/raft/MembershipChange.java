@@ -24,9 +24,6 @@ import toystore.db.raft.log.RaftLog;
  * §4.3). The class {@code Raft} decides whether a change is safe.
  */
 final class MembershipChange implements GroupMembership {
-  /** The only member of a group would lose entries with the loss of its disk. */
-  private static final int FEWEST_MEMBERS = 2;
-
   private final MemberState member;
   private final Raft raft;
   private final RaftLog log;
@@ -46,8 +43,8 @@ final class MembershipChange implements GroupMembership {
   }
 
   @Override
-  public List<Member> members() {
-    return member.members();
+  public List<String> names() {
+    return member.members().stream().map(Member::name).toList();
   }
 
   @Override
@@ -55,7 +52,7 @@ final class MembershipChange implements GroupMembership {
     change(
         timeout,
         (leader, deadline) -> {
-          List<Member> members = new ArrayList<>(members());
+          List<Member> members = new ArrayList<>(member.members());
           if (Member.named(added.name(), members) != null) {
             commitPresentMembers(leader, deadline);
             return;
@@ -76,23 +73,12 @@ final class MembershipChange implements GroupMembership {
     change(
         timeout,
         (leader, deadline) -> {
-          if (name.equals(member.name())) {
-            throw new IOException(
-                name + " leads; another member must lead before it can be removed");
-          }
-          List<Member> members = members();
+          GroupMembership.requireRemovable(name, member.name(), names());
+          List<Member> members = member.members();
           List<Member> others = members.stream().filter(m -> !m.name().equals(name)).toList();
           if (others.size() == members.size()) {
             commitPresentMembers(leader, deadline);
             return;
-          }
-          if (others.size() < FEWEST_MEMBERS) {
-            throw new IOException(
-                "without "
-                    + name
-                    + ", the group would have fewer than "
-                    + FEWEST_MEMBERS
-                    + " members");
           }
           awaitMajority(leader, name, others, deadline);
           commit(leader, others, deadline);

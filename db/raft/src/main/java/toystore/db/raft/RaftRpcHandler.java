@@ -137,7 +137,7 @@ final class RaftRpcHandler implements RpcHandler {
     try {
       member.update(
           () -> {
-            member.requireUsable().stateInstalled(position);
+            member.requireUsable().stateInstalled(position, System.nanoTime());
             applier.stateInstalled(position.index());
           });
     } catch (UncheckedIOException e) {

@@ -7,7 +7,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 
-/** Sends entries from the leader to one follower. Corrects two decisions of Ratis 3.3.0. */
+/** Sends entries from the leader to one follower. Corrects three decisions of Ratis 3.3.0. */
 final class EntryAppender extends GrpcLogAppender {
   private volatile boolean stopped;
 
@@ -21,6 +21,10 @@ final class EntryAppender extends GrpcLogAppender {
    */
   @Override
   public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+    if (getLeaderState().isFollowerBootstrapping(getFollower())) {
+      // Ratis would make each new member install a state, even if the log has all that it needs.
+      getFollower().setAttemptedToInstallSnapshot();
+    }
     return super.shouldInstallSnapshot(hasSnapshot) && !stateEndsBeforeLog();
   }
 

@@ -96,12 +96,7 @@ final class LeaderCalls implements Closeable {
    */
   void changeConfiguration(List<RaftPeer> current, List<RaftPeer> changed) throws IOException {
     RaftPeerId leader = leader();
-    SetConfigurationRequest.Arguments arguments =
-        SetConfigurationRequest.Arguments.newBuilder()
-            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-            .setServersInCurrentConf(current)
-            .setServersInNewConf(changed)
-            .build();
+    SetConfigurationRequest.Arguments arguments = compareAndSet(current, changed);
     try {
       var _ =
           requireSuccess(
@@ -117,11 +112,28 @@ final class LeaderCalls implements Closeable {
     }
   }
 
+  /** A change of the configuration that fails unless the members are still {@code current}. */
+  static SetConfigurationRequest.Arguments compareAndSet(
+      List<RaftPeer> current, List<RaftPeer> changed) {
+    return SetConfigurationRequest.Arguments.newBuilder()
+        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+        .setServersInCurrentConf(current)
+        .setServersInNewConf(changed)
+        .build();
+  }
+
   private RaftPeerId leader() throws IOException {
-    RaftPeerId leader = server.getDivision(group).getInfo().getLeaderId();
+    RaftServer.Division division = server.getDivision(group);
+    RaftPeerId leader = division.getInfo().getLeaderId();
     if (leader == null) {
       throw new IOException("this member knows no leader");
     }
+    RaftPeer peer = division.getRaftConf().getPeer(leader);
+    if (peer == null) {
+      throw new IOException("this member does not know the address of " + leader + " yet");
+    }
+    // The leader may have joined the group after this member started.
+    rpc.addRaftPeers(peer);
     return leader;
   }
 

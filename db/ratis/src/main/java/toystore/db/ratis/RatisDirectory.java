@@ -88,7 +88,9 @@ final class RatisDirectory {
     } catch (IOException e) {
       throw new DamagedException(String.valueOf(e.getMessage()));
     }
-    if (!vote.votedFor().isEmpty()
+    // After a change of the members, the vote can be for a member that was removed since.
+    if (!group.changed()
+        && !vote.votedFor().isEmpty()
         && group.members().stream().noneMatch(m -> m.name().equals(vote.votedFor()))) {
       throw new DamagedException(
           voteFile + " holds a vote for '" + vote.votedFor() + "', which is not a member");

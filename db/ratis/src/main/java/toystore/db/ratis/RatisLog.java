@@ -25,6 +25,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.GroupContact;
+import toystore.db.log.GroupMembership;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogListener;
@@ -47,6 +48,7 @@ final class RatisLog implements ReplicatedLog {
   private final RatisStateMachine machine;
   private final LeaderCalls leaderCalls;
   private final RatisMonitor monitor;
+  private final RatisMembership membership;
   private final HungDiskDetector hungDiskDetector;
   private final ClientId client = ClientId.randomId();
   private final SharedRounds ownRounds = new SharedRounds(this::commitAsLeader);
@@ -67,6 +69,7 @@ final class RatisLog implements ReplicatedLog {
     this.leaderCalls = new LeaderCalls(server, groupId, raftGroup.getPeers());
     this.leaderRounds = new SharedRounds(leaderCalls::commitNoOp);
     this.monitor = new RatisMonitor(group, server, groupId, leaderCalls, settings, listener);
+    this.membership = new RatisMembership(this, division(), settings);
     this.hungDiskDetector =
         new HungDiskDetector(
             new RatisWrites(division()),
@@ -88,16 +91,7 @@ final class RatisLog implements ReplicatedLog {
       LogListener listener)
       throws IOException {
     keepRatisFromExiting();
-    List<RaftPeer> peers =
-        group.members().stream()
-            .map(
-                m ->
-                    RaftPeer.newBuilder()
-                        .setId(m.name())
-                        .setAddress(m.host() + ":" + m.port())
-                        .setPriority(m.id())
-                        .build())
-            .toList();
+    List<RaftPeer> peers = group.members().stream().map(RatisMembership::peer).toList();
     RaftGroup raftGroup = RaftGroup.valueOf(RaftGroupId.valueOf(group.id()), peers);
     NoRatisMetrics.reportSyncTimes(group.self().name(), listener::synced);
     RatisStateMachine machine = new RatisStateMachine(state, listener);
@@ -225,6 +219,11 @@ final class RatisLog implements ReplicatedLog {
   @Override
   public void setDeclinesLeadership(boolean declines) {
     monitor.setDeclinesLeadership(declines);
+  }
+
+  @Override
+  public GroupMembership membership() {
+    return membership;
   }
 
   @Override

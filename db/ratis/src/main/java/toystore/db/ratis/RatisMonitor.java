@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -47,11 +48,11 @@ final class RatisMonitor implements AutoCloseable {
 
   private final Member self;
 
-  /** The member with the highest id. */
-  private final String preferred;
-
-  /** The other member with the highest id, or this member if it is the only one. */
-  private final String successor;
+  /**
+   * The id of each member. Ratis stores no ids, so the id of a member that the settings do not name
+   * is the highest priority that it has had.
+   */
+  private final Map<String, Integer> ids = new HashMap<>();
 
   private final RaftServer server;
   private final RaftGroupId group;
@@ -76,9 +77,7 @@ final class RatisMonitor implements AutoCloseable {
       LogSettings settings,
       LogListener listener) {
     this.self = members.self();
-    this.preferred = highest(members.members());
-    List<Member> others = self.others(members.members());
-    this.successor = others.isEmpty() ? self.name() : highest(others);
+    members.members().forEach(member -> ids.put(member.name(), member.id()));
     this.server = server;
     this.group = group;
     this.leaderCalls = leaderCalls;
@@ -87,8 +86,14 @@ final class RatisMonitor implements AutoCloseable {
     this.priority = new ServingPriority(self.id(), settings.caughtUpFor());
   }
 
-  private static String highest(List<Member> members) {
-    return members.stream().max(Comparator.comparingInt(Member::id)).orElseThrow().name();
+  /** The member with the highest id. If this member declines leadership, any other comes first. */
+  private String preferred(List<RaftPeer> peers) {
+    peers.forEach(peer -> ids.merge(peer.getId().toString(), peer.getPriority(), Math::max));
+    return peers.stream()
+        .map(peer -> peer.getId().toString())
+        .filter(name -> !declines || !name.equals(self.name()))
+        .max(Comparator.comparingInt(name -> ids.getOrDefault(name, 0)))
+        .orElse(self.name());
   }
 
   void start() {
@@ -203,7 +208,7 @@ final class RatisMonitor implements AutoCloseable {
    * member declines leadership.
    */
   private String obstacle(List<RaftPeer> peers, DivisionInfo info, long commitIndex) {
-    String wanted = declines ? successor : preferred;
+    String wanted = preferred(peers);
     if (self.name().equals(wanted)) {
       return wanted + " already leads";
     }

@@ -1,7 +1,6 @@
 package toystore.node.metrics;
 
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import toystore.db.log.GroupContact;
 import toystore.db.log.GroupMembership;
 import toystore.db.log.LogStatus;
@@ -45,7 +44,7 @@ public record MeasuredLog(ReplicatedLog log, DurationHistogram commitTime)
   }
 
   @Override
-  public @Nullable GroupMembership membership() {
+  public GroupMembership membership() {
     return log.membership();
   }
 

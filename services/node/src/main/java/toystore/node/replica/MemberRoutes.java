@@ -23,9 +23,6 @@ final class MemberRoutes {
   /** The client repeats a request that did not succeed in this time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The status of the response if the engine of the store cannot change the members. */
-  static final int MEMBERS_ARE_FIXED = 409;
-
   private final Node node;
   private final ReplicatedLog log;
 
@@ -35,7 +32,7 @@ final class MemberRoutes {
   }
 
   void list(ServerRequest request, ServerResponse response) {
-    send(request, response, membership());
+    send(request, response, log.membership());
   }
 
   /**
@@ -49,7 +46,7 @@ final class MemberRoutes {
     if ((added == null) == (removed == null)) {
       throw ApiException.badRequest("either add or remove must name a node");
     }
-    GroupMembership membership = membership();
+    GroupMembership membership = log.membership();
     try {
       if (removed != null) {
         LOG.log(Level.INFO, "an operator removes {0} from the group", removed);
@@ -79,20 +76,8 @@ final class MemberRoutes {
     throw new IOException("the settings of " + node.name() + " do not name " + name + " yet");
   }
 
-  private GroupMembership membership() {
-    GroupMembership membership = log.membership();
-    if (membership == null) {
-      throw new ApiException(
-          MEMBERS_ARE_FIXED, "the engine of this store cannot change the members");
-    }
-    return membership;
-  }
-
   private static void send(
       ServerRequest request, ServerResponse response, GroupMembership membership) {
-    ApiResponses.sendJson(
-        request,
-        response,
-        new GroupMembers(membership.members().stream().map(Member::name).toList()));
+    ApiResponses.sendJson(request, response, new GroupMembers(membership.names()));
   }
 }

@@ -2,6 +2,7 @@ package toystore.node.replica;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -88,12 +89,8 @@ final class RejoinPeers implements MemberRejoin.Peers {
   }
 
   @Override
-  public boolean knowsMembers(String member) throws IOException {
-    NodeReply reply = ask(member, ApiPaths.MEMBERS);
-    if (reply.status() == MemberRoutes.MEMBERS_ARE_FIXED) {
-      return true;
-    }
-    return !JsonFields.read(successful(reply)).texts("members").isEmpty();
+  public List<String> members(String member) throws IOException {
+    return JsonFields.read(successful(ask(member, ApiPaths.MEMBERS))).texts("members");
   }
 
   private static byte[] successful(NodeReply reply) throws IOException {

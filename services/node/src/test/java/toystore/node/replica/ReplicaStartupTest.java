@@ -217,8 +217,8 @@ class ReplicaStartupTest {
     }
 
     @Override
-    public boolean knowsMembers(String member) {
-      return true;
+    public List<String> members(String member) {
+      return List.of(member);
     }
   }
 

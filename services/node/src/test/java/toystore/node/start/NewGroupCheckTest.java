@@ -109,7 +109,7 @@ class NewGroupCheckTest {
     }
 
     @Override
-    public boolean knowsMembers(String member) {
+    public List<String> members(String member) {
       throw new UnsupportedOperationException();
     }
 

@@ -23,6 +23,7 @@ import toystore.tests.conformance.FixedState;
 import toystore.tests.conformance.GroupSuite;
 import toystore.tests.conformance.LeaderLossSuite;
 import toystore.tests.conformance.MemberRejoinSuite;
+import toystore.tests.conformance.MembershipSuite;
 import toystore.tests.conformance.MissedEntriesSuite;
 import toystore.tests.conformance.RecordedEvents;
 import toystore.tests.conformance.SteadyGroupSuite;
@@ -74,6 +75,14 @@ class BuiltinEngineTest {
   @Execution(ExecutionMode.CONCURRENT)
   class DamagedLog extends DamagedLogSuite {
     DamagedLog() {
+      super(new BuiltinLogEngine());
+    }
+  }
+
+  @Nested
+  @Execution(ExecutionMode.CONCURRENT)
+  class Membership extends MembershipSuite {
+    Membership() {
       super(new BuiltinLogEngine());
     }
   }

@@ -129,20 +129,21 @@ class MembershipChangeTest {
 
     membership.addMember(added, TIMEOUT);
 
-    assertThat(membership.members()).containsExactly(first, second, self, added);
+    assertThat(membership.names())
+        .containsExactly(first.name(), second.name(), self.name(), added.name());
     assertThat(fourth.log()).hasSizeGreaterThanOrEqualTo(2);
     assertThat(leader.view().commitIndex()).isEqualTo(lastIndex());
     long listed = lastIndex();
 
     membership.addMember(added, TIMEOUT);
 
-    assertThat(membership.members()).hasSize(4);
+    assertThat(membership.names()).hasSize(4);
     assertThat(leader.view().commitIndex())
         .as("an entry after the list, which commits the list")
         .isEqualTo(listed + 1);
 
     membership.removeMember(added.name(), TIMEOUT);
-    assertThat(membership.members()).isEqualTo(members);
+    assertThat(membership.names()).containsExactly(first.name(), second.name(), self.name());
     membership.removeMember(added.name(), TIMEOUT);
     assertThat(leader.view().commitIndex()).isEqualTo(listed + 3);
   }
@@ -154,7 +155,7 @@ class MembershipChangeTest {
         .isInstanceOf(IOException.class)
         .hasMessage("member-4 was not added: it has not caught up in time");
 
-    assertThat(membership.members()).isEqualTo(members);
+    assertThat(membership.names()).containsExactly(first.name(), second.name(), self.name());
     ScriptedMember fourth = startScripted(added);
     submit();
     await().during(SEVERAL_HEARTBEATS).until(() -> fourth.log().isEmpty());
@@ -199,7 +200,7 @@ class MembershipChangeTest {
     ignoreChanges();
     CompletableFuture<Void> removal =
         inBackground(() -> membership.removeMember(first.name(), TIMEOUT));
-    await().until(() -> membership.members().size() == 2);
+    await().until(() -> membership.names().size() == 2);
 
     deposeLeader();
 
@@ -221,9 +222,9 @@ class MembershipChangeTest {
             "member-1 was not removed: no majority of the other members responds and has all"
                 + " entries");
 
-    assertThat(membership.members()).isEqualTo(members);
+    assertThat(membership.names()).containsExactly(first.name(), second.name(), self.name());
     membership.removeMember(second.name(), TIMEOUT);
-    assertThat(membership.members()).containsExactly(first, self);
+    assertThat(membership.names()).containsExactly(first.name(), self.name());
   }
 
   @Test
@@ -239,7 +240,7 @@ class MembershipChangeTest {
 
     scripted.get(1).setScript(request -> Reaction.APPEND);
     membership.removeMember(first.name(), TIMEOUT);
-    assertThat(membership.members()).containsExactly(second, self);
+    assertThat(membership.names()).containsExactly(second.name(), self.name());
   }
 
   private GroupView.Follower follower(Member member) {
@@ -267,7 +268,7 @@ class MembershipChangeTest {
                     .isInstanceOf(IOException.class)
                     .hasMessage("the change of the members may or may not be committed"));
 
-    assertThat(membership.members()).containsExactly(second, self);
+    assertThat(membership.names()).containsExactly(second.name(), self.name());
     assertThatThrownBy(() -> membership.addMember(first, SHORT_TIMEOUT))
         .isInstanceOf(IOException.class);
   }
@@ -302,7 +303,7 @@ class MembershipChangeTest {
                         e.getMessage() + ": " + Thread.currentThread().isInterrupted());
                   }
                 });
-    await().until(() -> membership.members().size() == 2);
+    await().until(() -> membership.names().size() == 2);
 
     changing.interrupt();
 

@@ -115,6 +115,33 @@ enum MendedFault {
       "int end = bytes.limit();",
       "int end = bytes.limit(); if (Thread.currentThread().isInterrupted()) channel.close();",
       "log.RaftLogTest"),
+  LIST_OF_A_REPLACED_LOG_COUNTS(
+      "db/raft/core/MemberHistory.java",
+      "!later.stream().allMatch(",
+      "!later.stream().limit(1).allMatch(",
+      "core.MemberHistoryTest"),
+  SETTINGS_REPLACE_A_LOST_LIST(
+      "db/raft/recovery/RaftDirectoryReader.java",
+      "if (!membersFile.exists() && group.changed()) {",
+      "if (false) {",
+      "recovery.RaftDirectoryTest"),
+  ACKNOWLEDGEMENTS_OF_AN_EARLIER_TERM_COUNT(
+      "db/raft/core/Raft.java",
+      "followers.reset(membership, now);",
+      "followers.membersChanged(membership, now);",
+      "core.RaftDecisionTest"),
+  LEARNER_OUTLIVES_THE_LEADERSHIP(
+      "db/raft/core/Raft.java", "membership.learner(null);", "", "core.RaftDecisionTest"),
+  REJOIN_WHILE_OTHERS_LACK_THE_LIST(
+      "db/log/MemberRejoin.java",
+      "while (members.isEmpty()) {",
+      "while (false && members.isEmpty()) {",
+      "recovery.RejoinConditionsTest"),
+  REJOIN_WITHOUT_ASKING_A_MEMBER(
+      "db/log/MemberRejoin.java",
+      "if (Member.named(name, group.members()) == null) {",
+      "if (false) {",
+      "recovery.RejoinConditionsTest"),
   STALLED_LEADER_IS_NOT_NOTICED(
       "db/log/watch/CommitStallDetector.java",
       "boolean noProgress = canCommit",

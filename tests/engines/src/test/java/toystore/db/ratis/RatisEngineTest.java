@@ -7,6 +7,7 @@ import toystore.tests.conformance.DamagedLogSuite;
 import toystore.tests.conformance.GroupSuite;
 import toystore.tests.conformance.LeaderLossSuite;
 import toystore.tests.conformance.MemberRejoinSuite;
+import toystore.tests.conformance.MembershipSuite;
 import toystore.tests.conformance.MissedEntriesSuite;
 import toystore.tests.conformance.SteadyGroupSuite;
 
@@ -48,6 +49,14 @@ class RatisEngineTest {
   @Execution(ExecutionMode.CONCURRENT)
   class DamagedLog extends DamagedLogSuite {
     DamagedLog() {
+      super(new RatisLogEngine());
+    }
+  }
+
+  @Nested
+  @Execution(ExecutionMode.CONCURRENT)
+  class Membership extends MembershipSuite {
+    Membership() {
       super(new RatisLogEngine());
     }
   }

@@ -1,6 +1,7 @@
 package toystore.tests.conformance;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,7 +40,7 @@ final class TestPeers implements MemberRejoin.Peers {
   }
 
   @Override
-  public boolean knowsMembers(String member) throws IOException {
-    return group.running(member).log().knowsMembers();
+  public List<String> members(String member) throws IOException {
+    return group.running(member).log().membership().names();
   }
 }

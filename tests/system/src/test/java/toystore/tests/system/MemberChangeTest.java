@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Order replicas are added to a store and removed from it while clients buy. */
@@ -26,8 +27,21 @@ class MemberChangeTest {
   @Test
   @DisplayName("Clients do not notice that replicas are added and removed, and no order is lost")
   void clientsDoNotNoticeTheChange() throws InterruptedException {
+    changeMembers("builtin");
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("With the engine Apache Ratis, clients do not notice the change either")
+  void clientsDoNotNoticeTheChangeWithRatis() throws InterruptedException {
+    changeMembers("ratis");
+  }
+
+  private static void changeMembers(String engine) throws InterruptedException {
     try (TestStore store =
-            TestStore.startWithSettings("cache: {size: 2}", PRODUCTS.toArray(String[]::new));
+            TestStore.startWithSettings(
+                TestStore.engineSetting(engine) + "cache: {size: 2}",
+                PRODUCTS.toArray(String[]::new));
         Buyers buyers = new Buyers(store, PRODUCTS, 4, Duration.ofMillis(20))) {
       buyers.awaitMore(20, "before the change");
 
@@ -48,7 +62,7 @@ class MemberChangeTest {
       Map<Long, String> orders = buyers.finish();
       store.assertExact();
       store.down();
-      store.toyctl().run("up").succeeded();
+      store.toyctl().run("up", "--skip-cache").succeeded();
       store.assertExact();
       assertThat(store.status("order-4").get("orders").asInt()).isEqualTo(orders.size());
       assertThat(members(store)).doesNotContain("order-1", "order-5");

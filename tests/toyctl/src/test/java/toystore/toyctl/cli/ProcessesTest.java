@@ -317,7 +317,7 @@ class ProcessesTest {
 
   @Test
   @DisplayName("A change of the members that is impossible is refused, and the message says why")
-  void impossibleChangesOfTheMembersAreRefused() throws IOException {
+  void impossibleChangesOfTheMembersAreRefused() {
     assertThat(cli.run("member", "add", "order-4").err()).contains("no store was started");
     cli.succeeds("start", "order-1", "order-3");
 
@@ -330,9 +330,6 @@ class ProcessesTest {
     assertThat(cli.run("member", "add", "catalog").err()).contains("catalog replicas");
     assertThat(cli.run("member", "remove", "order-1").err()).contains("not ready: order-2");
     assertThat(cli.run("member", "remove", "order-7").err()).contains("no node 'order-7'");
-    Path ratis = config("replication: {engine: ratis}\n");
-    assertThat(cli.run("member", "add", "order-4", "--config", ratis.toString()).err())
-        .contains("engine ratis cannot change the members");
   }
 
   /** The simulated replica order-3 always leads. */

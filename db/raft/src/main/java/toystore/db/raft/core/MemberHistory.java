@@ -106,10 +106,11 @@ public record MemberHistory(List<MemberList> lists) {
    */
   @Nullable MemberHistory asOf(long index) {
     MemberHistory past = truncateFrom(index + 1);
-    int count = past.lists().size();
-    if (index >= 0 && count < lists.size() && !lists.get(count).isKnown()) {
-      // The later list is unknown because this member has installed a state. The state may also
-      // contain changes of the members up to this index, which this member has never seen.
+    List<MemberList> later = lists.subList(past.lists().size(), lists.size());
+    if (index >= 0 && !later.stream().allMatch(MemberList::isKnown)) {
+      // A later list is unknown because this member has installed a state. The state may also
+      // contain changes of the members up to this index, which this member has never seen. Known
+      // lists in between prove nothing, because their entries may never have been committed.
       return null;
     }
     past = past.summary();

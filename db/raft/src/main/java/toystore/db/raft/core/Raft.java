@@ -219,6 +219,7 @@ public final class Raft {
     leader = self.name();
     lastElectionFailed = false;
     electionDeadline = now + NEVER;
+    membership.learner(null);
     followers.reset(membership, now);
     // Entries of earlier terms are committed together with the first entry of this term (§5.4.2).
     firstIndexOfTerm = log.lastIndex() + 1;
@@ -405,7 +406,7 @@ public final class Raft {
    * @param position position of the last entry that the fetched state contains; this entry is
    *     committed
    */
-  public void stateInstalled(LogPosition position) {
+  public void stateInstalled(LogPosition position, long now) {
     if (position.index() <= commitIndex) {
       return;
     }
@@ -413,8 +414,7 @@ public final class Raft {
       // The state can contain entries of a later leader than the one that this member knows. A
       // member that did not adopt the later term could vote or append entries in an older term.
       persistTermAndVote(position.term(), null);
-      role = Role.FOLLOWER;
-      leader = null;
+      becomeFollower(null, now);
     }
     if (position.index() > log.lastIndex() || log.termAt(position.index()) != position.term()) {
       log.reset(position);

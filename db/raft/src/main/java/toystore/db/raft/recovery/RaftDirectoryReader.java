@@ -54,6 +54,11 @@ final class RaftDirectoryReader {
               + ", but the vote file only knows term "
               + persistent.term());
     }
+    if (!membersFile.exists() && group.changed()) {
+      // No version without this file could change the members, so the file is lost.
+      return new RaftDirectory.Damaged(
+          "the file that names the members of the group is missing in " + directory);
+    }
     if (!membersFile.exists()) {
       LOG.log(
           Level.INFO,

@@ -195,7 +195,7 @@ final class SimulatedMember {
     if (position.index() > applied.index()) {
       persisted = position;
       applied = position;
-      raft.stateInstalled(position);
+      raft.stateInstalled(position, clock.getAsLong());
     }
   }
 

@@ -33,4 +33,14 @@ class MemberHistoryTest {
     assertThat(history.asOf(19)).isEqualTo(MemberHistory.of(THREE));
     assertThat(history.asOf(20)).isEqualTo(history);
   }
+
+  @Test
+  @DisplayName("A list from a log that an installed state has replaced allows no answer either")
+  void listOfAReplacedLogProvesNothing() {
+    MemberList uncommitted = new MemberList(new LogPosition(1, 5), THREE.subList(0, 2));
+    MemberHistory history =
+        MemberHistory.of(THREE).append(uncommitted).withUnknownAt(new LogPosition(2, 10));
+    assertThat(history.asOf(4)).isNull();
+    assertThat(history.asOf(5)).isNull();
+  }
 }

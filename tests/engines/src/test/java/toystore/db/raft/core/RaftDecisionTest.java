@@ -206,7 +206,7 @@ class RaftDecisionTest {
   @Test
   @DisplayName("A member keeps its log if the installed state ends with the last entry of this log")
   void installedStateAtTheEndOfTheLogKeepsTheLog() {
-    raft.stateInstalled(new LogPosition(3, 1));
+    raft.stateInstalled(new LogPosition(3, 1), NOW);
     assertThat(log.base()).isEqualTo(LogPosition.NONE);
     assertThat(raft.commitIndex()).isEqualTo(1);
   }
@@ -268,5 +268,27 @@ class RaftDecisionTest {
     followers.reset(new Membership(SELF, List.of(LOW, SELF), new InMemoryEntryLog()), NOW);
     assertThat(followers.heardFromMajority(NOW + 50, 49)).isFalse();
     assertThat(followers.heardFromMajority(NOW + 50, 50)).isTrue();
+  }
+
+  @Test
+  @DisplayName("A leader that is elected again forgets the acknowledgements and the learner it had")
+  void newTermForgetsFollowersOfTheOldTerm() {
+    lead();
+    raft.handleAppendEntriesResponse(HIGH.name(), new AppendEntriesResponse(4, true, 2), NOW);
+    raft.memberChanges().replicateToLearner(new Member("member-4", 4, "nowhere", 4), NOW);
+    raft.stepDown(NOW, NOW);
+    raft.startElection(NOW);
+    raft.becomeLeader(5, NOW);
+    assertThat(raft.followerProgress().matchIndex(HIGH.name())).isEqualTo(-1);
+    assertThat(raft.followers()).containsExactly(LOW, HIGH);
+  }
+
+  @Test
+  @DisplayName("A leader that installs the state of a later term can start elections again")
+  void leaderThatInstallsAStateRestartsItsTimer() {
+    lead();
+    raft.stateInstalled(new LogPosition(6, 900), NOW);
+    assertThat(raft.role()).isEqualTo(Raft.Role.FOLLOWER);
+    assertThat(raft.electionDeadline()).isEqualTo(NOW + TIMEOUT);
   }
 }

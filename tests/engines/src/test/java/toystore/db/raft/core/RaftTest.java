@@ -299,10 +299,10 @@ class RaftTest {
   @DisplayName(
       "After an install, a member keeps its log only if the log has the last entry of the state")
   void installedStateKeepsOnlyAnAgreeingLog() {
-    raft.stateInstalled(new LogPosition(2, 3));
+    raft.stateInstalled(new LogPosition(2, 3), 0);
     assertThat(log.lastIndex()).isEqualTo(4);
     assertThat(raft.commitIndex()).isEqualTo(3);
-    raft.stateInstalled(new LogPosition(7, 4));
+    raft.stateInstalled(new LogPosition(7, 4), 0);
     assertThat(log.base()).isEqualTo(new LogPosition(7, 4));
     assertThat(log.lastIndex()).isEqualTo(4);
   }
@@ -311,7 +311,7 @@ class RaftTest {
   @DisplayName("A member that installs a state with entries of a later term adopts this term")
   void installedStateOfLaterTermRaisesTheTerm() {
     long later = raft.term() + 3;
-    raft.stateInstalled(new LogPosition(later, 9));
+    raft.stateInstalled(new LogPosition(later, 9), 0);
     assertThat(raft.term()).isEqualTo(later);
     assertThat(votes).containsExactly(new PersistentState(later, null));
   }

@@ -22,7 +22,7 @@ class PowerLossTest {
   @Test
   @DisplayName("After a power loss at any time, a member starts and has forgotten nothing")
   void memberStartsAfterAPowerLoss() throws IOException {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("raft.seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     while (powerLosses < POWER_LOSSES) {

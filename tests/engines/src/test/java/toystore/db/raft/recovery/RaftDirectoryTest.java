@@ -254,4 +254,12 @@ class RaftDirectoryTest {
           .toList();
     }
   }
+
+  @Test
+  @DisplayName("After a change of the members, the settings do not replace a lost list of members")
+  void lostListOfAChangedGroupIsDamage() throws IOException {
+    TestGroup group = stopped().afterChange();
+    Files.delete(current(group).resolve("raft-members"));
+    assertThat(inspect(group)).isInstanceOf(CheckedLogFiles.Damaged.class);
+  }
 }

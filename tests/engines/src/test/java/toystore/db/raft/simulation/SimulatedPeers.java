@@ -1,6 +1,7 @@
 package toystore.db.raft.simulation;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +42,8 @@ record SimulatedPeers(World world, SimulatedNode member) implements MemberRejoin
   }
 
   @Override
-  public boolean knowsMembers(String name) throws IOException {
-    return call(world.member(name), ReplicatedLog::knowsMembers);
+  public List<String> members(String name) throws IOException {
+    return call(world.member(name), log -> log.membership().names());
   }
 
   /** Runs a request on a thread of the other member's process, as its HTTP server would. */

@@ -12,9 +12,7 @@ import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.ConfigException;
-import toystore.config.EngineChange;
 import toystore.config.RecordedSettings;
-import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
@@ -60,14 +58,6 @@ public final class MemberCommand {
           "data directory " + context.dataDirectory(),
           "no store was started in this directory",
           "toyctl up");
-    }
-    Engine engine = config.replication().engine();
-    if (engine != Engine.BUILTIN) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "member",
-          "the engine " + EngineChange.name(engine) + " cannot change the members of a store",
-          EngineChange.command(Engine.BUILTIN));
     }
     if (NodePorts.local(config.nodes()).size() < config.nodes().size()) {
       throw new ToyctlException(

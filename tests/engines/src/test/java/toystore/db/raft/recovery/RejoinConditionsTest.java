@@ -1,4 +1,4 @@
-package toystore.tests.conformance;
+package toystore.db.raft.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,6 +27,8 @@ class RejoinConditionsTest {
     /** How often member 2 will answer that it does not know the members. */
     int unknown;
 
+    List<String> names = List.of("member-1", "member-2", "member-3");
+
     Peers(int unknown) {
       this.unknown = unknown;
     }
@@ -42,8 +44,8 @@ class RejoinConditionsTest {
     }
 
     @Override
-    public boolean knowsMembers(String member) {
-      return member.equals("member-3") || unknown-- <= 0;
+    public List<String> members(String member) {
+      return member.equals("member-3") || unknown-- <= 0 ? names : List.of();
     }
   }
 
@@ -65,5 +67,15 @@ class RejoinConditionsTest {
                     GROUP, new Peers(Integer.MAX_VALUE), Duration.ofMillis(1)))
         .isInstanceOf(IOException.class)
         .hasMessage("member-2 does not know yet who the members of the group are");
+  }
+
+  @Test
+  @DisplayName("It does not rejoin if its settings lack a member, whose term it cannot ask for")
+  void failsIfTheSettingsLackAMember() {
+    Peers peers = new Peers(0);
+    peers.names = List.of("member-1", "member-2", "member-3", "member-4");
+    assertThatThrownBy(() -> MemberRejoin.findRejoinPoint(GROUP, peers, Duration.ofSeconds(60)))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("member-4 is a member of the group, but the settings");
   }
 }
