@@ -2,6 +2,7 @@ package toystore.cache;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,12 +59,13 @@ public final class ChangePublisher implements AutoCloseable {
     }
 
     /**
-     * Sends the invalidations (step 2). If a round is in progress, the next round sends them;
-     * otherwise this thread sends them at once. Call this once, after the change was submitted to
-     * the log, so that the round and the commit run at the same time.
+     * Sends the invalidations (step 2), unless no cache can contain the products. If a round is in
+     * progress, the next round sends them; otherwise this thread sends them at once. Call this
+     * once, after the change was submitted to the log, so that the round and the commit run at the
+     * same time.
      */
     public void invalidate() {
-      if (change.names.isEmpty()) {
+      if (change.stage() == PendingChange.Stage.INVALIDATED) {
         invalidated.complete(true);
         return;
       }
@@ -91,9 +93,13 @@ public final class ChangePublisher implements AutoCloseable {
      * @throws TimeoutException if the round of another thread takes longer than the timeout
      */
     public void publish(Collection<Product.Versioned> products, Duration timeout) throws Exception {
-      List<Product.Versioned> newer = products.stream().filter(published::isNewer).toList();
-      List<Product.Versioned> expected = newer.stream().filter(this::wasAnnounced).toList();
-      List<Product.Versioned> others = newer.stream().filter(p -> !wasAnnounced(p)).toList();
+      List<Product.Versioned> expected = new ArrayList<>(products.size());
+      List<Product.Versioned> others = new ArrayList<>();
+      for (Product.Versioned product : products) {
+        if (published.isNewer(product)) {
+          (wasAnnounced(product) ? expected : others).add(product);
+        }
+      }
       if (others.isEmpty()) {
         publishInvalidated(expected, timeout);
         return;

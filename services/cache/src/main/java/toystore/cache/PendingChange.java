@@ -15,18 +15,19 @@ class PendingChange {
   /** The progress of a change. */
   enum Stage {
     ANNOUNCED,
+    /** No cache contains the products. A change of products that nobody has read begins here. */
     INVALIDATED,
     ENDED
   }
 
   final Set<String> names;
   private final PublishedProducts published;
-  private Stage stage = Stage.ANNOUNCED;
+  private Stage stage;
 
   PendingChange(PublishedProducts published, Collection<String> names) {
     this.published = published;
     this.names = Set.copyOf(names);
-    published.beginChange(this.names);
+    this.stage = published.beginChange(this.names) ? Stage.ANNOUNCED : Stage.INVALIDATED;
   }
 
   /** Creates a copy, for tests that explore several continuations of one state. */
@@ -44,6 +45,7 @@ class PendingChange {
   synchronized void invalidated() {
     if (stage == Stage.ANNOUNCED) {
       stage = Stage.INVALIDATED;
+      published.removedFromCaches(names);
     }
   }
 
@@ -56,8 +58,10 @@ class PendingChange {
     if (stage != Stage.INVALIDATED) {
       throw new IllegalStateException("a change in stage " + stage + " cannot be published");
     }
-    if (!products.stream().allMatch(p -> names.contains(p.product().name()))) {
-      throw new IllegalStateException("caches removed " + names + ", not " + products);
+    for (Product.Versioned product : products) {
+      if (!names.contains(product.product().name())) {
+        throw new IllegalStateException("caches removed " + names + ", not " + products);
+      }
     }
     // Publish first, then end the change: a front end that reads in between gets the new state, but
     // does not cache it.

@@ -1,14 +1,18 @@
 package toystore.cache;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Spelling;
 import toystore.protocol.message.ProductReadRequest;
 
-/** The products that readers see, and the number of pending changes of each. */
+/** The products that readers see, their pending changes, and which of them caches may contain. */
 class PublishedProducts {
   /**
    * If there are more products than this, the answer for an unknown name suggests no similar name.
@@ -19,7 +23,13 @@ class PublishedProducts {
   final Map<String, Product.Versioned> published = new ConcurrentHashMap<>();
 
   /** The number of pending changes of each product that has any. */
-  final Map<String, Integer> pendingChanges = new ConcurrentHashMap<>();
+  final Map<String, Integer> pendingChanges = new HashMap<>();
+
+  /**
+   * The products that a front end was allowed to cache after their last invalidation. No cache
+   * contains any other product. The lock of this object guards this set and the pending changes.
+   */
+  final Set<String> perhapsCached = new HashSet<>();
 
   PublishedProducts() {}
 
@@ -27,6 +37,7 @@ class PublishedProducts {
   PublishedProducts(PublishedProducts other) {
     published.putAll(other.published);
     pendingChanges.putAll(other.pendingChanges);
+    perhapsCached.addAll(other.perhapsCached);
   }
 
   Product.@Nullable Versioned product(String name) {
@@ -52,12 +63,17 @@ class PublishedProducts {
 
   /** The answer to a front end that does not have a product in its cache. */
   ProductReadRequest.Answer read(String name) {
-    // Read first whether the product is cacheable. If a change begins after this read, its
-    // invalidation is sent after the miss began, so the front end does not cache the answer. In the
-    // other order, a change could end between the two reads, and the front end could cache the old
-    // state.
-    boolean cacheable = cacheable(name);
-    Product.Versioned product = published.get(name);
+    boolean cacheable;
+    Product.Versioned product;
+    // No change may begin or end between these steps. Otherwise, the front end could cache an old
+    // state, and would receive no invalidation for it.
+    synchronized (this) {
+      cacheable = cacheable(name);
+      product = published.get(name);
+      if (cacheable && product != null) {
+        perhapsCached.add(name);
+      }
+    }
     return new ProductReadRequest.Answer(
         product, cacheable, product == null ? similarName(name) : null);
   }
@@ -73,15 +89,24 @@ class PublishedProducts {
    * its session might have begun too late to receive one. No further invalidation would remove the
    * product from the cache.
    */
-  boolean cacheable(String name) {
+  synchronized boolean cacheable(String name) {
     return !pendingChanges.containsKey(name);
   }
 
-  void beginChange(Collection<String> names) {
+  /**
+   * Returns whether a cache may contain one of these products, so that it needs an invalidation.
+   */
+  synchronized boolean beginChange(Collection<String> names) {
     names.forEach(name -> pendingChanges.merge(name, 1, Integer::sum));
+    return !Collections.disjoint(perhapsCached, names);
   }
 
-  void endChange(Collection<String> names) {
+  /** Records that all caches have removed these products while a change of them was pending. */
+  synchronized void removedFromCaches(Collection<String> names) {
+    names.forEach(perhapsCached::remove);
+  }
+
+  synchronized void endChange(Collection<String> names) {
     names.forEach(
         name -> pendingChanges.computeIfPresent(name, (n, count) -> count == 1 ? null : count - 1));
   }

@@ -48,6 +48,7 @@ final class CacheModel implements ModelState<CacheModel> {
     CRASH_CATALOG,
     LOSE_LEADERSHIP,
     OPEN,
+    READ_AT_CATALOG,
     REQUEST_LEASE,
     REPEAT_REQUEST,
     MISS,
@@ -195,6 +196,8 @@ final class CacheModel implements ModelState<CacheModel> {
         catalog.round == null
             && catalog.commands.stream().anyMatch(CacheModelCatalog.Command::waitsForRound);
     add(steps, roundDue, Action.BEGIN_ROUND, 0);
+    // After a read of any client, the next change needs an invalidation.
+    add(steps, canAnnounce && catalog.published.perhapsCached.isEmpty(), Action.READ_AT_CATALOG, 0);
     for (int i = 0; i < catalog.commands.size(); i++) {
       CacheModelCatalog.Command command = catalog.commands.get(i);
       boolean committed = command.version > 0;
@@ -296,6 +299,7 @@ final class CacheModel implements ModelState<CacheModel> {
       case COMMIT -> ownCatalog().commands.get(index).version = ++applied;
       case LOSE_OUTCOME -> loseOutcome(index);
       case PUBLISH -> publish(index);
+      case READ_AT_CATALOG -> ownCatalog().published.read(TUX);
       case CRASH_CATALOG -> crashCatalog();
       case LOSE_LEADERSHIP -> {
         budget.leadershipLosses--;
@@ -443,7 +447,7 @@ final class CacheModel implements ModelState<CacheModel> {
         var _ = frontEnd.cache.processGrant(response.renewal(), response.grant());
       }
       case ReadRequest request -> {
-        ProductReadRequest.Answer answer = catalog.published.read(TUX);
+        ProductReadRequest.Answer answer = ownCatalog().published.read(TUX);
         if (answer.cacheable()) {
           messages.add(new ReadResponse(request.frontEnd(), request.miss(), answer));
         }

@@ -50,6 +50,7 @@ final class CacheModelKey {
     var published = catalog.published.product(TUX);
     key = mix(key, published == null ? 0 : published.version());
     key = mix(key, catalog.published.pendingChanges.getOrDefault(TUX, 0));
+    key = mix(key, bit(catalog.published.perhapsCached.contains(TUX)));
     key = mix(key, bit(catalog.round != null));
     long sum = 0;
     for (CacheModelCatalog.Command command : catalog.commands) {

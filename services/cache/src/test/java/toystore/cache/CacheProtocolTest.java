@@ -158,7 +158,8 @@ class CacheProtocolTest {
           CACHEABLE_BEFORE_PUBLICATION ->
           oneChange();
       case SESSION_ID_IS_ACCEPTED_AGAIN -> oneChange().repetitions(1);
-      case CACHEABLE_AFTER_THE_FIRST_OF_SEVERAL_CHANGES ->
+      case CACHEABLE_AFTER_THE_FIRST_OF_SEVERAL_CHANGES,
+          COUNTS_AS_UNCACHED_BEFORE_THE_INVALIDATION ->
           new CacheModelBudget().changes(2).unknownOutcomes(1).renewals(1).misses(1);
       case NO_WAIT_AFTER_START, RENEWAL_NAMES_NO_CATALOG ->
           oneUnannouncedChange().catalogCrashes(1);

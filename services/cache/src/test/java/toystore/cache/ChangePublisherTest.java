@@ -69,6 +69,8 @@ class ChangePublisherTest {
         new ChangePublisher(
             this::receive, sessions, new BatchSettings(16, 64), new SimpleMeterRegistry());
     publisher.publishAtOnce(List.of(product("Tux", 100, 1), product("Fox", 100, 1)));
+    // From now on, caches may contain both products.
+    List.of("Tux", "Fox").forEach(publisher::read);
     openPublisher = publisher;
     return publisher;
   }
@@ -430,6 +432,7 @@ class ChangePublisherTest {
     }
     round.answer(200);
     assertPublished(done);
+    assertShown(publisher, 2, true);
     CompletableFuture<Boolean> after = publishLater(publisher, product("Tux", 80, 3));
 
     SentInvalidation second = next();
@@ -491,5 +494,24 @@ class ChangePublisherTest {
         .isEqualTo(new ProductReadRequest.Answer(product("Fox", 100, 1), true, null));
     round.answer(200);
     assertPublished(first);
+  }
+
+  @Test
+  @DisplayName("A product that nobody has read since its invalidation needs no further one")
+  void unreadProductNeedsNoInvalidation() throws Exception {
+    CacheSessions sessions = sessions(Ticker.systemTicker(), LONG);
+    var _ = session(sessions, "http://one");
+    ChangePublisher publisher = publisher(sessions);
+    CompletableFuture<Boolean> first = publishLater(publisher, product("Tux", 99, 2));
+    next().answer(200);
+    assertPublished(first);
+
+    assertPublished(publishLater(publisher, product("Tux", 98, 3)));
+    assertThat(sentInvalidations).isEmpty();
+
+    assertShown(publisher, 3, true);
+    CompletableFuture<Boolean> afterRead = publishLater(publisher, product("Tux", 97, 4));
+    next().answer(200);
+    assertPublished(afterRead);
   }
 }

@@ -25,6 +25,7 @@ enum PlantedCacheFlaw {
   EVERYTHING_IS_CACHEABLE,
   CACHEABLE_BEFORE_PUBLICATION,
   CACHEABLE_AFTER_THE_FIRST_OF_SEVERAL_CHANGES,
+  COUNTS_AS_UNCACHED_BEFORE_THE_INVALIDATION,
   NO_WAIT_AFTER_START,
   SESSION_ID_IS_ACCEPTED_AGAIN,
   SESSIONS_BEGIN_WHILE_CLOSED;
@@ -125,12 +126,21 @@ enum PlantedCacheFlaw {
     }
 
     @Override
-    boolean cacheable(String name) {
+    synchronized boolean cacheable(String name) {
       return flaw == EVERYTHING_IS_CACHEABLE || super.cacheable(name);
     }
 
     @Override
-    void endChange(Collection<String> names) {
+    synchronized boolean beginChange(Collection<String> names) {
+      boolean cached = super.beginChange(names);
+      if (flaw == COUNTS_AS_UNCACHED_BEFORE_THE_INVALIDATION) {
+        removedFromCaches(names);
+      }
+      return cached;
+    }
+
+    @Override
+    synchronized void endChange(Collection<String> names) {
       if (flaw == CACHEABLE_AFTER_THE_FIRST_OF_SEVERAL_CHANGES) {
         pendingChanges.keySet().removeAll(names);
       } else {

@@ -322,9 +322,11 @@ class CatalogServiceTest {
   }
 
   /**
-   * Grants a lease to a front end, so that the catalog must invalidate the cache of this front end.
+   * Lets a front end get a lease and read Tux, so that the catalog must invalidate the cache of
+   * this front end.
    */
   private void startFrontEnd() {
+    var _ = publisher().read("Tux");
     CacheLeaseMessages.Renewal renewal =
         new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
     assertThat(sessions.renew(renewal).lengthMs()).isPositive();
