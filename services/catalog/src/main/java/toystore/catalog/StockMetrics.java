@@ -19,16 +19,17 @@ final class StockMetrics {
   /** The place of the last product that has gauges, or -1. */
   private int last = -1;
 
-  /** Creates an object that has registered no gauges yet. */
+  /** Registers the gauge for the number of products. */
   StockMetrics(CatalogState state, int maxProducts, MeterRegistry metrics) {
     this.state = state;
     this.maxProducts = maxProducts;
     this.metrics = metrics;
+    Meters.gauge(metrics, "toystore.products", "Products in the catalog.", state::productCount);
   }
 
   /** Registers gauges for the products that were added since the last call. */
   synchronized void addNewProducts() {
-    Meters.gauge(metrics, "toystore.products", "Products in the catalog.", state::productCount);
+
     for (ProductRow product : state.productsAfter(last, maxProducts - last - 1)) {
       gauge(product.name(), "on_hand", ProductRow::onHand);
       gauge(product.name(), "held", ProductRow::held);

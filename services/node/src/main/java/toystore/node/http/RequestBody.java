@@ -38,7 +38,8 @@ public final class RequestBody {
       // Nothing closes the stream, because close() would wait for further bytes of a body that is
       // too long. Helidon discards these bytes after the response.
       InputStream in = request.content().inputStream();
-      byte[] bytes = in.readNBytes(Math.min(MemoryBudget.SHORT_BYTES, maxBytes + 1));
+      // The stream allocates as many bytes as it is asked for.
+      byte[] bytes = in.readNBytes((int) Math.min(MemoryBudget.SHORT_BYTES, length + 1));
       if (bytes.length == MemoryBudget.SHORT_BYTES) {
         bytes = withRest(bytes, in, (int) length, maxBytes);
       }

@@ -85,10 +85,10 @@ final class RoutePath implements PathMatcher {
     if (end == fixed.length() && raw.startsWith(fixed)) {
       return true;
     }
-    String begin = raw.substring(0, end);
-    return begin.indexOf('%') >= 0
+    return raw.indexOf('%', 0, end) >= 0
         // An encoded slash is part of a segment, so it stays encoded.
-        && decode(begin.replace("%2f", "%2F").replace("%2F", "%252F")).equals(fixed);
+        && decode(raw.substring(0, end).replace("%2f", "%2F").replace("%2F", "%252F"))
+            .equals(fixed);
   }
 
   private static PathMatchers.MatchResult accepted(UriPath path, Parameters parameters) {

@@ -3,9 +3,9 @@ package toystore.node.replica;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentSkipListSet;
 import toystore.db.storage.Database;
 import toystore.protocol.api.Uuids;
 
@@ -19,7 +19,8 @@ import toystore.protocol.api.Uuids;
  * even if the clocks of the nodes that create ids disagree. For an id outside of the range, or for
  * a UUID that is not time-ordered, the caller must query the H2 file.
  *
- * <p>One thread may add ids while any number of threads call {@link #isNew}.
+ * <p>The filter keeps one number for each id, in a sorted array. It keeps no objects, because the
+ * garbage collector would copy each of them several times. Thread-safe.
  */
 public final class NewIdFilter {
   private static final int VERSION = 7;
@@ -69,14 +70,16 @@ public final class NewIdFilter {
             });
   }
 
-  private final int capacity;
-  private final ConcurrentSkipListSet<UUID> known = new ConcurrentSkipListSet<>();
+  /** The first {@link #size} elements are the keys of the ids in memory, in ascending order. */
+  private final long[] keys;
+
+  private int size;
 
   /** The range of creation times begins after this time, in milliseconds since 1970. */
-  private volatile long aboveMs = -1;
+  private long aboveMs = -1;
 
   private NewIdFilter(int capacity) {
-    this.capacity = capacity;
+    this.keys = new long[capacity];
   }
 
   /**
@@ -90,6 +93,7 @@ public final class NewIdFilter {
   public static NewIdFilter beyond(DescendingIds file, int capacity) {
     NewIdFilter filter = new NewIdFilter(capacity);
     filter.load(file, (capacity + 1) / 2);
+    Arrays.sort(filter.keys, 0, filter.size);
     return filter;
   }
 
@@ -103,8 +107,8 @@ public final class NewIdFilter {
       List<UUID> page = file.upTo(next, PAGE);
       for (UUID id : page) {
         if (id.version() == VERSION) {
-          known.add(id);
-          if (known.size() >= wanted) {
+          keys[size++] = key(id);
+          if (size >= wanted) {
             aboveMs = timeMs(id);
             return;
           }
@@ -126,22 +130,44 @@ public final class NewIdFilter {
     return id.version() == VERSION && timeMs > aboveMs && timeMs < END_MS;
   }
 
+  /**
+   * The creation time of an id, followed by 16 bits that depend on the whole id. If a new id has
+   * the key of a known one, the caller only makes an unnecessary query.
+   */
+  private static long key(UUID id) {
+    return (timeMs(id) << 16) | (id.hashCode() & 0xffff);
+  }
+
   /** Adds an id. {@link #isNew} returns false for this id from then on. */
-  public void add(UUID id) {
-    if (isInRange(id) && known.add(id) && known.size() > capacity) {
-      UUID smallest = known.first();
-      // The range is reduced before the id is removed. In the other order, another thread could
-      // find that the id is in the range but not in memory, and treat the id as new.
-      aboveMs = timeMs(smallest);
-      known.remove(smallest);
+  public synchronized void add(UUID id) {
+    if (size == keys.length) {
+      forgetOlderHalf();
     }
+    long key = key(id);
+    int place = -search(key) - 1;
+    if (place >= 0 && isInRange(id)) {
+      System.arraycopy(keys, place, keys, place + 1, size - place);
+      keys[place] = key;
+      size++;
+    }
+  }
+
+  private void forgetOlderHalf() {
+    int forgotten = (size + 1) / 2;
+    aboveMs = keys[forgotten - 1] >>> 16;
+    size -= forgotten;
+    System.arraycopy(keys, forgotten, keys, 0, size);
+  }
+
+  private int search(long key) {
+    return Arrays.binarySearch(keys, 0, size, key);
   }
 
   /**
    * Whether the id is certainly new: the id was never added, and the H2 file does not contain it.
    * If the result is false, the id can still be new.
    */
-  public boolean isNew(UUID id) {
-    return !known.contains(id) && isInRange(id);
+  public synchronized boolean isNew(UUID id) {
+    return isInRange(id) && search(key(id)) < 0;
   }
 }

@@ -111,11 +111,14 @@ final class HeaderFields {
     if (from == to || !Characters.isNumber(bytes, from, to)) {
       throw InvalidRequestException.malformed("Content-Length must be a whole number");
     }
-    String digits = text(bytes, from, to).replaceFirst("^0+(?=.)", "");
-    if (digits.length() > MAX_DIGITS) {
+    int first = from;
+    while (first < to - 1 && bytes[first] == '0') {
+      first++;
+    }
+    if (to - first > MAX_DIGITS) {
       throw new InvalidRequestException(413, "Content-Length is too large");
     }
-    contentLength = Long.parseLong(digits);
+    contentLength = Long.parseLong(text(bytes, first, to));
   }
 
   private void addTransferEncoding(String coding) throws InvalidRequestException {
