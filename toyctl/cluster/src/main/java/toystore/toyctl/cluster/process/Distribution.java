@@ -40,6 +40,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
           "-XX:TieredStopAtLevel=1",
           "-XX:Tier0InvokeNotifyFreqLog=11",
           "-XX:+UseSerialGC",
+          "-XX:-UsePerfData",
+          "--enable-native-access=ALL-UNNAMED",
           "-Djdk.reflect.useNativeAccessorOnly=true",
           "-Dpicocli.disable.closures=true");
 

@@ -122,7 +122,6 @@ final class ProcessCommands {
     command.add(javaExecutable());
     command.addAll(Distribution.JVM);
     command.add("-Xmx48m");
-    command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(caches.options("toyctl"));
     command.addAll(List.of("-Xlog:disable", "-D" + Distribution.HOME + "=" + distribution.home()));
     command.addAll(settingsProperties());
