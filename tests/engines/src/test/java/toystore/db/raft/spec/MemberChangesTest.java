@@ -8,6 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,17 @@ class MemberChangesTest {
 
     assertThat(result.isComplete()).as(result.output()).isTrue();
     assertThat(result.distinctStates()).isGreaterThan(LARGE ? 25_000 : 1_900);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "spec.large", matches = ".*")
+  @DisplayName("The rules are safe within the bounds in which a missing rule loses an entry")
+  void changesOfThreeLeadersAreSafe() throws IOException, InterruptedException {
+    ModelChecker.Result result =
+        new ModelChecker(directory, ModelChecker.Length.LONG, Duration.ofHours(1), 4_000)
+            .check("MemberChanges", model("m1, m2, m3, m4, m5", "m1, m2, m3, m4", 3, 2));
+
+    assertThat(result.isComplete()).as(result.output()).isTrue();
   }
 
   @ParameterizedTest

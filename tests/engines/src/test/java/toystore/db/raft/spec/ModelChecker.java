@@ -133,7 +133,11 @@ public final class ModelChecker {
     if (!ended) {
       throw new IOException("TLC has not finished after " + limit + ":\n" + printed);
     }
-    return new Result(printed);
+    Result result = new Result(printed);
+    System.out.printf(
+        "TLC: %,d states of %s with %s%n",
+        result.distinctStates(), module, configuration.replaceAll("\\s+", " "));
+    return result;
   }
 
   private List<String> command(String module) {

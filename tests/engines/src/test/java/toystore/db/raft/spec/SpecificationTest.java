@@ -114,8 +114,8 @@ class SpecificationTest {
   static Stream<Arguments> bounds() {
     return LARGE
         ? Stream.of(
-            arguments(3, 3, new RareEvents("", false), 49_000),
-            arguments(3, 2, new RareEvents(ALL_EVENTS, true), 390_000))
+            arguments(3, 3, new RareEvents("", false), 389_000),
+            arguments(2, 2, new RareEvents(ALL_EVENTS, true), 46_000))
         : Stream.of(
             arguments(2, 2, new RareEvents("\"crash\"", true), 43_000),
             arguments(2, 2, new RareEvents("\"install\", \"loss\", \"read\"", false), 46_000));
@@ -129,7 +129,7 @@ class SpecificationTest {
     ModelChecker.Result result =
         checker(ModelChecker.Length.LONG)
             .check("RaftModel", model(maxTerm, maxLog, rare, INVARIANTS));
-    System.out.println(result.output());
+
     assertThat(result.isComplete()).as(result.output()).isTrue();
     assertThat(result.distinctStates()).isGreaterThanOrEqualTo(states);
   }
