@@ -48,25 +48,33 @@ public final class MemberCommand {
     }
   }
 
+  /** The JSON output on a host that does not run the new replica. */
+  record Recorded(String node, String host) {
+    String text() {
+      return "this host knows "
+          + node
+          + " now; run the same command on all other hosts, and last on "
+          + host;
+    }
+  }
+
   /** The settings of a store whose members can change. */
   private static StoreConfig changeable(CommandContext context) throws InterruptedException {
     StoreConfig config = context.ownConfig();
     ClusterFile.requireNoEngineChange(context.dataDirectory());
-    if (ClusterFile.read(context.dataDirectory()) == null) {
+    // A new host of a store has no data directory yet.
+    if (ClusterFile.read(context.dataDirectory()) == null && !hasOtherHosts(config)) {
       throw new ToyctlException(
           ExitCode.NOT_RUNNING,
           "data directory " + context.dataDirectory(),
           "no store was started in this directory",
           "toyctl up");
     }
-    if (NodePorts.local(config.nodes()).size() < config.nodes().size()) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "member",
-          "the members can change only if all nodes run on this host",
-          "toyctl member list");
-    }
     return config;
+  }
+
+  private static boolean hasOtherHosts(StoreConfig config) {
+    return !config.nodes().stream().allMatch(NodePorts::isLocal);
   }
 
   private static ReplicaChange change(
@@ -143,7 +151,9 @@ public final class MemberCommand {
       description = {
         "Adds an order replica to a running store.",
         "The replica first copies all orders. It counts for a majority after it has caught up. All"
-            + " other order replicas must be ready."
+            + " other order replicas must be ready.",
+        "If the store has several hosts, add the replica to the settings file of each host. Then run"
+            + " this command on each host, and last on the host of the new replica."
       })
   public static final class AddCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -171,6 +181,12 @@ public final class MemberCommand {
       Node added = config.node(name);
       context.interruption().interruptThisThread();
       try (ApiHttpClient http = new ApiHttpClient()) {
+        if (!NodePorts.isLocal(added)) {
+          change(context, config, http).record(Deadline.in(waitTimeout));
+          Recorded recorded = new Recorded(name, added.host());
+          context.output().outcome(recorded, recorded::text);
+          return ExitCode.OK;
+        }
         if (new GroupMemberReader(config, new NodeClient(http, config))
             .read(Role.ORDER).stream()
                 .anyMatch(
@@ -205,6 +221,13 @@ public final class MemberCommand {
             name,
             "only order replicas can be added; their names are order-1 to order-99",
             "toyctl member add " + nextName(config));
+      }
+      if (hasOtherHosts(config) && context.configFile() == null) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            name,
+            "the store has several hosts, so its settings file must name the host of this replica",
+            "toyctl --config FILE member add " + name);
       }
       List<Node> nodes = new ArrayList<>(config.nodes());
       nodes.add(node);
@@ -262,7 +285,8 @@ public final class MemberCommand {
       name = "remove",
       description = {
         "Removes an order replica from a running store, stops it and deletes its files.",
-        "If the replica leads, another one leads first. The other replicas have all orders."
+        "If the replica leads, another one leads first. The other replicas have all orders.",
+        "If the store has several hosts, run this command on each host that still exists."
       })
   public static final class RemoveCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -294,9 +318,11 @@ public final class MemberCommand {
         try {
           Members members =
               new Members(change(context, config, http).remove(removed, Deadline.in(waitTimeout)));
-          context
-              .output()
-              .outcome(members, () -> members.text(removed.name() + " is removed and stopped"));
+          String done = NodePorts.isLocal(removed) ? " is removed and stopped" : " is removed";
+          context.output().outcome(members, () -> members.text(removed.name() + done));
+          if (hasOtherHosts(config)) {
+            context.output().warn("each host of the store must run this command once");
+          }
           warnIfEven(context, members.members());
           warnIfListed(removed);
         } catch (InterruptedException e) {

@@ -32,6 +32,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.NodePorts;
 import toystore.toyctl.cluster.process.NodeStarter;
 
 /**
@@ -103,9 +104,7 @@ public final class ReplicaChange {
               + (names.size() == 1 ? " is not" : " are not"),
           "toyctl start " + String.join(" ", names));
     }
-    try (Closeable _ = new RunFiles(data).lock(deadline)) {
-      ClusterFile.recordMembers(data, config);
-    }
+    record(deadline);
     for (Node frontEnd : config.nodes(Role.FRONTEND)) {
       awaitKnownTo(frontEnd, added, deadline);
     }
@@ -117,7 +116,16 @@ public final class ReplicaChange {
   }
 
   /**
-   * Removes a replica, stops it and deletes its files.
+   * Records the replicas of the settings, so that the running nodes of this host can reach them.
+   */
+  public void record(Deadline deadline) throws IOException, InterruptedException {
+    try (Closeable _ = new RunFiles(data).lock(deadline)) {
+      ClusterFile.recordMembers(data, config);
+    }
+  }
+
+  /**
+   * Removes a replica. If it runs on this host, also stops it and deletes its files.
    *
    * @return the names of the remaining members
    */
@@ -137,7 +145,9 @@ public final class ReplicaChange {
       throw e;
     }
     progress.accept(removed.name() + " is no longer a member");
-    cluster.stop(List.of(removed.name()), false, deadline).requireGone(false);
+    if (NodePorts.isLocal(removed)) {
+      cluster.stop(List.of(removed.name()), false, deadline).requireGone(false);
+    }
     // Until the lock is released, no other command can start the replica.
     try (Closeable _ = new RunFiles(data).lock(deadline)) {
       requireStopped(removed);
@@ -223,8 +233,18 @@ public final class ReplicaChange {
   /** Front ends must be able to reach the new replica before it can lead. */
   private void awaitKnownTo(Node frontEnd, Node added, Deadline deadline)
       throws InterruptedException {
+    Deadline patience = Deadline.in(deadline.atMost(REQUEST_TIMEOUT));
     while (client.probe(frontEnd, PROBE_TIMEOUT) instanceof ProbeResult.Answered
         && !knows(frontEnd, added)) {
+      if (patience.passed() && !NodePorts.isLocal(frontEnd)) {
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            added.name(),
+            frontEnd.name()
+                + " does not know this replica; first run this command on "
+                + frontEnd.host(),
+            "toyctl member add --help");
+      }
       if (deadline.passed()) {
         throw new ToyctlException(
             ExitCode.TIMED_OUT,
