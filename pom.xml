@@ -54,6 +54,7 @@
     <prometheus-client.version>1.3.10</prometheus-client.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -110,6 +111,7 @@
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${opentelemetry.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus-client.version}</version></dependency>
       <dependency><groupId>io.helidon</groupId><artifactId>helidon-bom</artifactId><version>${helidon.version}</version><type>pom</type><scope>import</scope></dependency>
 

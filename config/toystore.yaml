@@ -161,6 +161,14 @@ logs:
   # oldest files.
   max-bytes: 67108864
 
+tracing:
+  # The URL to which front ends send OpenTelemetry spans (OTLP over HTTP), for example
+  # http://127.0.0.1:4318/v1/traces. An empty value turns tracing off. See docs/api.md.
+  endpoint: ''
+  # The percentage of requests without a traceparent header that get a span. For a request with this
+  # header, the client decides.
+  sample-percent: 100
+
 # Options of the Java virtual machines (JVMs) that toyctl starts. The heap of a node limits the
 # number of connections that the node accepts: one connection for each 60 kB of heap beyond
 # 32 MB, or for each 240 kB if the store has certificates. The operating system's limit of open files

@@ -14,6 +14,16 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-node-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-tls</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId></dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-exporter-otlp</artifactId>
+      <exclusions>
+        <!-- The HTTP client of the JDK sends the spans. OkHttp would add the library of Kotlin. -->
+        <exclusion><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-okhttp</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-models</artifactId><scope>test</scope></dependency>
   </dependencies>

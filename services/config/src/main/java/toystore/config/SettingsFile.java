@@ -18,6 +18,7 @@ record SettingsFile(
     ReplicationSettings replication,
     RaftSettings raft,
     LogFileSettings logs,
+    TracingSettings tracing,
     JvmSettings jvm) {
   StoreConfig config() {
     Topology topology =
@@ -35,6 +36,7 @@ record SettingsFile(
         replication,
         raft,
         logs,
+        tracing,
         jvm);
   }
 }

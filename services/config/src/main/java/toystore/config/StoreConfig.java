@@ -33,6 +33,7 @@ public record StoreConfig(
     ReplicationSettings replication,
     RaftSettings raft,
     LogFileSettings logs,
+    TracingSettings tracing,
     JvmSettings jvm) {
 
   /** The prefix of the names of system properties that override settings. */
@@ -159,6 +160,7 @@ public record StoreConfig(
         replication,
         raft,
         logs,
+        tracing,
         jvm);
   }
 

@@ -1,6 +1,7 @@
 package toystore.frontend;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.LeaseRenewer;
@@ -34,7 +35,7 @@ public final class FrontendMain {
     Node.run(args, Role.FRONTEND, FrontendMain::assemble);
   }
 
-  private static void assemble(Node node) {
+  private static void assemble(Node node) throws GeneralSecurityException {
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());
@@ -79,6 +80,9 @@ public final class FrontendMain {
                 OrderOriginRoute.PATH,
                 new OrderOriginRoute(orders, config.http().requestDeadline()))
             .get(Access.READ, OpenApiRoute.PATH, new OpenApiRoute());
+    if (config.tracing().enabled()) {
+      all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
+    }
     node.serve(all, () -> status(node, readiness, orders, cache, requests));
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", streams);

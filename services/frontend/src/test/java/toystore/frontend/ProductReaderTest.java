@@ -123,6 +123,7 @@ class ProductReaderTest {
         shipped.replication(),
         shipped.raft(),
         shipped.logs(),
+        shipped.tracing(),
         shipped.jvm());
   }
 

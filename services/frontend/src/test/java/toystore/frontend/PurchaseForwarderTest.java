@@ -56,6 +56,7 @@ class PurchaseForwarderTest {
         shipped.replication(),
         shipped.raft(),
         shipped.logs(),
+        shipped.tracing(),
         shipped.jvm());
   }
 

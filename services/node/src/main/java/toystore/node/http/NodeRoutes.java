@@ -44,6 +44,22 @@ public final class NodeRoutes {
 
   private final Map<String, Map<String, Endpoint>> byPath = new LinkedHashMap<>();
   private final MessageDispatcher messages = new MessageDispatcher();
+  private Observer observer = (route, handler) -> handler;
+
+  /** Observes the requests of all routes, after the client has shown its permission. */
+  @FunctionalInterface
+  public interface Observer {
+    /**
+     * Returns a handler that calls the given one.
+     *
+     * @param route the template of the path, for example {@code /products/{name}}
+     */
+    Handler observe(String route, Handler handler);
+  }
+
+  public void observeWith(Observer observer) {
+    this.observer = observer;
+  }
 
   public NodeRoutes get(String path, Handler handler) {
     return get(Access.OPERATE, path, handler);
@@ -101,7 +117,8 @@ public final class NodeRoutes {
           Map<String, Handler> handlers = new LinkedHashMap<>();
           endpoints.forEach(
               (method, endpoint) -> {
-                Handler guarded = control.require(endpoint.access(), endpoint.handler());
+                Handler guarded =
+                    control.require(endpoint.access(), observer.observe(path, endpoint.handler()));
                 handlers.put(
                     method, metrics == null ? guarded : metrics.measured(method, path, guarded));
               });
