@@ -99,9 +99,10 @@
   </build>
   <profiles>
     <!-- Writes the list of all libraries of the distribution (CycloneDX) to dist/bom.json. It takes
-         about 12 s of CPU time, so only this profile does it. -->
+         about 12 s of CPU time, so the quick build of bin/toyctl does it only for an archive. -->
     <profile>
       <id>sbom</id>
+      <activation><property><name>!quick</name></property></activation>
       <build>
         <plugins>
           <plugin>

@@ -306,6 +306,7 @@ class LauncherTest {
   void unpackedArchiveRunsWithoutSources() throws Exception {
     Path home = copy("checkout");
     Files.writeString(home.resolve("LICENSE"), "free");
+    Files.writeString(home.resolve(LIB).resolveSibling("bom.json"), "{}");
     for (String directory : List.of("docs", "grafana")) {
       Files.createDirectories(home.resolve(directory));
     }
@@ -326,6 +327,7 @@ class LauncherTest {
     String archive = packed.out().strip();
     Result tar = run(unpacked, environment, "tar", "-xzf", archive, "--strip-components=1");
     assertThat(tar.exitCode()).as(tar.err()).isZero();
+    assertThat(unpacked.resolve("bom.json")).exists();
 
     Result used = run(temp, environment, unpacked.resolve("bin/toyctl").toString(), "status");
     assertThat(used.err()).isEmpty();
