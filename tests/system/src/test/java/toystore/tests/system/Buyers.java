@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 
@@ -18,7 +19,13 @@ final class Buyers implements AutoCloseable {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final int MAX_QUANTITY = 3;
 
-  private final TestStore store;
+  /** Makes one purchase, and returns the order number. */
+  interface Shop {
+    long buy(String name, int quantity) throws InterruptedException;
+  }
+
+  private final Shop store;
+  private final AtomicLong slowestNanos = new AtomicLong();
   private final List<String> products;
   private final Duration pause;
   private final AtomicBoolean stop = new AtomicBoolean();
@@ -35,6 +42,10 @@ final class Buyers implements AutoCloseable {
    *     use the cores that the nodes under test need.
    */
   Buyers(TestStore store, List<String> products, int count, Duration pause) {
+    this(store::buy, products, count, pause);
+  }
+
+  Buyers(Shop store, List<String> products, int count, Duration pause) {
     this.store = store;
     this.products = products;
     this.pause = pause;
@@ -51,13 +62,15 @@ final class Buyers implements AutoCloseable {
       String name = products.get(random.nextInt(products.size()));
       int quantity = 1 + random.nextInt(MAX_QUANTITY);
       try {
+        long begun = System.nanoTime();
         long number = store.buy(name, quantity);
+        slowestNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
         String order = number + " " + name + " " + quantity;
         String earlier = acknowledged.put(number, order);
         if (earlier != null) {
           repeated.add(earlier + " and " + order);
         }
-      } catch (RuntimeException | AssertionError e) {
+      } catch (InterruptedException | RuntimeException | AssertionError e) {
         errors.add(e);
       }
       LockSupport.parkNanos(pause.toNanos());
@@ -98,6 +111,11 @@ final class Buyers implements AutoCloseable {
     assertThat(errors).isEmpty();
     assertThat(repeated).isEmpty();
     return acknowledged;
+  }
+
+  /** The time of the slowest purchase since the last call. */
+  Duration takeSlowest() {
+    return Duration.ofNanos(slowestNanos.getAndSet(0));
   }
 
   @Override

@@ -19,6 +19,8 @@ final class ToyctlProcess {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final long TIMEOUT_SECONDS = 120;
 
+  private Path home = HOME;
+  private long timeoutSeconds = TIMEOUT_SECONDS;
   private final List<String> globalOptions;
   private final Map<String, String> environment;
 
@@ -34,6 +36,13 @@ final class ToyctlProcess {
   ToyctlProcess(Map<String, String> environment, String... globalOptions) {
     this.environment = Map.copyOf(environment);
     this.globalOptions = List.of(globalOptions);
+  }
+
+  /** Uses the program of this checkout, and gives each command enough time for a build. */
+  ToyctlProcess ofCheckout(Path checkout) {
+    home = checkout;
+    timeoutSeconds = 5 * TIMEOUT_SECONDS;
+    return this;
   }
 
   /** The exit code and the output of a command. */
@@ -59,7 +68,7 @@ final class ToyctlProcess {
   /** Runs a command and waits until it ends. */
   Outcome run(String... arguments) {
     List<String> command = new ArrayList<>();
-    command.add(HOME.resolve("bin/toyctl").toString());
+    command.add(home.resolve("bin/toyctl").toString());
     command.addAll(globalOptions);
     command.addAll(List.of(arguments));
     Path out = null;
@@ -74,7 +83,7 @@ final class ToyctlProcess {
               .redirectError(err.toFile());
       builder.environment().putAll(environment);
       Process process = builder.start();
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new AssertionError(
             command + " does not end; its error output is: " + Files.readString(err, UTF_8));
