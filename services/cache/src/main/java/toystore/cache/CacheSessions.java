@@ -15,10 +15,10 @@ import toystore.protocol.message.CacheLeaseMessages;
 
 /**
  * The catalog's side of the leases of product caches (Gray &amp; Cheriton 1989). From the first
- * lease of a session on, the catalog sends that session an invalidation for every change. A session
- * whose lease has expired has ended; its front end begins another session with an empty cache and a
- * new id. The catalog never accepts the id of an ended session again. If its answer that the
- * session has ended is lost, the front end repeats the request and gets the same answer.
+ * lease of a session on, the catalog sends that session every invalidation. A session whose lease
+ * has expired has ended; its front end begins another session with an empty cache and a new id. The
+ * catalog never accepts the id of an ended session again. If its answer that the session has ended
+ * is lost, the front end repeats the request and gets the same answer.
  *
  * <p>This class makes decisions and sends nothing. The comments refer to the steps of a lease in
  * DESIGN.md of this module.
@@ -90,17 +90,14 @@ public class CacheSessions {
     return Duration.ofNanos(closedNanos + lease.toNanos() - ticker.read());
   }
 
-  /**
-   * From now on, sessions can begin, and all sessions receive an invalidation for each changed
-   * product.
-   */
+  /** From now on, sessions can begin, and all sessions receive each invalidation. */
   public synchronized void open() {
     open = true;
   }
 
   /**
-   * Remembers the id of an ended session. Always returns true, so that {@link #beginInvalidation}
-   * can call this method in a condition.
+   * Remembers the id of an ended session. Always returns true, so that {@link #removeExpired} can
+   * call this method in a condition.
    */
   private boolean rememberEnded(UUID id) {
     endedIds.add(id);
@@ -131,6 +128,7 @@ public class CacheSessions {
       if (!open || renewal.catalog() != null || hasEnded(renewal.session())) {
         return grant(Duration.ZERO, false);
       }
+      removeExpired(now);
       sessions.put(renewal.session(), new GrantedSession(renewal.url(), now + lease.toNanos()));
       return grant(lease, true);
     }
@@ -154,12 +152,16 @@ public class CacheSessions {
     return new CacheLeaseMessages.Grant(length.toMillis(), continued, catalogId);
   }
 
-  /** Begins an invalidation, and returns the sessions that have to acknowledge it. */
-  synchronized List<Recipient> beginInvalidation() {
-    long now = ticker.read();
+  private void removeExpired(long now) {
     sessions
         .entrySet()
         .removeIf(entry -> entry.getValue().hasExpired(now) && rememberEnded(entry.getKey()));
+  }
+
+  /** Begins an invalidation, and returns the sessions that have to acknowledge it. */
+  synchronized List<Recipient> beginInvalidation() {
+    long now = ticker.read();
+    removeExpired(now);
     List<Recipient> recipients = new ArrayList<>();
     sessions.forEach(
         (id, session) -> {
@@ -189,8 +191,9 @@ public class CacheSessions {
     return session == null ? Duration.ZERO : Duration.ofNanos(session.expiresNanos - ticker.read());
   }
 
-  /** The number of sessions. */
+  /** The number of sessions whose leases have not expired. */
   public synchronized int size() {
+    removeExpired(ticker.read());
     return sessions.size();
   }
 }

@@ -30,7 +30,7 @@ public class ProductCache {
    * began.
    *
    * @param leased whether the session had a lease when the miss began; only then is it certain that
-   *     the catalog sends the session an invalidation for every later change
+   *     the catalog sends the session every later invalidation
    * @param invalidations the number of invalidations of this product when the miss began
    */
   public record Miss(UUID session, boolean leased, String name, long invalidations) {}

@@ -94,7 +94,9 @@ class PublishedProducts {
   }
 
   /**
-   * Returns whether a cache may contain one of these products, so that it needs an invalidation.
+   * Records a pending change of these products.
+   *
+   * @return whether a cache may contain one of them, so that the change needs an invalidation
    */
   synchronized boolean beginChange(Collection<String> names) {
     names.forEach(name -> pendingChanges.merge(name, 1, Integer::sum));

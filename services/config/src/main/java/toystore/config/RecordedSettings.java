@@ -11,6 +11,7 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +78,28 @@ public record RecordedSettings(
   public RecordedSettings withChangedMembers() {
     return new RecordedSettings(
         cluster, portBase, frontends, catalogReplicas, engine, certificates, nodes, true);
+  }
+
+  /**
+   * Returns the settings with exactly the recorded order replicas. A settings file lists a new
+   * replica before {@code toyctl member add}, and a removed one until somebody deletes its line.
+   * Replicas keep the addresses that they have in the given settings.
+   */
+  public StoreConfig withRecordedReplicas(StoreConfig config) {
+    if (nodes.isEmpty() || !cluster.equals(config.cluster())) {
+      return config;
+    }
+    List<Topology.Node> result = new ArrayList<>(config.nodes());
+    result.removeIf(node -> isOrderReplicaMissingIn(nodes, node));
+    nodes.stream()
+        .filter(node -> isOrderReplicaMissingIn(config.nodes(), node))
+        .forEach(result::add);
+    return config.withNodes(result);
+  }
+
+  private static boolean isOrderReplicaMissingIn(List<Topology.Node> list, Topology.Node node) {
+    return node.role() == Role.ORDER
+        && list.stream().noneMatch(other -> other.name().equals(node.name()));
   }
 
   /** The path of the file in a data directory. */

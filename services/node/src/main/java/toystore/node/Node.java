@@ -113,7 +113,8 @@ public final class Node {
   private static Node create(NodeArguments arguments, Role role) throws IOException {
     FileTime lastChange = NodeListMonitor.lastChange(arguments.data());
     RecordedSettings recorded = RecordedSettings.read(arguments.data());
-    StoreConfig config = StoreConfig.load(arguments.config(), recorded);
+    StoreConfig given = StoreConfig.load(arguments.config(), recorded);
+    StoreConfig config = recorded == null ? given : recorded.withRecordedReplicas(given);
     Topology.Node self = config.node(arguments.node());
     if (self.role() != role) {
       throw new ConfigException(

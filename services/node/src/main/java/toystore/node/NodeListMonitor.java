@@ -88,7 +88,7 @@ final class NodeListMonitor implements AutoCloseable {
       }
       RecordedSettings recorded = RecordedSettings.read(data);
       if (recorded != null) {
-        adopt(StoreConfig.load(settings, recorded).nodes());
+        adopt(recorded.withRecordedReplicas(StoreConfig.load(settings, recorded)).nodes());
       }
       seen = changed;
       failure = null;

@@ -10,7 +10,7 @@ import java.util.List;
  * their next start, but not longer.
  */
 public interface GroupMembership {
-  /** The only member of a group would lose entries with the loss of its disk. */
+  /** A removal must leave this many members, so that the loss of one disk loses no entry. */
   int FEWEST_MEMBERS = 2;
 
   /**

@@ -63,7 +63,7 @@ public interface ReplicatedLog extends AutoCloseable {
    */
   void setDeclinesLeadership(boolean declines);
 
-  /** Names and changes the members of the group. */
+  /** Returns the object that lists and changes the members of the group. */
   GroupMembership membership();
 
   /** Whether this member is the leader and is ready for commands. */

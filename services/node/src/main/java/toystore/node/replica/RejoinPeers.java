@@ -90,7 +90,12 @@ final class RejoinPeers implements MemberRejoin.Peers {
 
   @Override
   public List<String> members(String member) throws IOException {
-    return JsonFields.read(successful(ask(member, ApiPaths.MEMBERS))).texts("members");
+    NodeReply reply = ask(member, ApiPaths.MEMBERS);
+    if (reply.status() == 409) {
+      // The previous version answers so with the engine Ratis, whose members it could not change.
+      return config.nodes(config.node(member).role()).stream().map(Topology.Node::name).toList();
+    }
+    return JsonFields.read(successful(reply)).texts("members");
   }
 
   private static byte[] successful(NodeReply reply) throws IOException {

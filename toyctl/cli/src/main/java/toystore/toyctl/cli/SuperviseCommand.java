@@ -49,14 +49,14 @@ final class SuperviseCommand implements Callable<Integer> {
     OutputRotation.start(logs);
     try (ApiHttpClient http = new ApiHttpClient()) {
       if (start) {
-        StoreConfig config = context.startConfig();
+        StoreConfig config = context.supervisorConfig();
         context
             .cluster(config, http)
             .becomeSupervisor(host.nodes(config), catalog, Deadline.in(context.timeout()));
       }
       new Supervisor(
               context.dataDirectory(),
-              () -> context.cluster(context.startConfig(), http),
+              () -> context.cluster(context.supervisorConfig(), http),
               catalog,
               logs,
               line ->

@@ -16,9 +16,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.GlobalOptions;
+import toystore.toyctl.cli.context.ImmediateExit;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
-import toystore.toyctl.cli.context.PromptExit;
 import toystore.toyctl.cli.context.StandardStream;
 import toystore.toyctl.cli.diagnosis.ConfigCommand;
 import toystore.toyctl.cli.diagnosis.DoctorCommand;
@@ -74,7 +74,7 @@ public final class ToyctlMain {
   private ToyctlMain() {}
 
   public static void main(String[] args) {
-    PromptExit.exit(run(args));
+    ImmediateExit.exit(run(args));
   }
 
   /** Runs one command with the output streams of this process, and returns its exit code. */

@@ -55,7 +55,7 @@ final class RaftDirectoryReader {
               + persistent.term());
     }
     if (!membersFile.exists() && group.changed()) {
-      // No version without this file could change the members, so the file is lost.
+      // Each version that can change the members writes this file, so the file was lost.
       return new RaftDirectory.Damaged(
           "the file that names the members of the group is missing in " + directory);
     }

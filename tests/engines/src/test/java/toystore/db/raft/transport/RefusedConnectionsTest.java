@@ -11,6 +11,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -38,7 +39,8 @@ import toystore.tests.conformance.TestLedger;
 class RefusedConnectionsTest {
   private static final int TIMEOUT_MS = 10_000;
   private static final int STRANGERS = 400;
-  private static final int IDLE_CONNECTIONS = 100;
+  private static final int IDLE_CONNECTIONS = 60;
+  private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_IDLE_CONNECTIONS = 32;
 
   private static final int MAX_CONNECTIONS_OF_MEMBER = 128;
@@ -184,6 +186,7 @@ class RefusedConnectionsTest {
   void connectionsWithoutGreetingAreLimited() throws IOException {
     long term = leader.status().term();
     List<Socket> idle = new ArrayList<>();
+    long begun = System.nanoTime();
     try {
       for (int i = 0; i < IDLE_CONNECTIONS; i++) {
         idle.add(connect());
@@ -191,6 +194,9 @@ class RefusedConnectionsTest {
       for (Socket oldest : idle.subList(0, IDLE_CONNECTIONS - MAX_IDLE_CONNECTIONS)) {
         assertThat(oldest.getInputStream().read()).isEqualTo(-1);
       }
+      assertThat(Duration.ofNanos(System.nanoTime() - begun))
+          .as("after this time, the member would close the connections without a limit too")
+          .isLessThan(GREETING_TIMEOUT);
       assertStillLeads(term);
     } finally {
       for (Socket socket : idle) {

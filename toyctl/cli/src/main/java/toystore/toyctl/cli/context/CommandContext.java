@@ -156,7 +156,20 @@ public final class CommandContext {
    * incomplete.
    */
   public StoreConfig startConfig() {
+    return requireStartable(ownConfig());
+  }
+
+  /**
+   * Like {@link #startConfig}, but ignores which order replicas the settings file lists. A
+   * supervisor must also restart nodes while a person changes this file for {@code toyctl member}.
+   */
+  public StoreConfig supervisorConfig() {
     StoreConfig config = ownConfig();
+    RecordedSettings recorded = ClusterFile.read(options.data);
+    return requireStartable(recorded == null ? config : recorded.withRecordedReplicas(config));
+  }
+
+  private StoreConfig requireStartable(StoreConfig config) {
     ClusterFile.requireNoEngineChange(options.data);
     ClusterFile.checkReplicas(options.data, config, options.config != null);
     return config;

@@ -49,7 +49,7 @@ public final class MemberCommand {
   }
 
   /** The JSON output on a host that does not run the new replica. */
-  record Recorded(String node, String host) {
+  record RemoteReplica(String node, String host) {
     String text() {
       return "this host knows "
           + node
@@ -182,9 +182,12 @@ public final class MemberCommand {
       context.interruption().interruptThisThread();
       try (ApiHttpClient http = new ApiHttpClient()) {
         if (!NodePorts.isLocal(added)) {
-          change(context, config, http).record(Deadline.in(waitTimeout));
-          Recorded recorded = new Recorded(name, added.host());
-          context.output().outcome(recorded, recorded::text);
+          RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
+          if (recorded == null || !recorded.nodes().contains(added)) {
+            change(context, config, http).recordOnThisHost(added, Deadline.in(waitTimeout));
+          }
+          RemoteReplica remote = new RemoteReplica(name, added.host());
+          context.output().outcome(remote, remote::text);
           return ExitCode.OK;
         }
         if (new GroupMemberReader(config, new NodeClient(http, config))
@@ -286,7 +289,8 @@ public final class MemberCommand {
       description = {
         "Removes an order replica from a running store, stops it and deletes its files.",
         "If the replica leads, another one leads first. The other replicas have all orders.",
-        "If the store has several hosts, run this command on each host that still exists."
+        "If the store has several hosts, run this command on each host that still exists, first on"
+            + " the host of the replica."
       })
   public static final class RemoveCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -321,7 +325,12 @@ public final class MemberCommand {
           String done = NodePorts.isLocal(removed) ? " is removed and stopped" : " is removed";
           context.output().outcome(members, () -> members.text(removed.name() + done));
           if (hasOtherHosts(config)) {
-            context.output().warn("each host of the store must run this command once");
+            context
+                .output()
+                .warn(
+                    "on each host, run this command and delete "
+                        + name
+                        + " from the settings file");
           }
           warnIfEven(context, members.members());
           warnIfListed(removed);

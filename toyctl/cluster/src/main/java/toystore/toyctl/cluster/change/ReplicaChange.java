@@ -104,7 +104,7 @@ public final class ReplicaChange {
               + (names.size() == 1 ? " is not" : " are not"),
           "toyctl start " + String.join(" ", names));
     }
-    record(deadline);
+    recordOnThisHost(added, deadline);
     for (Node frontEnd : config.nodes(Role.FRONTEND)) {
       awaitKnownTo(frontEnd, added, deadline);
     }
@@ -115,12 +115,11 @@ public final class ReplicaChange {
     return members;
   }
 
-  /**
-   * Records the replicas of the settings, so that the running nodes of this host can reach them.
-   */
-  public void record(Deadline deadline) throws IOException, InterruptedException {
+  /** Records a new replica in the data directory, so that the nodes of this host can reach it. */
+  public void recordOnThisHost(Node added, Deadline deadline)
+      throws IOException, InterruptedException {
     try (Closeable _ = new RunFiles(data).lock(deadline)) {
-      ClusterFile.recordMembers(data, config);
+      ClusterFile.recordMembers(data, config, added.name());
     }
   }
 
@@ -157,7 +156,7 @@ public final class ReplicaChange {
       DataWipe.node(data, removed.name());
       List<Node> left = new ArrayList<>(config.nodes());
       left.remove(removed);
-      ClusterFile.recordMembers(data, config.withNodes(left));
+      ClusterFile.recordMembers(data, config.withNodes(left), removed.name());
       return members;
     }
   }
@@ -233,10 +232,10 @@ public final class ReplicaChange {
   /** Front ends must be able to reach the new replica before it can lead. */
   private void awaitKnownTo(Node frontEnd, Node added, Deadline deadline)
       throws InterruptedException {
-    Deadline patience = Deadline.in(deadline.atMost(REQUEST_TIMEOUT));
+    Deadline limitForOtherHosts = Deadline.in(deadline.atMost(REQUEST_TIMEOUT));
     while (client.probe(frontEnd, PROBE_TIMEOUT) instanceof ProbeResult.Answered
         && !knows(frontEnd, added)) {
-      if (patience.passed() && !NodePorts.isLocal(frontEnd)) {
+      if (limitForOtherHosts.passed() && !NodePorts.isLocal(frontEnd)) {
         throw new ToyctlException(
             ExitCode.FAILED,
             added.name(),

@@ -272,22 +272,27 @@ public final class ClusterFile {
    * Records that one node was added or removed. The caller holds the lock of the data directory.
    *
    * @param config the settings with the new list of nodes
-   * @throws ToyctlException if another command has changed the nodes since these settings were read
+   * @param changed the name of the added or removed node
+   * @throws ToyctlException if the settings differ from the recorded nodes in another node too
    */
-  public static void recordMembers(Path data, StoreConfig config) throws IOException {
+  public static void recordMembers(Path data, StoreConfig config, String changed)
+      throws IOException {
     RecordedSettings found = read(data);
     if (found != null && !found.nodes().isEmpty()) {
       Set<String> before = names(found.nodes());
       Set<String> after = names(config.nodes());
-      long changes =
+      List<String> others =
           Stream.concat(before.stream(), after.stream())
-              .filter(name -> before.contains(name) != after.contains(name))
-              .count();
-      if (changes > 1) {
+              .filter(
+                  name -> !name.equals(changed) && before.contains(name) != after.contains(name))
+              .toList();
+      if (!others.isEmpty()) {
         throw new ToyctlException(
             ExitCode.IN_USE,
             "data directory " + data,
-            "another command changes the order replicas now",
+            "the settings and this directory disagree about "
+                + String.join(", ", others)
+                + "; the settings file is outdated, or another command changes the replicas now",
             "toyctl member list");
       }
     }

@@ -99,7 +99,7 @@ class RecordedReplicasTest {
     StoreConfig four = with(three, 4);
     ClusterFile.claim(data, three);
 
-    ClusterFile.recordMembers(data, four);
+    ClusterFile.recordMembers(data, four, "order-4");
     ClusterFile.claim(data, four);
 
     assertThat(RecordedSettings.read(data))
@@ -107,9 +107,22 @@ class RecordedReplicasTest {
     assertThatThrownBy(() -> ClusterFile.claim(data, three))
         .as("a command that read the settings before the change")
         .hasMessageContaining("order-4");
-    assertThatThrownBy(() -> ClusterFile.recordMembers(data, with(three, 5)))
+    assertThatThrownBy(() -> ClusterFile.recordMembers(data, with(three, 5), "order-5"))
         .as("another command has added order-4 meanwhile")
         .hasMessageContaining("another command");
+    assertThatThrownBy(() -> ClusterFile.recordMembers(data, three, "order-3"))
+        .as("an outdated settings file must not remove a replica")
+        .hasMessageContaining("disagree about order-4");
+  }
+
+  @Test
+  @DisplayName("For nodes and supervisors, the recorded replicas count, not the listed ones")
+  void recordedReplicasReplaceListedOnes() {
+    StoreConfig three = StoreConfig.load(null);
+    StoreConfig four = with(three, 4);
+
+    assertThat(RecordedSettings.of(three).withRecordedReplicas(four)).isEqualTo(three);
+    assertThat(RecordedSettings.of(four).withRecordedReplicas(three)).isEqualTo(four);
   }
 
   private static StoreConfig with(StoreConfig config, int id) {

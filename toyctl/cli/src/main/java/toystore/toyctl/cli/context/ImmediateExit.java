@@ -10,8 +10,8 @@ import java.lang.invoke.MethodHandle;
  * is in native code. After most commands, threads of the JDK are: they wait for sockets, or for the
  * end of the nodes that the command has started.
  */
-public final class PromptExit {
-  private PromptExit() {}
+public final class ImmediateExit {
+  private ImmediateExit() {}
 
   /**
    * Ends the process. Runs no shutdown hook, so the command must have closed and flushed
@@ -19,11 +19,11 @@ public final class PromptExit {
    * code.
    */
   public static void exit(int code) {
-    if (PromptExit.class.getModule().isNativeAccessEnabled() && !isEnding()) {
+    if (ImmediateExit.class.getModule().isNativeAccessEnabled() && !isEnding()) {
       try {
         exitFunction().invokeExact(code);
       } catch (Throwable e) {
-        System.getLogger(PromptExit.class.getName())
+        System.getLogger(ImmediateExit.class.getName())
             .log(System.Logger.Level.DEBUG, "this system has no function _exit", e);
       }
     }
