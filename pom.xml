@@ -82,6 +82,8 @@
          for long, or need more, have a property of their own. -->
     <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <test.limit.seconds>1200</test.limit.seconds>
+    <!-- Tags of tests; see the profiles with these names. -->
+    <excluded.tests>slow,long</excluded.tests>
   </properties>
 
   <dependencyManagement>
@@ -212,6 +214,11 @@
           <fork>true</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
+            <!-- Each module runs a javac of its own for some seconds, which its second compiler would
+                 only make longer. With its default heap of 8 MB, javac needs a third more time. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms400m</arg>
             <arg>-Werror</arg>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
           </compilerArgs>
@@ -222,6 +229,7 @@
         <version>3.5.6</version>
         <configuration>
           <argLine>${test.jvm} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <excludedGroups>${excluded.tests}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- The end of a test run that hangs where no test's own limit reaches. -->
@@ -236,6 +244,11 @@
   </build>
 
   <profiles>
+    <!-- Only the slow tests of documents, pages and terminals, and TLC's searches for planted mistakes.
+         CI runs them after all other tests. -->
+    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests></properties></profile>
+    <!-- All tests, also those that take too long for CI. -->
+    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>5400</test.limit.seconds></properties></profile>
     <!-- Error Prone and NullAway check every build but one with -Dquick, which bin/toyctl uses to
          make the distribution. -->
     <profile>
@@ -247,10 +260,6 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- Each module runs a javac of its own for some seconds, which its second compiler
-                     would only make longer. -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -275,8 +284,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Tests are neither compiled nor run, and javac uses only its first compiler, which is faster
-         for so short a run. -->
+    <!-- Tests are neither compiled nor run. -->
     <profile>
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
@@ -289,8 +297,6 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-proc:none</arg>
               </compilerArgs>
             </configuration>

@@ -15,6 +15,6 @@
   </dependencies>
   <properties>
     <!-- CacheProtocolTest keeps a hundred thousand states of the protocol in memory. -->
-    <test.jvm>-Xmx1g</test.jvm>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC</test.jvm>
   </properties>
 </project>

@@ -24,15 +24,12 @@
   <properties>
     <!-- -Dtrain.skip shortens the build; nodes then start more slowly. -->
     <train.skip>false</train.skip>
-    <!-- Tests that take minutes run with -Plong only. -->
-    <excluded.tests>long</excluded.tests>
     <!-- The formatter uses internal classes of javac. -->
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</test.jvm>
   </properties>
   <build>
     <plugins>
       <plugin><artifactId>maven-surefire-plugin</artifactId><configuration>
-        <excludedGroups>${excluded.tests}</excludedGroups>
         <!-- The nodes live for seconds only. Without the slower one of the two compilers, they need a fifth less CPU time. -->
         <environmentVariables><TOYSTORE_JVM_COMMON>-XX:TieredStopAtLevel=1</TOYSTORE_JVM_COMMON></environmentVariables>
       </configuration></plugin>
@@ -73,7 +70,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>5400</test.limit.seconds></properties></profile>
-  </profiles>
 </project>

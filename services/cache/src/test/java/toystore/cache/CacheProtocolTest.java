@@ -18,7 +18,7 @@ import toystore.tests.models.BreadthFirstSearch;
  * at the catalog returns an older version than a client can already know from a read or a purchase.
  *
  * <p>A lease is two ticks long. In each run, a budget limits the number of events of each kind.
- * Each {@link Scenario} has its own budget. All scenarios together have 1.3 million states. Two
+ * Each {@link Scenario} has its own budget. All scenarios together have 1.4 million states. Two
  * states that become equal when the front ends are swapped count as one. Any two changes can be
  * pending at the same time, because the catalog processes several batches at the same time.
  *
@@ -29,13 +29,13 @@ import toystore.tests.models.BreadthFirstSearch;
 class CacheProtocolTest {
   @SuppressWarnings("ImmutableEnumChecker") // no test changes a budget
   enum Scenario {
-    /** Leases expire and are renewed during a change. The search visits 306,000 states. */
+    /** Leases expire and are renewed during a change. The search visits 316,000 states. */
     LEASES(300_000, new CacheModelBudget().ticks(3).changes(1).renewals(3).misses(2)),
 
     /**
      * Several changes are pending at the same time, and are published in any order. Some changes
      * have an unknown outcome, and some are announced only after their commit. This scenario has
-     * 415,000 states.
+     * 473,000 states.
      */
     SEVERAL_CHANGES(
         400_000,
@@ -47,7 +47,7 @@ class CacheProtocolTest {
             .renewals(2)
             .misses(2)),
 
-    /** A front end is restarted, and a renewal arrives twice. This scenario has 205,000 states. */
+    /** A front end is restarted, and a renewal arrives twice. This scenario has 213,000 states. */
     FRONT_END_CRASH(
         200_000,
         new CacheModelBudget()
@@ -59,7 +59,7 @@ class CacheProtocolTest {
             .frontEndCrashes(1)),
 
     /**
-     * Another catalog takes over, or the same one is restarted. This scenario has 247,000 states.
+     * Another catalog takes over, or the same one is restarted. This scenario has 256,000 states.
      */
     CATALOG_CRASH(
         240_000,
@@ -72,7 +72,7 @@ class CacheProtocolTest {
             .repetitions(1)
             .catalogCrashes(1)),
 
-    /** The catalog loses leadership and regains it. This scenario has 132,000 states. */
+    /** The catalog loses leadership and regains it. This scenario has 138,000 states. */
     LOST_LEADERSHIP(
         130_000,
         new CacheModelBudget()

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
@@ -115,6 +116,7 @@ class DocumentedCommandsTest {
 
   @TestFactory
   @DisplayName("The commands of each document succeed and print what the document shows")
+  @Tag("slow")
   Stream<DynamicTest> commandsSucceed() {
     return documents()
         .map(document -> HOME.relativize(document))

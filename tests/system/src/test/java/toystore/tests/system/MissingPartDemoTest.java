@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.toyctl.chaos.faults.LoopDisk;
 
 /** Runs {@code toyctl demo broken}. */
+@Tag("slow")
 class MissingPartDemoTest {
   private static ToyctlProcess.Outcome runWithout(String part) {
     return new ToyctlProcess("-o", "json").run("demo", "broken", "--without", part).succeeded();

@@ -17,12 +17,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The store's page and the console, in a real browser and with one running store. */
 @Order(4)
+@Tag("slow")
 class WebPagesTest {
   private static final double TIMEOUT_MS = 30_000;
   private static final int MISSED = 25;

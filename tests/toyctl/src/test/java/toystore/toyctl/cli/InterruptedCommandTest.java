@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import toystore.toyctl.cluster.datadir.RunFile;
  * Interrupts long-running commands. The tests send the signal TERM, because background processes of
  * a script can ignore INT, the signal of Ctrl-C. A JVM handles both signals in the same way.
  */
+@Tag("slow")
 class InterruptedCommandTest {
   private static final Duration DEADLINE = Duration.ofMinutes(1);
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 
 /** Runs commands on a terminal, which the program {@code script} of util-linux provides. */
+@Tag("slow")
 class TerminalTest {
   private static final Duration DEADLINE = Duration.ofMinutes(1);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import toystore.protocol.api.Order;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Tests commands whose standard output cannot be written. */
+@Tag("slow")
 class UnwritableOutputTest {
   @TempDir private Path directory = Path.of("");
 

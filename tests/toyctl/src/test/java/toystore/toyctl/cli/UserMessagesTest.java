@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import toystore.toyctl.cli.context.Invocation;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Tests the wording and the form of messages and help texts. */
+@Tag("slow")
 class UserMessagesTest {
   /** Matches Java names and messages of Picocli, which users should not see. */
   private static final String JAVA_WORDS =

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,7 @@ class MemberChangesTest {
           HasCommittedList   | (i)        | m1, m2, m3         | m1, m2, m3     | 2 | 3
           DiffersByOne       | (old, new) | m1, m2, m3         | m1, m2, m3     | 2 | 2
           """)
+  @Tag("slow")
   void ignoredRuleIsFound(
       String rule, String parameters, String members, String initial, int maxTerm, int maxLog)
       throws IOException, InterruptedException {

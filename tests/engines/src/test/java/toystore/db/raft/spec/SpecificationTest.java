@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +138,7 @@ class SpecificationTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName("TLC finds a state that violates a property if one rule of the protocol is wrong")
+  @Tag("slow")
   void wrongRuleIsFound(Mistake mistake) throws IOException, InterruptedException {
     ModelChecker checker = checker(ModelChecker.Length.SHORT);
     checker.addModule(
@@ -168,6 +170,7 @@ class SpecificationTest {
 
   @Test
   @DisplayName("TLC finds elections without end if pre-votes do not report higher terms")
+  @Tag("slow")
   void electionsWithoutEndAreFound() throws IOException, InterruptedException {
     ModelChecker checker = checker(ModelChecker.Length.SHORT);
     checker.addModule(
