@@ -180,7 +180,7 @@ public class CacheSessions {
   }
 
   /** Records that a front end has dropped this session and its cache. */
-  synchronized void dropped(UUID id) {
+  public synchronized void dropped(UUID id) {
     sessions.remove(id);
     var _ = rememberEnded(id);
   }

@@ -3,6 +3,7 @@ package toystore.cache;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import toystore.client.Deadline;
@@ -16,6 +17,9 @@ import toystore.protocol.message.NodeReply;
 /** Renews the lease of a product cache after each third of the lease time (lease steps 1 and 3). */
 public final class LeaseRenewer implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeaseRenewer.class.getName());
+
+  /** Short, because the catalog may be stopping too. */
+  private static final Duration RETURN_TIME = Duration.ofMillis(200);
 
   private final ProductCache cache;
   private final LeaderClient catalog;
@@ -59,8 +63,23 @@ public final class LeaseRenewer implements AutoCloseable {
     }
   }
 
+  /**
+   * Drops the cache and returns its lease (lease step 5). Otherwise, purchases at other front ends
+   * would wait until the lease has expired.
+   */
   @Override
   public void close() {
     timer.shutdown();
+    UUID session = cache.session.id;
+    cache.drop();
+    try {
+      var _ =
+          catalog.call(
+              ApiPaths.LEASE_RETURN,
+              MessageCodec.toCbor(new CacheLeaseMessages.Return(session)),
+              Deadline.in(RETURN_TIME));
+    } catch (ApiException e) {
+      LOG.log(Level.DEBUG, "the lease could not be returned, so it will expire", e);
+    }
   }
 }

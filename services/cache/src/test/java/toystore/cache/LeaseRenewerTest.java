@@ -44,10 +44,16 @@ class LeaseRenewerTest {
   private volatile CacheLeaseMessages.@Nullable Grant grant =
       new CacheLeaseMessages.Grant(LEASE.toMillis(), true, CATALOG);
 
+  private final CompletableFuture<byte[]> returned = new CompletableFuture<>();
   private @Nullable LeaseRenewer renewer;
 
   private CompletableFuture<NodeReply> catalog(
       String url, byte @Nullable [] body, Duration timeout) {
+    if (url.endsWith("/lease-return")) {
+      assertThat(cache.get("Tux")).as("the cache when the catalog gets the lease back").isNull();
+      returned.complete(Objects.requireNonNull(body));
+      return CompletableFuture.completedFuture(new NodeReply(200, body, null));
+    }
     if (!url.endsWith("/lease")) {
       return CompletableFuture.failedFuture(new IOException("no status"));
     }
@@ -162,5 +168,18 @@ class LeaseRenewerTest {
     grant = new CacheLeaseMessages.Grant(LEASE.toMillis(), true, CATALOG);
 
     await().until(cache::leaseValid);
+  }
+
+  @Test
+  @DisplayName("A front end that stops first drops its cache, and then returns its lease")
+  void leaseIsReturnedAfterTheCacheIsDropped() throws IOException {
+    fillTux();
+    UUID session = cache.session.id;
+
+    Objects.requireNonNull(renewer).close();
+
+    assertThat(returned).isDone();
+    assertThat(MessageCodec.fromCbor(returned.join(), CacheLeaseMessages.Return.class).session())
+        .isEqualTo(session);
   }
 }

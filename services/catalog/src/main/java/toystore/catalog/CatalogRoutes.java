@@ -93,6 +93,11 @@ final class CatalogRoutes {
             CacheLeaseMessages.Renewal.class,
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::lease))
+        .message(
+            ApiPaths.LEASE_RETURN,
+            CacheLeaseMessages.Return.class,
+            Set.of(PeerRole.FRONTEND),
+            replica.readGuard().leaderOnly(this::leaseReturn))
         .get(ApiPaths.PRODUCTS + "/{name}", replica.readGuard().leaderOnly(this::product))
         .get(ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.HOLDS + "/{id}", replica.readGuard().leaderOnly(this::holdStatus))
@@ -218,6 +223,11 @@ final class CatalogRoutes {
     // Only a leader may grant leases (CacheSessions.renew).
     readCheck.await();
     return sessions.renew(renewal);
+  }
+
+  private CacheLeaseMessages.Return leaseReturn(CacheLeaseMessages.Return message) {
+    sessions.dropped(message.session());
+    return message;
   }
 
   /** The applied state with all quantities, so that the stock can be verified. */

@@ -43,7 +43,10 @@ public final class FrontendMain {
     leaderMetrics.show(orders, node.metrics());
     LeaderClient catalog =
         new LeaderClient(caller, config, config.nodes(Role.CATALOG), LeaderObserver.NONE);
-    ProductCache cache = cache(node, catalog);
+    ProductCache cache =
+        config.cache().enabled()
+            ? ProductCache.create(config.cache(), Ticker.systemTicker(), node.metrics())
+            : null;
     CatalogReader catalogReader =
         node.onStop("products", new CatalogReader(catalog, config, node.metrics()));
     ProductReader products =
@@ -86,17 +89,12 @@ public final class FrontendMain {
     node.serve(all, () -> status(node, readiness, orders, cache, requests));
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", streams);
-  }
-
-  private static @Nullable ProductCache cache(Node node, LeaderClient catalog) {
-    StoreConfig config = node.config();
-    if (!config.cache().enabled()) {
-      return null;
+    if (cache != null) {
+      // The lease must exist only while the server accepts invalidations.
+      node.onStop(
+          "lease",
+          new LeaseRenewer(cache, catalog, config.url(node.self()), config.cache().lease()));
     }
-    ProductCache cache = ProductCache.create(config.cache(), Ticker.systemTicker(), node.metrics());
-    node.onStop(
-        "lease", new LeaseRenewer(cache, catalog, config.url(node.self()), config.cache().lease()));
-    return cache;
   }
 
   private static @Nullable LastKnownProducts lastKnownProducts(

@@ -107,6 +107,9 @@ public final class ApiPaths {
   /** The path at which the catalog leader renews the cache lease of a front end. */
   public static final String LEASE = "/lease";
 
+  /** The path at which a front end that stops returns its cache lease. */
+  public static final String LEASE_RETURN = "/lease-return";
+
   /** The path at which every front end removes products from its cache. */
   public static final String INVALIDATION = "/invalidation";
 

@@ -89,4 +89,20 @@ public final class CacheLeaseMessages {
       out.array(0);
     }
   }
+
+  /**
+   * A message from a front end to the catalog: the front end has dropped this session and its
+   * cache. The response is the same message.
+   */
+  public record Return(UUID session) implements CborValue {
+    @Override
+    public void write(CborWriter out) {
+      out.array(1).id(session);
+    }
+
+    /** Reads the encoding that {@link #write} produces. */
+    public static Return read(CborReader in) throws IOException {
+      return in.array(1, i -> new Return(i.id()));
+    }
+  }
 }

@@ -32,6 +32,7 @@ public final class MessageCodec {
           entry(ProductReadRequest.Answers.class, ProductReadRequest.Answers::read),
           entry(ProductPageRequest.class, ProductPageRequest::read),
           entry(CacheLeaseMessages.Renewal.class, CacheLeaseMessages.Renewal::read),
+          entry(CacheLeaseMessages.Return.class, CacheLeaseMessages.Return::read),
           entry(CacheLeaseMessages.Grant.class, CacheLeaseMessages.Grant::read),
           entry(CacheLeaseMessages.Invalidation.class, CacheLeaseMessages.Invalidation::read));
 
