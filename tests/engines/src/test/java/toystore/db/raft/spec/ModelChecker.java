@@ -148,6 +148,8 @@ public final class ModelChecker {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx" + heapMegabytes + "m",
+        // TLC unpacks its standard modules there, and other searches run at the same time.
+        "-Djava.io.tmpdir=" + directory,
         length.compilers,
         length.garbageCollector,
         "-cp",

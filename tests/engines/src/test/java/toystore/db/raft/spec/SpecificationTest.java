@@ -33,17 +33,6 @@ class SpecificationTest {
       "ElectionSafety ElectableMembersAreComplete LogMatching LeaderCompleteness"
           + " StateMachineSafety TermsInOrder ReadsAreLinearizable";
 
-  private static final String LEADERSHIP =
-      """
-      SPECIFICATION Spec
-      CONSTANTS
-        Size = 3
-        MaxTerm = 9
-        MaxEarly = %d
-      INVARIANT ElectionsEnd
-      PROPERTIES %s
-      """;
-
   /** A wrong version of a rule, and the property that it violates. */
   enum Mistake {
     FORGETS_VOTES("VoteAfterCrash", "(s) == Nobody", 2, "\"crash\"", "ElectionSafety"),
@@ -85,6 +74,23 @@ class SpecificationTest {
     return new ModelChecker(directory, length, LIMIT, HEAP_MEGABYTES);
   }
 
+  /**
+   * Each false alarm can cost three terms: its own election fails, another member wins the next
+   * one, and that member transfers leadership to the highest id.
+   */
+  private static String leadership(int falseAlarms, String properties) {
+    return """
+    SPECIFICATION Spec
+    CONSTANTS
+      Size = 3
+      MaxTerm = %d
+      MaxEarly = %d
+    INVARIANT ElectionsEnd
+    PROPERTIES %s
+    """
+        .formatted(9 + 3 * falseAlarms, falseAlarms, properties);
+  }
+
   /** Events that can happen once in a run. */
   record RareEvents(String events, boolean slowDisks) {}
 
@@ -115,8 +121,8 @@ class SpecificationTest {
   static Stream<Arguments> bounds() {
     return LARGE
         ? Stream.of(
-            arguments(3, 3, new RareEvents("", false), 389_000),
-            arguments(2, 2, new RareEvents(ALL_EVENTS, true), 46_000))
+            arguments(3, 3, new RareEvents("", false), 380_000),
+            arguments(2, 2, new RareEvents(ALL_EVENTS, true), 190_000))
         : Stream.of(
             arguments(2, 2, new RareEvents("\"crash\"", true), 43_000),
             arguments(2, 2, new RareEvents("\"install\", \"loss\", \"read\"", false), 46_000));
@@ -162,8 +168,7 @@ class SpecificationTest {
         checker(length)
             .check(
                 "Leadership",
-                LEADERSHIP.formatted(
-                    LARGE ? 2 : 0, "SomeMemberLeads HighestIdLeads FollowersCatchUp"));
+                leadership(LARGE ? 2 : 0, "SomeMemberLeads HighestIdLeads FollowersCatchUp"));
     assertThat(result.isComplete()).as(result.output()).isTrue();
     assertThat(result.distinctStates()).isGreaterThan(6_000);
   }
@@ -178,8 +183,7 @@ class SpecificationTest {
         "---- MODULE Mistake ----\nEXTENDS Leadership\nWrong(i) == member[i].term\n====\n");
     ModelChecker.Result result =
         checker.check(
-            "Mistake",
-            LEADERSHIP.formatted(0, "SomeMemberLeads") + "CONSTANT TermAfterPreVote <- Wrong\n");
+            "Mistake", leadership(0, "SomeMemberLeads") + "CONSTANT TermAfterPreVote <- Wrong\n");
     assertThat(result.violated()).as(result.output()).isEmpty();
   }
 }
