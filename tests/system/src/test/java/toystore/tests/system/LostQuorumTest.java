@@ -7,6 +7,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,12 @@ class LostQuorumTest {
     store.close();
   }
 
+  /** A test that fails can leave nodes down. The other test must not fail because of this. */
+  @BeforeEach
+  void startAllNodes() {
+    store.toyctl().run("up", "--skip-cache").succeeded();
+  }
+
   private static void assertAllEqual() {
     assertThat(store.verify().succeeded().json().get("result").asText()).isEqualTo("equal");
   }
@@ -40,6 +47,11 @@ class LostQuorumTest {
   @DisplayName("With one replica left, purchases get 503, and orders can still be read")
   void oneReplicaRefusesPurchasesAndServesReads() {
     long number = store.buy("Tux", 1);
+    // The two other replicas are a majority, so they can commit the order without order-1. Without
+    // a leader, order-1 would never learn that the order is committed.
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> store.status("order-1").get("orders").asLong() > number);
     store.kill("order-2");
     store.kill("order-3");
     String key = "made-while-there-was-no-quorum";
