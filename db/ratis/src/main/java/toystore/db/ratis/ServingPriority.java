@@ -45,7 +45,8 @@ final class ServingPriority {
     }
     long unchanged = now - since;
     if (able) {
-      return unchanged >= requiredNanos ? id : 0;
+      // Otherwise, a leader would give leadership away because of one check that failed.
+      return leads || unchanged >= requiredNanos ? id : 0;
     }
     return leads && unchanged < LEADER_FACTOR * requiredNanos ? id : 0;
   }
