@@ -28,6 +28,11 @@ public final class LeaseRenewer implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
 
   /**
+   * Whether the catalog accepted the last renewal. Only the thread of the timer uses this field.
+   */
+  private boolean hasSession;
+
+  /**
    * Starts to renew the lease.
    *
    * @param url the address at which the catalog reaches this front end
@@ -51,10 +56,14 @@ public final class LeaseRenewer implements AutoCloseable {
       // lease that ends later.
       NodeReply reply =
           catalog.call(ApiPaths.LEASE, MessageCodec.toCbor(renewal.message()), Deadline.in(third));
-      if (reply.ok()
-          && !cache.processGrant(
-              renewal, MessageCodec.fromCbor(reply.body(), CacheLeaseMessages.Grant.class))) {
-        LOG.log(Level.INFO, "the catalog has ended this session: the cache is dropped");
+      if (reply.ok()) {
+        boolean continues =
+            cache.processGrant(
+                renewal, MessageCodec.fromCbor(reply.body(), CacheLeaseMessages.Grant.class));
+        if (hasSession && !continues) {
+          LOG.log(Level.INFO, "the catalog has ended this session: the cache is dropped");
+        }
+        hasSession = continues;
       }
     } catch (ApiException | IOException e) {
       LOG.log(Level.DEBUG, "the lease could not be renewed", e);
