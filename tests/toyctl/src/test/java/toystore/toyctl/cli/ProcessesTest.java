@@ -295,8 +295,8 @@ class ProcessesTest {
   @DisplayName("A rolling restart stops at a node that does not come back; the others continue")
   void rollingRestartStopsAtABrokenNode() throws IOException {
     cli.succeeds("start", "order-1", "order-2", "order-3");
-    assertThat(cli.run("restart", "--rolling", "order-2", "order-1").out())
-        .containsSubsequence("order-1 is ready", "order-2 is ready");
+    assertThat(cli.run("restart", "--rolling", "order-1", "order-2").out())
+        .containsSubsequence("order-2 is ready", "order-1 is ready");
     Path broken = config("jvm:\n  order: -Dfake.exit=1\n");
 
     CliHarness.Result restart =
@@ -304,14 +304,14 @@ class ProcessesTest {
 
     assertThat(restart.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(restart.err())
-        .contains("the rolling restart has stopped at order-1")
+        .contains("the rolling restart has stopped at order-2")
         .contains("cannot start for a reason")
-        .contains("not restarted: order-2");
+        .contains("not restarted: order-1");
     assertThat(states(cli.run("status", "-o", "json")))
-        .containsEntry("order-2", "ready")
+        .containsEntry("order-1", "ready")
         .containsEntry("order-3", "ready");
-    CliHarness.Result again = cli.run("restart", "--rolling", "order-2");
-    assertThat(again.err()).contains("order-1 is not ready").contains("toyctl start order-1");
+    CliHarness.Result again = cli.run("restart", "--rolling", "order-1");
+    assertThat(again.err()).contains("order-2 is not ready").contains("toyctl start order-2");
     assertThat(cli.run("restart").err()).contains("restart --rolling");
   }
 

@@ -146,6 +146,15 @@ public final class LeadershipChange {
     return awaitLeader(role, name -> true, "no leader", deadline);
   }
 
+  /** Waits until this node leads and is ready, or until the deadline passes. */
+  void waitWhileOtherLeads(Node node, Deadline deadline) throws InterruptedException {
+    while (!deadline.passed()
+        && LeaderFinder.among(probe(List.of(node), deadline).values().stream(), node.role())
+            .isEmpty()) {
+      deadline.pause(POLL);
+    }
+  }
+
   private static void requireOtherMembers(Node node, List<Node> members) {
     if (node.role() == Role.FRONTEND) {
       throw new ToyctlException(

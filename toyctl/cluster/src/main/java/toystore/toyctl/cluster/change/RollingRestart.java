@@ -29,6 +29,9 @@ public final class RollingRestart {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
 
+  /** After this time, the restart continues even if the node with the highest id does not lead. */
+  private static final Duration TAKEOVER_TIME = Duration.ofSeconds(15);
+
   /** The front ends come last, because they need the other nodes. */
   private static final List<Role> ORDER = List.of(Role.ORDER, Role.CATALOG, Role.FRONTEND);
 
@@ -76,7 +79,10 @@ public final class RollingRestart {
     return List.copyOf(done);
   }
 
-  /** The node with the lowest id that does not lead, or the leader if no other node is left. */
+  /**
+   * The node with the highest id that does not lead, or the leader if no other node is left. The
+   * first of these nodes will take over from the leader, and so has the most time to warm up.
+   */
   private Node next(List<Node> left, Duration time) throws InterruptedException {
     Role role = left.getFirst().role();
     if (left.size() == 1 || role == Role.FRONTEND) {
@@ -85,7 +91,7 @@ public final class RollingRestart {
     String leader = leadership.awaitLeader(role, Deadline.in(time));
     return left.stream()
         .filter(node -> !node.name().equals(leader))
-        .min(Comparator.comparingInt(Node::id))
+        .max(Comparator.comparingInt(Node::id))
         .orElseThrow();
   }
 
@@ -94,11 +100,20 @@ public final class RollingRestart {
     List<Node> others =
         config.nodes(node.role()).stream().filter(other -> !other.equals(node)).toList();
     requireReady(others);
-    if (node.role() != Role.FRONTEND && !others.isEmpty()) {
+    boolean inGroup = node.role() != Role.FRONTEND && !others.isEmpty();
+    if (inGroup) {
       leadership.moveAwayFrom(node, Deadline.in(TRANSFER_TIMEOUT));
     }
     cluster.stop(List.of(node.name()), false, Deadline.in(stopTime)).requireGone(false);
-    return new NodeStarter(cluster).start(List.of(node), Deadline.in(startTime)).getFirst();
+    NodeStarter.ReadyNode ready =
+        new NodeStarter(cluster).start(List.of(node), Deadline.in(startTime)).getFirst();
+    if (inGroup && others.stream().allMatch(other -> other.id() < node.id())) {
+      // This node takes over leadership soon. If the next node stopped at that moment, clients
+      // would
+      // wait for both changes.
+      leadership.waitWhileOtherLeads(node, Deadline.in(TAKEOVER_TIME));
+    }
+    return ready;
   }
 
   /** If one node is down already, its group might not work without another one. */
