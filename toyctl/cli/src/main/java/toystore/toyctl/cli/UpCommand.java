@@ -152,7 +152,7 @@ final class UpCommand implements Callable<Integer> {
         .progress(
             "creating the start-up cache of the engine "
                 + EngineChange.name(engine)
-                + ", which takes about a minute and happens only once");
+                + ", which takes a minute or two and happens only once");
     context.interruption().interruptThisThread();
     try {
       AotCacheTraining.run(context.distribution(), engine);

@@ -36,7 +36,7 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * caches then replace the earlier caches of the distribution.
  */
 public final class AotCacheTraining {
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
   /** Without this limit, clients of a store that hangs would wait until the end of the training. */
@@ -47,12 +47,6 @@ public final class AotCacheTraining {
 
   /** The name of the AOT cache for {@code toyctl}. */
   private static final String CLI_CACHE = "toyctl";
-
-  /**
-   * The order replica that writes the AOT cache for all order replicas. This replica starts last,
-   * so that it first catches up as a follower and then becomes the leader.
-   */
-  private static final String TRAINED_REPLICA = "order-3";
 
   private static final String SETTINGS =
       """
@@ -65,6 +59,17 @@ public final class AotCacheTraining {
         - {name: order-3,  role: order,    id: 3, host: 127.0.0.1, port-offset: 5}
       raft:
         caught-up-for: 1s
+      """;
+
+  /**
+   * Ratis is the default engine for several hosts. Such a store has certificates and three catalog
+   * replicas. Without their classes in its cache, a replica needs twice as long to start, and is
+   * slow when it first leads.
+   */
+  private static final String LIKE_SEVERAL_HOSTS =
+      """
+      catalog: {replicas: 3}
+      security: {certificates: '%s'}
       """;
 
   private final Distribution distribution;
@@ -89,13 +94,22 @@ public final class AotCacheTraining {
     this.settings =
         Files.writeString(
             directory.resolve("training.yaml"),
-            SETTINGS + "replication: {engine: " + EngineChange.name(engine) + "}\n",
+            SETTINGS + engineSettings(engine, directory.resolve("certificates")),
             UTF_8);
     this.config = NodePorts.withFreePorts(StoreConfig.loadOnly(settings));
     this.data = directory.resolve("data");
     this.products = directory.resolve("products.csv");
     this.caches = distribution.aotCaches(engine);
     this.nodes = new NodeClient(http, config);
+  }
+
+  private static String engineSettings(Engine engine, Path certificates) {
+    String choice = "replication: {engine: " + EngineChange.name(engine) + "}\n";
+    return engine == Engine.BUILTIN
+        ? choice
+        : choice
+            + LIKE_SEVERAL_HOSTS.formatted(
+                certificates.toAbsolutePath().toString().replace("'", "''"));
   }
 
   /** Creates the AOT caches of the replicas that use an engine other than the built-in one. */
@@ -142,7 +156,10 @@ public final class AotCacheTraining {
       names.add(CLI_CACHE);
     }
     caches.deleteWritten(names);
-    runStore();
+    try (TrainingCertificates _ =
+        config.security().encrypted() ? new TrainingCertificates(config) : null) {
+      runStore();
+    }
     for (String name : names) {
       caches.adopt(name);
     }
@@ -151,26 +168,34 @@ public final class AotCacheTraining {
 
   private void runStore() throws IOException, InterruptedException {
     Cluster training = cluster(caches.training());
-    // The order replicas share one AOT cache, so only one of them may write it.
-    Cluster plain = cluster(caches.none());
-    Node trainedReplica = config.node(TRAINED_REPLICA);
+    // The caches of the built-in engine are complete before those of another engine are created.
+    Cluster plain = cluster(commandsMain == null ? distribution.aotCaches() : caches.none());
+    // The replicas of a group share one AOT cache, so only one of them may write it. This replica
+    // starts last, so that it first catches up as a follower and then becomes the leader.
+    Node trainedReplica = config.nodes(Role.ORDER).getFirst();
+    List<Node> catalogs = config.nodes(Role.CATALOG);
+    List<Node> late =
+        catalogs.size() == 1
+            ? List.of(trainedReplica)
+            : List.of(trainedReplica, catalogs.getFirst());
+    List<Node> early = config.nodes().stream().filter(node -> !late.contains(node)).toList();
     var _ = Files.writeString(products, TrainingLoad.PRODUCTS, UTF_8);
     List<NodeProcess> started = new ArrayList<>();
     try {
-      started.addAll(
-          plain.launch(List.of(config.node("order-1"), config.node("order-2")), null, deadline));
-      List<Node> others = List.of(config.node("catalog"), config.node("frontend"));
-      started.addAll(training.launch(others.subList(0, 1), products, deadline));
-      Cluster frontEnds = commandsMain != null ? training : plain;
-      started.addAll(frontEnds.launch(others.subList(1, 2), null, deadline));
-      var _ = training.awaitReady(others, started, deadline);
-      String frontEnd = config.url(config.nodes(Role.FRONTEND).getFirst());
+      for (Node node : early) {
+        boolean writesCache = commandsMain != null && node.role() != Role.ORDER;
+        started.addAll((writesCache ? training : plain).launch(List.of(node), products, deadline));
+      }
+      Node frontEnd = config.nodes(Role.FRONTEND).getFirst();
+      var _ = training.awaitReady(List.of(frontEnd), started, deadline);
       TrainingLoad.run(
-          frontEnd,
+          config.url(frontEnd),
           REQUEST_TIMEOUT,
           () -> {
-            started.addAll(training.launch(List.of(trainedReplica), null, deadline));
-            awaitLeading(trainedReplica);
+            started.addAll(training.launch(late, products, deadline));
+            for (Node replica : late) {
+              awaitLeading(replica);
+            }
           });
       checkOrders(trainedReplica);
       if (commandsMain != null) {

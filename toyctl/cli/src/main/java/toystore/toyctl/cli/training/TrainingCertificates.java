@@ -1,0 +1,50 @@
+package toystore.toyctl.cli.training;
+
+import java.io.IOException;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import toystore.client.http.OwnCertificate;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.tls.CertificateAuthority;
+import toystore.tls.CertificateFiles;
+import toystore.tls.PeerRole;
+
+/**
+ * The certificates of a store that runs only to create AOT caches. Until this object is closed, new
+ * connections of this process use the certificate of that store's operator.
+ */
+final class TrainingCertificates implements AutoCloseable {
+  /** Processes warn of a certificate that expires within a few weeks. */
+  private static final Duration VALIDITY = Duration.ofDays(90);
+
+  private final SSLContext previous;
+
+  /**
+   * Creates a certificate authority and all certificates in the directory that the settings name.
+   */
+  TrainingCertificates(StoreConfig config) throws IOException, InterruptedException {
+    CertificateAuthority authority =
+        new CertificateAuthority(
+            new CertificateFiles(config.security().certificateDirectory()), config.cluster());
+    authority.create();
+    for (Node node : config.nodes()) {
+      PeerRole role = PeerRole.valueOf(node.role().name());
+      var _ = authority.issue(role, node.name(), List.of(node.host()), VALIDITY);
+    }
+    var _ = authority.issue(PeerRole.OPERATOR, CertificateFiles.OPERATOR, List.of(), VALIDITY);
+    try {
+      this.previous = SSLContext.getDefault();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IOException("this JVM cannot encrypt connections", e);
+    }
+    var _ = OwnCertificate.use(config, CertificateFiles.OPERATOR);
+  }
+
+  @Override
+  public void close() {
+    SSLContext.setDefault(previous);
+  }
+}
