@@ -100,11 +100,12 @@ public final class FollowerReplicator {
             .daemon()
             .name("raft-from-" + follower.name())
             .start(() -> receiveAll(connection));
-        while (!sender.isStopped() && sender.isAttached(connection)) {
+        while (isInUse(connection)) {
           long pauseNanos = sender.sendAll();
           // Do not sleep if another thread has left its entries to this thread because it could not
-          // take the sender's lock.
-          if (!sender.isSendRequested()) {
+          // take the sender's lock. Check the connection again: a wait for a lock also parks this
+          // thread, and so may have used up the wake-up that reported the end of the connection.
+          if (!sender.isSendRequested() && isInUse(connection)) {
             LockSupport.parkNanos(pauseNanos);
           }
         }
@@ -128,9 +129,13 @@ public final class FollowerReplicator {
     }
   }
 
+  private boolean isInUse(RaftConnection connection) {
+    return !sender.isStopped() && sender.isAttached(connection);
+  }
+
   private void receiveAll(RaftConnection connection) {
     try {
-      while (!sender.isStopped() && sender.isAttached(connection)) {
+      while (isInUse(connection)) {
         sender.handleFrame(connection, connection.receive());
       }
     } catch (IOException e) {
