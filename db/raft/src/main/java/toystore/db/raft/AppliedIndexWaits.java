@@ -1,5 +1,6 @@
 package toystore.db.raft;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,5 +36,14 @@ final class AppliedIndexWaits {
       someWait = !waits.isEmpty();
     }
     done.forEach(w -> w.future().complete(null));
+  }
+
+  /** Fails the futures for all indexes after {@code appliedIndex}, because the member is closed. */
+  void failAfter(long appliedIndex) {
+    List<Wait> failed = new ArrayList<>();
+    synchronized (waits) {
+      waits.removeIf(w -> w.index() > appliedIndex && failed.add(w));
+    }
+    failed.forEach(w -> w.future().completeExceptionally(new IOException("this member is closed")));
   }
 }

@@ -166,19 +166,29 @@ final class Applier {
     advanceTo(index);
   }
 
-  /** Returns a future that completes once the entry at this index is applied on this member. */
+  /**
+   * Returns a future that completes once the entry at this index is applied on this member. The
+   * future fails if this applier is closed before.
+   */
   CompletableFuture<Void> whenApplied(long index) {
     if (index <= appliedIndex) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> future = waits.add(index);
     completeWaits();
+    failWaitsIfClosed();
     return future;
   }
 
   /** Completes the futures of {@link #whenApplied} for all entries applied by now. */
   void completeWaits() {
     waits.complete(appliedIndex);
+  }
+
+  private void failWaitsIfClosed() {
+    if (closed) {
+      waits.failAfter(appliedIndex);
+    }
   }
 
   /**
@@ -216,5 +226,6 @@ final class Applier {
       applyLock.unlock();
     }
     LockSupport.unpark(thread);
+    failWaitsIfClosed();
   }
 }
