@@ -18,18 +18,45 @@ import java.util.List;
  *
  * @param owner a class in the package that contains the scripts as resources
  * @param scripts the resource names of the scripts, in the order of their versions
+ * @param required the version that each file gets when it is opened. Later scripts run only when a
+ *     node first needs their tables ({@link #applyAll}). Until then, a program that does not know
+ *     these scripts can still open the file
  */
-public record Migrations(Class<?> owner, List<String> scripts) {
+public record Migrations(Class<?> owner, List<String> scripts, int required) {
   public Migrations {
     scripts = List.copyOf(scripts);
   }
 
+  /** Migrations whose scripts all run when a file is opened. */
+  public Migrations(Class<?> owner, List<String> scripts) {
+    this(owner, scripts, scripts.size());
+  }
+
   /**
-   * Runs the scripts whose versions are newer than the schema version of the file.
+   * Runs the required scripts whose versions are newer than the schema version of the file.
    *
    * @return the number of scripts that ran
    */
   int apply(Connection connection) throws SQLException {
+    return applyUpTo(connection, required);
+  }
+
+  /**
+   * Runs all scripts whose versions are newer than the schema version of the file. A script
+   * commits, so this call must be the only work of its transaction.
+   *
+   * @return the number of scripts that ran
+   */
+  public int applyAll(Connection connection) throws SQLException {
+    return applyUpTo(connection, scripts.size());
+  }
+
+  /** Whether all scripts have run on the file. */
+  public boolean areAllApplied(Connection connection) throws SQLException {
+    return currentVersion(connection) == scripts.size();
+  }
+
+  private int applyUpTo(Connection connection, int wanted) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE TABLE IF NOT EXISTS schema_version(version INT PRIMARY KEY, script VARCHAR)");
@@ -42,10 +69,10 @@ public record Migrations(Class<?> owner, List<String> scripts) {
               + ", but this program knows only versions up to "
               + scripts.size());
     }
-    for (int version = current + 1; version <= scripts.size(); version++) {
+    for (int version = current + 1; version <= wanted; version++) {
       apply(connection, version, scripts.get(version - 1));
     }
-    return scripts.size() - current;
+    return Math.max(0, wanted - current);
   }
 
   private static int currentVersion(Connection connection) throws SQLException {

@@ -4,8 +4,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import toystore.db.storage.Database;
 import toystore.protocol.api.Uuids;
 
@@ -36,6 +38,19 @@ public final class NewIdFilter {
   public interface DescendingIds {
     /** Returns up to {@code limit} ids: the largest that are not greater than {@code id}. */
     List<UUID> upTo(UUID id, int limit);
+
+    /** Reads the ids of this reader and of another one. */
+    default DescendingIds and(DescendingIds other) {
+      // H2 compares ids as unsigned numbers, but UUID.compareTo does not.
+      Comparator<UUID> ascending =
+          Comparator.comparing(UUID::getMostSignificantBits, Long::compareUnsigned)
+              .thenComparing(UUID::getLeastSignificantBits, Long::compareUnsigned);
+      return (id, limit) ->
+          Stream.concat(upTo(id, limit).stream(), other.upTo(id, limit).stream())
+              .sorted(ascending.reversed())
+              .limit(limit)
+              .toList();
+    }
   }
 
   /**
