@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.config.Topology;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
 import toystore.node.engine.LogEngines;
@@ -46,11 +47,10 @@ public final class OrderMain {
   private static void assemble(Node node) {
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT));
+    PeerReader peers = new PeerReader(caller, node::config);
     Path backup = node.backup();
-    MissedStateFetcher.Source<Long, OrderPage> missedOrders =
-        backup == null
-            ? new OrderCatchUp(new PeerReader(caller, node::config))
-            : new OrderBackup(backup);
+    MissedStateFetcher.Source<OrderPage.Key, OrderPage> missedOrders =
+        backup == null ? new OrderCatchUp(peers) : new OrderBackup(backup);
     Replica<OrderLog> replica =
         Replica.open(
             node,
@@ -92,11 +92,12 @@ public final class OrderMain {
             SCRUB_DELAY,
             replica::damaged));
     bindMetrics(node.metrics(), replica);
+    Duration timeout = config.http().requestDeadline();
+    OrderRoutes orders = new OrderRoutes(replica, purchases, proposer, histories, timeout);
+    ArchiveRoutes archive =
+        new ArchiveRoutes(replica, proposer, catalog, peers, () -> otherReplicas(node), timeout);
     node.serve(
-        replica.withMemberRoutes(
-            new OrderRoutes(
-                    replica, purchases, proposer, histories, config.http().requestDeadline())
-                .routes()),
+        replica.withMemberRoutes(archive.addTo(orders.routes())),
         () -> {
           LogPrefix head = log.head();
           return replica.status(
@@ -107,6 +108,13 @@ public final class OrderMain {
               head.hash().toString(),
               catchUpReport.get());
         });
+  }
+
+  private static List<String> otherReplicas(Node node) {
+    return node.config().nodes(Role.ORDER).stream()
+        .map(Topology.Node::name)
+        .filter(name -> !name.equals(node.name()))
+        .toList();
   }
 
   private static void bindMetrics(MeterRegistry metrics, Replica<OrderLog> replica) {

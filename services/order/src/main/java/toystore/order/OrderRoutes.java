@@ -17,6 +17,7 @@ import toystore.node.replica.Replica;
 import toystore.order.log.OrderCatchUp;
 import toystore.order.log.OrderHistoryReader;
 import toystore.order.log.OrderLog;
+import toystore.order.log.OrderPage;
 import toystore.order.log.OrderProposer;
 import toystore.order.log.OrderRow;
 import toystore.protocol.api.ApiException;
@@ -99,10 +100,26 @@ final class OrderRoutes {
     List<OrdersSince.Sale> sales =
         listings.run(
             () ->
-                log.lookup().after(since.from() - 1, OrdersSince.MAX_SALES).stream()
+                after(since.from() - 1, OrdersSince.MAX_SALES).stream()
                     .map(OrderRow::sale)
                     .toList());
     return new OrdersSince.Page(sales, count);
+  }
+
+  /**
+   * The orders that directly follow a number.
+   *
+   * @throws ApiException with status 410 if the first of them is archived
+   */
+  private List<OrderRow> after(long number, int limit) {
+    List<OrderRow> rows = log.lookup().after(number, limit);
+    log.lookup().requireKept(number + 1);
+    return rows;
+  }
+
+  /** Like {@link #after}, but begins with the first order that is not archived if necessary. */
+  private List<OrderRow> keptAfter(long number, int limit) {
+    return log.lookup().after(Math.max(number, log.archived() - 1), limit);
   }
 
   private void fence(ServerRequest request, ServerResponse response) throws Exception {
@@ -119,6 +136,7 @@ final class OrderRoutes {
     long number =
         RequestParameters.number("order number", request.path().pathParameters().get("number"));
     OrderRow row = replica.readGuard().findImmutable(() -> log.lookup().byNumber(number), timeout);
+    log.lookup().requireKept(number);
     if (row == null) {
       throw ApiException.notFound("order not found", Long.toString(number), null);
     }
@@ -131,12 +149,14 @@ final class OrderRoutes {
     int limit = newest > 0 ? newest : RequestParameters.limit(request, MAX_ROWS);
     replica.readGuard().awaitAllCommitted(timeout);
     long after = newest > 0 ? Math.max(-1, log.head().orders() - newest - 1) : first;
+    boolean namesFirst = request.query().contains("after");
     byte[] listing =
         listings.run(
             () ->
                 Json.toJson(
                     new ApiResponses.Data(
-                        log.lookup().after(after, limit).stream().map(OrderRow::order).toList())));
+                        (namesFirst ? after(after, limit) : keptAfter(after, limit))
+                            .stream().map(OrderRow::order).toList())));
     ApiResponses.sendEncoded(request, response, listing);
   }
 
@@ -153,8 +173,7 @@ final class OrderRoutes {
             () ->
                 Json.toJson(
                     new LoggedOrder.Page(
-                        applied,
-                        log.lookup().after(after, limit).stream().map(OrderRow::logged).toList())));
+                        applied, after(after, limit).stream().map(OrderRow::logged).toList())));
     ApiResponses.sendEncoded(request, response, page);
   }
 
@@ -179,11 +198,13 @@ final class OrderRoutes {
   }
 
   private void missedOrders(ServerRequest request, ServerResponse response) {
+    long from = RequestParameters.number(request, "from", 0);
+    long archived = RequestParameters.number(request, "archived", 0);
     ApiResponses.send(
         request,
         response,
         200,
         HeaderValues.CONTENT_TYPE_OCTET_STREAM,
-        OrderCatchUp.page(log, RequestParameters.number(request, "from", 0)));
+        OrderCatchUp.page(log, new OrderPage.Key(archived, from)));
   }
 }

@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import toystore.client.Deadline;
 import toystore.node.metrics.DurationHistogram;
 import toystore.node.metrics.PurchaseStages;
+import toystore.order.archive.PlacedOrder;
 import toystore.order.log.OrderLookup;
 import toystore.order.log.OrderNumbering;
 import toystore.order.log.OrderProposer;
-import toystore.order.log.OrderRow;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
@@ -59,11 +59,11 @@ final class PurchaseService {
    *     PurchaseRequest.Undecided}
    */
   List<PurchaseRequest.Answer> buy(List<PurchaseRequest> batch, Deadline deadline) {
-    Map<UUID, OrderRow> existing = existing(batch);
+    Map<UUID, PlacedOrder> existing = existing(batch);
     List<CompletableFuture<PurchaseRequest.Answer>> answers = new ArrayList<>(batch.size());
     List<PendingPurchase> started = new ArrayList<>();
     for (PurchaseRequest purchase : batch) {
-      OrderRow row = existing.get(purchase.orderId());
+      PlacedOrder row = existing.get(purchase.orderId());
       answers.add(
           row != null
               ? CompletableFuture.completedFuture(OrderNumbering.replay(row, purchase))
@@ -73,7 +73,7 @@ final class PurchaseService {
     return answers.stream().map(answer -> answerBy(deadline, answer)).toList();
   }
 
-  private Map<UUID, OrderRow> existing(List<PurchaseRequest> purchases) {
+  private Map<UUID, PlacedOrder> existing(List<PurchaseRequest> purchases) {
     return orders.existing(purchases.stream().map(PurchaseRequest::orderId).distinct().toList());
   }
 
@@ -194,11 +194,11 @@ final class PurchaseService {
               pending -> pending.answer().complete(new AwaitedResult.Failure<>(e).undecided()));
       return;
     }
-    Map<UUID, OrderRow> existing =
+    Map<UUID, PlacedOrder> existing =
         existing(refused.keySet().stream().map(PendingPurchase::purchase).toList());
     refused.forEach(
         (pending, answer) -> {
-          OrderRow row = existing.get(pending.purchase().orderId());
+          PlacedOrder row = existing.get(pending.purchase().orderId());
           pending
               .answer()
               .complete(row == null ? answer : OrderNumbering.replay(row, pending.purchase()));

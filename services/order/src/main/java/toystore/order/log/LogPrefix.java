@@ -1,6 +1,7 @@
 package toystore.order.log;
 
 import toystore.db.storage.RunningHash;
+import toystore.order.archive.ArchivedRange;
 
 /**
  * The first orders of the log.
@@ -14,6 +15,16 @@ public record LogPrefix(long orders, OrderRow.Hash hash) {
   /** Whether a row is the next order and has the right running hash. */
   boolean isContinuedBy(RunningHash hasher, OrderRow row) {
     return row.number() == orders && row.hashAfter(hasher, hash).equals(row.hash());
+  }
+
+  /** The orders up to the end of an archived range. */
+  static LogPrefix upTo(ArchivedRange range) {
+    return new LogPrefix(range.end(), OrderRow.Hash.parse(range.hash()));
+  }
+
+  /** The longer one of two prefixes of the same log. */
+  LogPrefix orLonger(LogPrefix other) {
+    return other.orders > orders ? other : this;
   }
 
   /** The orders up to and including a row. */

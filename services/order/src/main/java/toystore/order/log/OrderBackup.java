@@ -16,7 +16,7 @@ import toystore.protocol.message.LoggedOrder;
  * Reads orders from a backup for a replica that is being restored. The replica installs them like
  * orders from another replica, so it checks the running hash of each order.
  */
-public final class OrderBackup implements MissedStateFetcher.Source<Long, OrderPage> {
+public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
   private final Path directory;
   private @Nullable OrderFileReader reader;
 
@@ -31,14 +31,14 @@ public final class OrderBackup implements MissedStateFetcher.Source<Long, OrderP
    * @throws IOException if the backup is damaged or lacks orders
    */
   @Override
-  public OrderPage fetch(String member, Long afterNumber) throws IOException {
+  public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
     BackupFiles backup = BackupFiles.open(directory);
     BackupManifest.Orders expected = backup.manifest().orders();
     OrderFileReader rows = reader == null ? backup.orders() : reader;
     reader = rows;
-    long end = Math.min(expected.count(), afterNumber + 1 + MissedStateFetcher.PAGE_ROWS);
+    long end = Math.min(expected.count(), known.orders() + MissedStateFetcher.PAGE_ROWS);
     List<OrderRow> page = new ArrayList<>(MissedStateFetcher.PAGE_ROWS);
-    for (long number = afterNumber + 1; number < end; number++) {
+    for (long number = known.orders(); number < end; number++) {
       LoggedOrder row = rows.next();
       if (row == null) {
         throw new IOException(directory + " lacks order " + number);
@@ -56,8 +56,10 @@ public final class OrderBackup implements MissedStateFetcher.Source<Long, OrderP
         new LogPosition(1, expected.logIndex()),
         new OrderRowChange.Time(0, 0),
         complete,
+        List.of(),
         page,
-        List.of());
+        List.of(),
+        new OrderPage.Key(0, end));
   }
 
   private void requireLast(List<OrderRow> page, BackupManifest.Orders expected) throws IOException {

@@ -9,7 +9,7 @@ import toystore.node.replica.PeerReader;
  * leader has deleted the log entries that the replica needs next. The cost is proportional to what
  * the replica missed.
  */
-public final class OrderCatchUp implements MissedStateFetcher.Source<Long, OrderPage> {
+public final class OrderCatchUp implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
   public static final String PATH = "/missed";
 
   private final PeerReader peers;
@@ -18,13 +18,14 @@ public final class OrderCatchUp implements MissedStateFetcher.Source<Long, Order
     this.peers = peers;
   }
 
-  /** The response to a request for all orders from the given number on. */
-  public static byte[] page(OrderLog log, long from) {
-    return OrderPageCodec.encode(log.missedAfter(from - 1, MissedStateFetcher.PAGE_ROWS));
+  /** The response to a request for everything that follows what a replica has. */
+  public static byte[] page(OrderLog log, OrderPage.Key known) {
+    return OrderPageCodec.encode(log.missedAfter(known, MissedStateFetcher.PAGE_ROWS));
   }
 
   @Override
-  public OrderPage fetch(String member, Long afterNumber) throws IOException {
-    return OrderPageCodec.decode(peers.get(member, PATH + "?from=" + (afterNumber + 1)));
+  public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
+    String query = "?from=" + known.orders() + "&archived=" + known.archived();
+    return OrderPageCodec.decode(peers.get(member, PATH + query));
   }
 }

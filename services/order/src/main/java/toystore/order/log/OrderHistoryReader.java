@@ -26,9 +26,15 @@ public final class OrderHistoryReader {
     this.startedAtMs = startedAtMs;
   }
 
+  /**
+   * Reads the history of an order.
+   *
+   * @throws toystore.protocol.api.ApiException with status 410 if the order is archived
+   */
   public OrderHistory read(long number) {
     long orders = log.head().orders();
     OrderRow row = log.lookup().byNumber(number);
+    log.lookup().requireKept(number);
     if (row == null) {
       return new OrderHistory(node, orders, null, null, null, null);
     }

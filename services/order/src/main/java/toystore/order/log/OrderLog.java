@@ -8,20 +8,25 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
+import toystore.db.storage.DatabaseWork;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.order.archive.ArchiveTables;
+import toystore.order.archive.ArchivedRange;
+import toystore.protocol.message.ArchivedOrders;
 
 /**
  * The order log of one replica: consecutively numbered orders, and tombstones of holds to which no
  * order may refer. Entries are applied in memory and written to H2 later.
  */
 public final class OrderLog implements ReplicatedState {
+  private final Database database;
   private final WriteBehind<OrderRowChange> writer;
   private final OrderVerification verification;
   private final OrderStateMachine state;
-  private final MissedStateFetcher<Long, OrderPage> fetcher;
+  private final MissedStateFetcher<OrderPage.Key, OrderPage> fetcher;
   private final long ordersAtStart;
   private final FetchedOrders fetched = new FetchedOrders();
   private final LogClock clock = new LogClock();
@@ -36,7 +41,8 @@ public final class OrderLog implements ReplicatedState {
   public OrderLog(
       Database database,
       WriteBehind.FlushPolicy flushPolicy,
-      MissedStateFetcher.Source<Long, OrderPage> otherReplicas) {
+      MissedStateFetcher.Source<OrderPage.Key, OrderPage> otherReplicas) {
+    this.database = database;
     this.verification = new OrderVerification(database);
     verification.verifyNewest();
     this.writer = new WriteBehind<>(database, OrderTables::write, flushPolicy, this::persisted);
@@ -102,8 +108,8 @@ public final class OrderLog implements ReplicatedState {
    */
   @Override
   public LogPosition install(String member) throws IOException {
-    return fetcher.installAll(
-        member, state.prefix().orders() - 1, page -> installPage(member, page));
+    OrderPage.Key known = new OrderPage.Key(archived(), state.prefix().orders());
+    return fetcher.installAll(member, known, page -> installPage(member, page));
   }
 
   /**
@@ -119,8 +125,12 @@ public final class OrderLog implements ReplicatedState {
     return written;
   }
 
-  /** A page of the orders after this number, for a replica that missed them. */
-  OrderPage missedAfter(long number, int limit) {
+  /**
+   * The next page for a replica that missed orders. The replica first gets the archived orders that
+   * it lacks, and then the other orders.
+   */
+  OrderPage missedAfter(OrderPage.Key known, int limit) {
+    long number = known.orders() - 1;
     LogPosition position;
     OrderRowChange.Time time;
     long last;
@@ -135,10 +145,39 @@ public final class OrderLog implements ReplicatedState {
       tombstones = complete ? state.tombstones().all() : List.of();
     }
     // This read needs no lock, because these rows never change. The log can apply entries
-    // meanwhile.
+    // meanwhile. Such an entry can drop rows, so the check for archived orders comes afterwards.
     List<OrderRow> rows =
-        last == number ? List.of() : lookup().after(number, (int) (last - number));
-    return new OrderPage(position, time, complete, rows, tombstones);
+        last == number || archived() > known.archived()
+            ? List.of()
+            : lookup().after(number, (int) (last - number));
+    if (archived() <= known.archived()) {
+      OrderPage.Key next = new OrderPage.Key(known.archived(), last + 1);
+      return new OrderPage(position, time, complete, List.of(), rows, tombstones, next);
+    }
+    int maxRanges = Math.ceilDiv(limit, ArchivedOrders.MAX_DROPPED);
+    List<ArchivedRange> ranges =
+        readArchive(connection -> ArchiveTables.ranges(connection, known.archived(), maxRanges));
+    long end = ranges.isEmpty() ? known.archived() : ranges.getLast().end();
+    OrderPage.Key next = new OrderPage.Key(end, Math.max(end, known.orders()));
+    return new OrderPage(position, time, false, ranges, List.of(), List.of(), next);
+  }
+
+  /** The number of orders that were archived and dropped. */
+  public long archived() {
+    return state.archived().orders();
+  }
+
+  /** Describes the archived orders. Reads one row for each entry that has dropped orders. */
+  public ArchivedOrders archiveSummary() {
+    return archived() == 0 ? ArchivedOrders.NONE : readArchive(ArchiveTables::summary);
+  }
+
+  /** Reads the tables of archived orders after H2 has written all ranges that were applied. */
+  private <T> T readArchive(DatabaseWork<T> query) {
+    if (archived() > database.read(OrderTables::archived).orders()) {
+      var _ = writer.drain().join();
+    }
+    return database.read(query);
   }
 
   public OrderLookup lookup() {

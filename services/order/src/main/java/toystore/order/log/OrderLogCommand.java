@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.order.archive.PlacedOrder;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborValue;
@@ -139,6 +140,25 @@ public sealed interface OrderLogCommand extends CborValue {
     }
   }
 
+  /**
+   * Drops the orders from {@code first} up to {@code end}, exclusively, which an operator has
+   * archived. The command changes nothing unless exactly the orders before {@code first} were
+   * dropped earlier, and the last of the orders has the given running hash. The result is the
+   * number of all dropped orders.
+   *
+   * @param hash the running hash of this order in the archive, in lower-case hex
+   */
+  record Archive(long timeMs, long first, long end, String hash) implements OrderLogCommand {
+    @Override
+    public void write(CborWriter out) {
+      out.array(4).number(timeMs).number(first).number(end).text(hash);
+    }
+
+    private static Archive read(CborReader in) throws IOException {
+      return in.array(4, i -> new Archive(i.number(), i.number(), i.number(), i.text()));
+    }
+  }
+
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}
 
@@ -146,7 +166,7 @@ public sealed interface OrderLogCommand extends CborValue {
   record Numbered(long number) implements Outcome {}
 
   /** The log already contained an order with the order id of the entry. */
-  record Duplicate(OrderRow row) implements Outcome {}
+  record Duplicate(PlacedOrder row) implements Outcome {}
 
   /** The hold was released earlier, and no order can ever refer to it. */
   record Voided() implements Outcome {}
@@ -157,6 +177,7 @@ public sealed interface OrderLogCommand extends CborValue {
       case Prune prune -> 3;
       case Fence fence -> 4;
       case Resolve resolve -> 5;
+      case Archive archive -> 7;
     };
   }
 
@@ -180,6 +201,7 @@ public sealed interface OrderLogCommand extends CborValue {
           case 4 -> Fence::read;
           case 5 -> Resolve::read;
           case 6 -> Place::read;
+          case 7 -> Archive::read;
           default -> throw new IllegalArgumentException("unknown order command " + bytes[0]);
         };
     try {

@@ -1,77 +1,88 @@
 package toystore.order.log;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.node.replica.NewIdFilter;
+import toystore.order.archive.ArchiveTables;
+import toystore.order.archive.ArchivedRange;
+import toystore.order.archive.PlacedOrder;
+import toystore.protocol.api.ApiException;
 
 /**
  * Reads orders for any number of threads while the log applies entries. Each read first searches
  * the unwritten orders and then H2. If a row moves into H2 between the two searches, the read finds
- * the row twice. If the read searched H2 first, it could miss the row.
+ * the row twice. If the read searched H2 first, it could miss the row. For the same reason, a
+ * search by order id looks at the archived orders last.
  */
 public final class OrderLookup {
   private final Database database;
   private final UnwrittenOrders unwritten;
   private final NewIdFilter orderIds;
   private final LongSupplier orders;
+  private final LongSupplier archived;
 
   /**
    * Creates a lookup.
    *
    * @param orderIds the filter that recognises order ids which are certainly not in the log
    * @param orders how many orders have been applied
+   * @param archived how many orders have been archived. The number grows before H2 drops the rows
    */
   OrderLookup(
-      Database database, UnwrittenOrders unwritten, NewIdFilter orderIds, LongSupplier orders) {
+      Database database,
+      UnwrittenOrders unwritten,
+      NewIdFilter orderIds,
+      LongSupplier orders,
+      LongSupplier archived) {
     this.database = database;
     this.unwritten = unwritten;
     this.orderIds = orderIds;
     this.orders = orders;
+    this.archived = archived;
   }
 
-  @FunctionalInterface
-  private interface Query {
-    @Nullable OrderRow run(Connection connection) throws SQLException;
-  }
-
-  private record RowOrNull(@Nullable OrderRow row) {}
-
-  private @Nullable OrderRow inFile(Query query) {
-    return database.<RowOrNull>read(connection -> new RowOrNull(query.run(connection))).row();
-  }
-
+  /** Returns null if the order does not exist, or if H2 has dropped it. */
   public @Nullable OrderRow byNumber(long number) {
     OrderRow row = unwritten.byNumber(number);
     return row != null || number >= orders.getAsLong()
         ? row
-        : inFile(connection -> OrderTables.byNumber(connection, number));
+        : database.read(c -> Optional.ofNullable(OrderTables.byNumber(c, number))).orElse(null);
   }
 
-  @Nullable OrderRow byOrderId(UUID orderId) {
+  @Nullable PlacedOrder byOrderId(UUID orderId) {
     OrderRow row = unwritten.byOrderId(orderId);
-    return row != null ? row : inFile(connection -> OrderTables.byOrderId(connection, orderId));
+    return row != null ? row : database.read(c -> inFile(c, orderId)).orElse(null);
+  }
+
+  private Optional<PlacedOrder> inFile(Connection connection, UUID orderId) throws SQLException {
+    OrderRow row = OrderTables.byOrderId(connection, orderId);
+    return Optional.ofNullable(
+        row != null || archived.getAsLong() == 0
+            ? row
+            : ArchiveTables.byOrderId(connection, orderId));
   }
 
   /**
    * Finds the order with this id for the thread that applies the log, on the connection that is
    * reserved for that thread.
    */
-  @Nullable OrderRow byOrderIdForLog(UUID orderId) {
+  @Nullable PlacedOrder byOrderIdForLog(UUID orderId) {
     OrderRow row = unwritten.byOrderId(orderId);
     return row != null || orderIds.isNew(orderId)
         ? row
-        : database
-            .<RowOrNull>readForLog(c -> new RowOrNull(OrderTables.byOrderId(c, orderId)))
-            .row();
+        : database.readForLog(c -> inFile(c, orderId)).orElse(null);
   }
 
   /**
@@ -84,14 +95,68 @@ public final class OrderLookup {
     }
     Set<UUID> named = unwritten.withOrder(holds);
     named.addAll(database.readForLog(connection -> OrderTables.holdsWithOrder(connection, holds)));
+    if (archived.getAsLong() > 0) {
+      named.addAll(database.readForLog(c -> ArchiveTables.holdsWithOrder(c, holds)));
+    }
     return named;
   }
 
-  /** The orders after a number, at most {@code limit}, in ascending order and without gaps. */
+  /**
+   * The orders after a number, at most {@code limit}, in ascending order and without gaps. Archived
+   * orders can be missing at the beginning; {@link #requireKept} tells this afterwards.
+   */
   public List<OrderRow> after(long number, int limit) {
     List<OrderRow> newest = unwritten.after(number);
-    List<OrderRow> rows =
-        new ArrayList<>(database.read(connection -> OrderTables.after(connection, number, limit)));
+    return merged(database.read(c -> OrderTables.after(c, number, limit)), newest, number, limit);
+  }
+
+  /**
+   * Requires that an order is not archived. Call this method after reading the order, because the
+   * log can drop it at any time.
+   *
+   * @throws ApiException with status 410 if the order is archived
+   */
+  public void requireKept(long number) {
+    long firstKept = archived.getAsLong();
+    if (number < firstKept) {
+      throw ApiException.archived(number, firstKept);
+    }
+  }
+
+  /**
+   * Reduces the orders that follow a prefix to what remains of them in an archived range. Only the
+   * thread that applies the log may call this method. The orders are checked first, because damage
+   * could not be found later.
+   *
+   * @param count the number of orders, which must exist
+   * @throws DamagedFileException if the orders do not continue the prefix
+   */
+  ArchivedRange rangeForLog(LogPrefix before, int count) {
+    long number = before.orders() - 1;
+    List<OrderRow> newest = unwritten.after(number);
+    return database.readForLog(
+        connection -> {
+          List<OrderRow> rows =
+              merged(OrderTables.after(connection, number, count), newest, number, count);
+          try {
+            if (rows.size() < count) {
+              throw new IOException("an order before " + (before.orders() + count) + " is missing");
+            }
+            return ArchivedRange.of(
+                before.orders(),
+                before.hash().toString(),
+                rows.stream().map(OrderRow::logged).toList());
+          } catch (IOException e) {
+            // In this form, the database records the damage, so the next start rebuilds the file.
+            // An IOException among the causes would count as a failure of the disk instead.
+            throw new SQLException(new DamagedFileException(String.valueOf(e.getMessage())));
+          }
+        });
+  }
+
+  private static List<OrderRow> merged(
+      List<OrderRow> written, List<OrderRow> newest, long number, int limit) {
+    List<OrderRow> rows = new ArrayList<>(written);
     long last = rows.isEmpty() ? number : rows.getLast().number();
     for (OrderRow row : newest) {
       if (row.number() > last && rows.size() < limit) {
@@ -102,8 +167,8 @@ public final class OrderLookup {
   }
 
   /** The orders with these ids, by order id. */
-  public Map<UUID, OrderRow> existing(List<UUID> wanted) {
-    Map<UUID, OrderRow> found = new HashMap<>();
+  public Map<UUID, PlacedOrder> existing(List<UUID> wanted) {
+    Map<UUID, PlacedOrder> found = new HashMap<>();
     List<UUID> perhapsInFile = new ArrayList<>();
     for (UUID orderId : wanted) {
       OrderRow row = unwritten.byOrderId(orderId);
@@ -116,14 +181,11 @@ public final class OrderLookup {
     return perhapsInFile.isEmpty() ? found : addFromFile(found, perhapsInFile);
   }
 
-  private Map<UUID, OrderRow> addFromFile(Map<UUID, OrderRow> found, List<UUID> wanted) {
+  private Map<UUID, PlacedOrder> addFromFile(Map<UUID, PlacedOrder> found, List<UUID> wanted) {
     return database.read(
         connection -> {
           for (UUID orderId : wanted) {
-            OrderRow row = OrderTables.byOrderId(connection, orderId);
-            if (row != null) {
-              found.put(orderId, row);
-            }
+            inFile(connection, orderId).ifPresent(order -> found.put(orderId, order));
           }
           return found;
         });

@@ -2,6 +2,7 @@ package toystore.order.log;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.order.archive.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
 /**
@@ -17,7 +18,7 @@ public final class OrderNumbering {
     long nextNumber();
 
     /** The order with this id, or null. */
-    @Nullable OrderRow byOrderId(UUID orderId);
+    @Nullable PlacedOrder byOrderId(UUID orderId);
 
     /** Whether the log has decided that no order may ever refer to this hold. */
     boolean isTombstoned(UUID holdId);
@@ -33,13 +34,13 @@ public final class OrderNumbering {
   record Append(long number) implements Decision {}
 
   /** The entry changes nothing, because the log already contains its order id. */
-  record Repeat(OrderRow row) implements Decision {}
+  record Repeat(PlacedOrder row) implements Decision {}
 
   /** The entry changes nothing, because no order may refer to its hold any more. */
   record Refuse() implements Decision {}
 
   static Decision decide(LogView log, OrderLogCommand.Entry entry) {
-    OrderRow row = log.byOrderId(entry.orderId());
+    PlacedOrder row = log.byOrderId(entry.orderId());
     if (row != null) {
       return new Repeat(row);
     }
@@ -55,8 +56,8 @@ public final class OrderNumbering {
    * refer to the hold, so the hold needs a tombstone if this method returns false.
    */
   static boolean settles(LogView log, UUID holdId, UUID orderId) {
-    OrderRow row = log.byOrderId(orderId);
-    return row != null && row.holdId().equals(holdId);
+    PlacedOrder row = log.byOrderId(orderId);
+    return row != null && row.refersTo(holdId);
   }
 
   /** Whether the hold that was made for an entry has to be released after this outcome. */
@@ -65,13 +66,13 @@ public final class OrderNumbering {
       case OrderLogCommand.Numbered numbered -> false;
       // The log may contain the same entry twice. The order then refers to this hold, so the hold
       // must not be released.
-      case OrderLogCommand.Duplicate duplicate -> !duplicate.row().holdId().equals(holdId);
+      case OrderLogCommand.Duplicate duplicate -> !duplicate.row().refersTo(holdId);
       case OrderLogCommand.Voided voided -> true;
     };
   }
 
   /** The answer to a purchase whose order id the log already contains. */
-  public static PurchaseRequest.Answer replay(OrderRow row, PurchaseRequest purchase) {
+  public static PurchaseRequest.Answer replay(PlacedOrder row, PurchaseRequest purchase) {
     return row.matches(purchase.name(), purchase.quantity())
         ? new PurchaseRequest.Placed(row.number(), row.productVersion(), true)
         : new PurchaseRequest.OrderIdReused(row.number());

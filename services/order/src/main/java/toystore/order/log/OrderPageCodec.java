@@ -13,10 +13,17 @@ import java.util.List;
 import java.util.UUID;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.RunningHash;
+import toystore.order.archive.ArchivedRange;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborWriter;
 
-/** The binary form of an {@link OrderPage}: one version byte, then about 110 bytes for each row. */
+/**
+ * The binary form of an {@link OrderPage}: one version byte, then about 110 bytes for each row. A
+ * store without archived orders uses version 1, which older versions of the store can read.
+ */
 final class OrderPageCodec {
   private static final int VERSION = 1;
+  private static final int VERSION_WITH_ARCHIVE = 2;
   private static final int MAX_NAME_BYTES = 1_024;
 
   private OrderPageCodec() {}
@@ -24,7 +31,8 @@ final class OrderPageCodec {
   static byte[] encode(OrderPage page) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(128 * (page.rows().size() + 1));
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeByte(VERSION);
+      boolean withArchive = page.next().archived() > 0;
+      out.writeByte(withArchive ? VERSION_WITH_ARCHIVE : VERSION);
       out.writeLong(page.position().term());
       out.writeLong(page.position().index());
       out.writeLong(page.time().nowMs());
@@ -39,6 +47,11 @@ final class OrderPageCodec {
         writeUuid(out, tombstone.holdId());
         out.writeLong(tombstone.timeMs());
         out.writeLong(tombstone.logIndex());
+      }
+      if (withArchive) {
+        out.writeLong(page.next().archived());
+        out.writeLong(page.next().orders());
+        out.write(CborWriter.bytes(ranges -> ranges.list(page.ranges())));
       }
       out.flush();
       return bytes.toByteArray();
@@ -56,9 +69,12 @@ final class OrderPageCodec {
   static OrderPage decode(byte[] bytes) throws IOException {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int version = in.readByte();
-      if (version != VERSION) {
+      if (version != VERSION && version != VERSION_WITH_ARCHIVE) {
         throw new IOException(
-            "a page of missed orders has version " + version + ", this node reads " + VERSION);
+            "a page of missed orders has version "
+                + version
+                + ", this node reads up to "
+                + VERSION_WITH_ARCHIVE);
       }
       LogPosition position = new LogPosition(in.readLong(), in.readLong());
       OrderRowChange.Time time = new OrderRowChange.Time(in.readLong(), in.readLong());
@@ -73,10 +89,16 @@ final class OrderPageCodec {
       for (int i = 0; i < tombstoneCount; i++) {
         tombstones.add(new OrderRowChange.Tombstoned(readUuid(in), in.readLong(), in.readLong()));
       }
+      OrderPage.Key next = new OrderPage.Key(0, rows.isEmpty() ? 0 : rows.getLast().number() + 1);
+      List<ArchivedRange> ranges = List.of();
+      if (version == VERSION_WITH_ARCHIVE) {
+        next = new OrderPage.Key(in.readLong(), in.readLong());
+        ranges = CborReader.read(in.readAllBytes(), 0, cbor -> cbor.list(ArchivedRange::read));
+      }
       if (in.read() >= 0) {
         throw new IOException("a page of missed orders is damaged: bytes follow its end");
       }
-      return new OrderPage(position, time, complete, rows, tombstones);
+      return new OrderPage(position, time, complete, ranges, rows, tombstones, next);
     }
   }
 

@@ -77,6 +77,15 @@ public final class OrderProposer {
     return submit(new OrderLogCommand.Fence(timeMs()), timeout);
   }
 
+  /**
+   * Drops archived orders; see {@link OrderLogCommand.Archive}.
+   *
+   * @return the number of all dropped orders
+   */
+  public long archive(long first, long end, String hash) throws Exception {
+    return (Long) submit(new OrderLogCommand.Archive(timeMs(), first, end, hash), TIMEOUT).result();
+  }
+
   /** Deletes the tombstones that are older than the given time. */
   void prune(long beforeMs) throws Exception {
     var _ = submit(new OrderLogCommand.Prune(timeMs(), beforeMs), TIMEOUT);

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.UUID;
 import toystore.db.storage.RunningHash;
+import toystore.order.archive.PlacedOrder;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.LoggedOrder;
@@ -32,11 +33,16 @@ public record OrderRow(
     long productVersion,
     long placedAtMs,
     long logIndex,
-    Hash hash) {
+    Hash hash)
+    implements PlacedOrder {
 
   /** A hash that is compared by value. */
   public record Hash(byte[] bytes) {
     static final Hash START = new Hash(RunningHash.initial());
+
+    static Hash parse(String hex) {
+      return new Hash(HexFormat.of().parseHex(hex));
+    }
 
     @Override
     public boolean equals(Object other) {
@@ -85,7 +91,7 @@ public record OrderRow(
         row.productVersion(),
         row.placedAtMs(),
         row.logIndex(),
-        new Hash(HexFormat.of().parseHex(row.hash())));
+        Hash.parse(row.hash()));
   }
 
   /**
@@ -153,12 +159,13 @@ public record OrderRow(
     return new Hash(hasher.next(before.bytes(), bytes));
   }
 
-  /**
-   * Whether this order has the given product and quantity.
-   *
-   * @param wantedName the canonical name of the product
-   */
-  boolean matches(String wantedName, int wantedQuantity) {
+  @Override
+  public boolean refersTo(UUID hold) {
+    return holdId.equals(hold);
+  }
+
+  @Override
+  public boolean matches(String wantedName, int wantedQuantity) {
     return canonicalName().equals(wantedName) && quantity == wantedQuantity;
   }
 

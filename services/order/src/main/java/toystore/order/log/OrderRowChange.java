@@ -2,11 +2,22 @@ package toystore.order.log;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.order.archive.ArchivedOrder;
+import toystore.order.archive.ArchivedRange;
 
 /** A change of a row that is to be written to H2. */
 sealed interface OrderRowChange {
   /** A new order. */
   record Placed(OrderRow row) implements OrderRowChange {}
+
+  /**
+   * What remains of a dropped order. Each order is a change of its own, so that the limit for
+   * pending changes also limits the memory for these orders.
+   */
+  record Remains(ArchivedOrder order) implements OrderRowChange {}
+
+  /** The orders of this range are dropped. */
+  record Dropped(ArchivedRange range) implements OrderRowChange {}
 
   /**
    * A new tombstone: no order may ever refer to this hold.

@@ -11,12 +11,15 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.RunningHash;
 import toystore.node.replica.NewIdFilter;
+import toystore.order.archive.ArchivedRange;
+import toystore.order.archive.PlacedOrder;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.Hold;
 
 /**
  * Applies the commands of the order log in memory and collects the changes of rows that they make.
- * The lock of {@link OrderLog} guards this class, except for {@link #prefix}, {@link #logTimeMs}
- * and {@link #lookup}.
+ * The lock of {@link OrderLog} guards this class, except for {@link #prefix}, {@link #archived},
+ * {@link #logTimeMs} and {@link #lookup}.
  */
 final class OrderStateMachine implements OrderNumbering.LogView {
   /**
@@ -25,6 +28,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    */
   private static final int RECENT_IDS = 16_384;
 
+  private final Database database;
   private final UnwrittenOrders unwritten = new UnwrittenOrders();
   private final NewIdFilter orderIds;
   private final OrderLookup lookup;
@@ -34,6 +38,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
 
   private LogPosition applied;
   private volatile LogPrefix prefix;
+  private volatile LogPrefix archived;
   private volatile long logTimeMs;
 
   /**
@@ -43,18 +48,21 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    */
   OrderStateMachine(Database database, LogPosition applied) {
     this.applied = applied;
-    this.orderIds = NewIdFilter.beyond(NewIdFilter.in(database, "orders", "order_id"), RECENT_IDS);
+    this.database = database;
+    this.archived = database.readForLog(OrderTables::archived);
+    NewIdFilter.DescendingIds ids = NewIdFilter.in(database, "orders", "order_id");
+    if (archived.orders() > 0) {
+      ids = ids.and(NewIdFilter.in(database, "archived_orders", "order_id"));
+    }
+    this.orderIds = NewIdFilter.beyond(ids, RECENT_IDS);
     OrderRowChange.Time time = database.readForLog(OrderTables::time);
     this.logTimeMs = time.nowMs();
     this.tombstones = new Tombstones(database, time.prunedBeforeMs());
     this.terms = new LogTerms(database);
-    this.prefix =
-        database.readForLog(
-            connection -> {
-              OrderRow last = OrderTables.last(connection);
-              return last == null ? LogPrefix.EMPTY : LogPrefix.upTo(last);
-            });
-    this.lookup = new OrderLookup(database, unwritten, orderIds, () -> prefix.orders());
+    this.prefix = database.readForLog(OrderTables::all);
+    this.lookup =
+        new OrderLookup(
+            database, unwritten, orderIds, () -> prefix.orders(), () -> archived.orders());
   }
 
   OrderLookup lookup() {
@@ -63,6 +71,11 @@ final class OrderStateMachine implements OrderNumbering.LogView {
 
   LogPrefix prefix() {
     return prefix;
+  }
+
+  /** The orders that were archived and dropped. */
+  LogPrefix archived() {
+    return archived;
   }
 
   LogPosition applied() {
@@ -118,6 +131,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           case OrderLogCommand.Resolve resolve -> resolve(resolve, position, changes);
           case OrderLogCommand.Prune prune -> prune(prune, changes);
           case OrderLogCommand.Fence fence -> prefix.orders();
+          case OrderLogCommand.Archive archive -> archive(archive, changes);
         };
     // Write the time even if no row changed. Later rows can contain this time, so a replica must
     // still know it after a restart to write the same rows as the other replicas.
@@ -169,7 +183,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
       if (orderId == null
           ? named.contains(holdId)
           : OrderNumbering.settles(this, holdId, orderId)) {
-        OrderRow row = orderId == null ? null : byOrderId(orderId);
+        PlacedOrder row = orderId == null ? null : byOrderId(orderId);
         settled.add(new Hold.Settled(holdId, row == null ? Hold.Settled.UNKNOWN : row.number()));
       } else {
         released.add(holdId);
@@ -194,13 +208,37 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     return tombstones.prunedBeforeMs();
   }
 
+  private Long archive(OrderLogCommand.Archive archive, List<OrderRowChange> changes) {
+    long count = archive.end() - archive.first();
+    if (archive.first() == archived.orders()
+        && archive.end() < prefix.orders()
+        && count > 0
+        && count <= ArchivedOrders.MAX_DROPPED) {
+      ArchivedRange range = lookup.rangeForLog(archived, (int) count);
+      if (range.hash().equals(archive.hash())) {
+        drop(range, changes);
+        archived = LogPrefix.upTo(range);
+      }
+    }
+    return archived.orders();
+  }
+
+  private void drop(ArchivedRange range, List<OrderRowChange> changes) {
+    if (range.first() == 0) {
+      // Readers use the tables as soon as an order counts as archived.
+      var _ = database.write(OrderTables.MIGRATIONS::applyAll).join();
+    }
+    range.orders().forEach(order -> changes.add(new OrderRowChange.Remains(order)));
+    changes.add(new OrderRowChange.Dropped(range));
+  }
+
   @Override
   public long nextNumber() {
     return prefix.orders();
   }
 
   @Override
-  public @Nullable OrderRow byOrderId(UUID orderId) {
+  public @Nullable PlacedOrder byOrderId(UUID orderId) {
     return lookup.byOrderIdForLog(orderId);
   }
 
@@ -215,13 +253,15 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   }
 
   /**
-   * Checks that a page continues this log.
+   * Checks that a page continues this log. If this method returns, the caller must install the
+   * page.
    *
    * @throws IOException if the page does not continue this log
    */
   OrderPageInstall prepare(OrderPage page) throws IOException {
     List<OrderRowChange> changes = new ArrayList<>(page.rows().size() + 1);
-    LogPrefix after = prefix;
+    LogPrefix dropped = prepareRanges(page.ranges(), changes);
+    LogPrefix after = prefix.orLonger(dropped);
     for (OrderRow row : page.rows()) {
       // This replica continued to apply entries while it fetched the page, so it may already have
       // some of the rows.
@@ -244,7 +284,32 @@ final class OrderStateMachine implements OrderNumbering.LogView {
               Math.max(logTimeMs, page.time().nowMs()),
               Math.max(tombstones.prunedBeforeMs(), page.time().prunedBeforeMs())));
     }
+    // Readers must know that an order is archived before H2 drops its row.
+    archived = dropped;
     return new OrderPageInstall(page, after, position, changes);
+  }
+
+  /** Returns the archived orders after the installation of these ranges. */
+  private LogPrefix prepareRanges(List<ArchivedRange> ranges, List<OrderRowChange> changes)
+      throws IOException {
+    LogPrefix dropped = archived;
+    for (ArchivedRange range : ranges) {
+      if (range.end() > dropped.orders()) {
+        OrderRow own = lookup.byNumber(range.end() - 1);
+        if (range.first() != dropped.orders()
+            || !range.isIntact()
+            || (own != null && !own.hash().toString().equals(range.hash()))) {
+          throw new IOException(
+              "the archived orders from "
+                  + range.first()
+                  + " on do not continue this replica's log");
+        }
+        range.orders().forEach(order -> orderIds.add(order.orderId()));
+        drop(range, changes);
+        dropped = LogPrefix.upTo(range);
+      }
+    }
+    return dropped;
   }
 
   /**

@@ -12,14 +12,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Migrations;
+import toystore.order.archive.ArchiveTables;
+import toystore.order.archive.ArchivedOrder;
+import toystore.order.archive.ArchivedRange;
 
 /** The SQL of the order log. */
 public final class OrderTables {
+  /** The last script runs when the first orders are archived. */
   public static final Migrations MIGRATIONS =
       new Migrations(
           OrderTables.class,
-          List.of("V1__order_log.sql", "V2__holds_by_order.sql", "V3__log_terms.sql"));
+          List.of(
+              "V1__order_log.sql",
+              "V2__holds_by_order.sql",
+              "V3__log_terms.sql",
+              "V4__archive.sql"),
+          3);
 
   /** The largest number of Raft terms that a replica remembers. */
   static final int MAX_TERMS = 1_000;
@@ -37,6 +47,8 @@ public final class OrderTables {
    */
   static void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
     OrderRowChange.Time time = null;
+    List<ArchivedOrder> remains = new ArrayList<>();
+    List<ArchivedRange> dropped = new ArrayList<>();
     try (PreparedStatement order =
             transaction.prepareStatement(
                 "INSERT INTO orders(" + OrderRow.COLUMNS + ") VALUES (?,?,?,?,?,?,?,?,?,?)");
@@ -51,12 +63,21 @@ public final class OrderTables {
             tombstone.setLong(3, t.logIndex());
             tombstone.addBatch();
           }
+          case OrderRowChange.Remains r -> remains.add(r.order());
+          case OrderRowChange.Dropped d -> dropped.add(d.range());
           case OrderRowChange.Time latest -> time = latest;
           case OrderRowChange.TermStarted term -> writeTerm(transaction, term);
         }
       }
       order.executeBatch();
       tombstone.executeBatch();
+    }
+    // The same transaction may have inserted the rows that are dropped, so this step comes later.
+    if (!dropped.isEmpty()) {
+      ArchiveTables.writeOrders(transaction, remains);
+      for (ArchivedRange range : dropped) {
+        ArchiveTables.writeRange(transaction, range);
+      }
     }
     if (time != null) {
       writeTime(transaction, time);
@@ -149,6 +170,35 @@ public final class OrderTables {
     return tombstones;
   }
 
+  /** The archived orders of the file. */
+  static LogPrefix archived(Connection connection) throws SQLException {
+    if (!MIGRATIONS.areAllApplied(connection)) {
+      return LogPrefix.EMPTY;
+    }
+    try (PreparedStatement select =
+            connection.prepareStatement(
+                "SELECT end_number, hash FROM archived_ranges ORDER BY end_number DESC LIMIT 1");
+        ResultSet rows = select.executeQuery()) {
+      return rows.next()
+          ? new LogPrefix(rows.getLong(1), hash(rows.getString(2)))
+          : LogPrefix.EMPTY;
+    }
+  }
+
+  private static OrderRow.Hash hash(String hex) {
+    try {
+      return OrderRow.Hash.parse(hex);
+    } catch (IllegalArgumentException e) {
+      throw new DamagedFileException("the hash of the archived orders is unreadable", e);
+    }
+  }
+
+  /** All orders of the file, archived or not. */
+  static LogPrefix all(Connection connection) throws SQLException {
+    OrderRow last = last(connection);
+    return last == null ? archived(connection) : LogPrefix.upTo(last);
+  }
+
   static @Nullable OrderRow last(Connection connection) throws SQLException {
     return one(connection, SELECT + "ORDER BY number DESC LIMIT 1", null);
   }
@@ -208,7 +258,7 @@ public final class OrderTables {
         connection.prepareStatement(SELECT + "WHERE number > ? ORDER BY number LIMIT ?")) {
       select.setLong(1, number);
       select.setInt(2, limit);
-      return all(select);
+      return rows(select);
     }
   }
 
@@ -219,11 +269,11 @@ public final class OrderTables {
     try (PreparedStatement select =
         connection.prepareStatement(SELECT + "WHERE order_id = ANY(?)")) {
       select.setObject(1, orderIds);
-      return all(select);
+      return rows(select);
     }
   }
 
-  private static List<OrderRow> all(PreparedStatement select) throws SQLException {
+  private static List<OrderRow> rows(PreparedStatement select) throws SQLException {
     List<OrderRow> found = new ArrayList<>();
     try (ResultSet rows = select.executeQuery()) {
       while (rows.next()) {

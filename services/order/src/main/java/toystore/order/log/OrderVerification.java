@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.RunningHash;
+import toystore.order.archive.ArchiveTables;
+import toystore.order.archive.ArchivedRange;
 
 /**
  * Checks the rows of the order log against their running hash: the newest rows at each start, and
@@ -53,7 +55,8 @@ public final class OrderVerification {
   }
 
   /**
-   * Checks the next rows of a scrub, including their entries in the index of order ids.
+   * Checks the next rows of a scrub, including their entries in the index of order ids. Archived
+   * orders are checked in whole ranges.
    *
    * @return the part of the log that the scrub has checked so far; equal to {@code from} if no
    *     further rows exist
@@ -61,7 +64,34 @@ public final class OrderVerification {
    *     message contains the number of the first such row
    */
   LogPrefix scrub(LogPrefix from, int rows) {
-    return database.read(connection -> verify(connection, from, rows, true));
+    // Without a snapshot, orders that are archived during this step would seem to be missing.
+    return database.readSnapshot(
+        connection -> {
+          long archived = OrderTables.archived(connection).orders();
+          LogPrefix reached = from;
+          while (reached.orders() < archived && reached.orders() - from.orders() < rows) {
+            reached = verifyRange(connection, reached.orders());
+          }
+          return verify(connection, reached, (int) (rows - reached.orders() + from.orders()), true);
+        });
+  }
+
+  /** Checks the archived range that contains an order. */
+  private static LogPrefix verifyRange(Connection connection, long number) throws SQLException {
+    ArchivedRange range = ArchiveTables.ranges(connection, number, 1).getFirst();
+    if (range.first() > number || range.end() <= number || !range.isIntact()) {
+      throw new DamagedFileException(
+          "the archived orders from "
+              + number
+              + " on do not match their checksum: the file is damaged");
+    }
+    if (!ArchiveTables.isIndexed(connection, range)) {
+      throw new DamagedFileException(
+          "the index of order ids lacks an archived order from "
+              + number
+              + " on: the file is damaged");
+    }
+    return LogPrefix.upTo(range);
   }
 
   /** How far the scrub was when {@link #markScrubbed} was last called. */
@@ -108,9 +138,8 @@ public final class OrderVerification {
    * maxRows}.
    */
   static LogPrefix start(Connection connection, int maxRows) throws SQLException {
-    LogPrefix verified = verifiedAtStart(connection);
-    OrderRow last = OrderTables.last(connection);
-    long end = last == null ? 0 : last.number() + 1;
+    LogPrefix verified = verifiedAtStart(connection).orLonger(OrderTables.archived(connection));
+    long end = OrderTables.all(connection).orders();
     if (verified.orders() > end) {
       throw new DamagedFileException(
           "order " + (verified.orders() - 1) + " is missing; the last is " + (end - 1));

@@ -54,7 +54,7 @@ class OrderLogTest {
   /** A flush interval longer than any test: rows are written only when a test requests it. */
   private static final Duration NEVER = Duration.ofHours(1);
 
-  private static final MissedStateFetcher.Source<Long, OrderPage> NO_OTHER_REPLICA =
+  private static final MissedStateFetcher.Source<OrderPage.Key, OrderPage> NO_OTHER_REPLICA =
       (leader, after) -> {
         throw new IOException("there is no other replica");
       };
@@ -70,7 +70,10 @@ class OrderLogTest {
     private final List<Throwable> fatal;
     private long index;
 
-    Open(Path file, Duration interval, MissedStateFetcher.Source<Long, OrderPage> otherReplicas) {
+    Open(
+        Path file,
+        Duration interval,
+        MissedStateFetcher.Source<OrderPage.Key, OrderPage> otherReplicas) {
       List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
       fatal = failures;
       database =
@@ -153,7 +156,9 @@ class OrderLogTest {
   }
 
   private Open open(
-      String name, Duration interval, MissedStateFetcher.Source<Long, OrderPage> otherReplicas) {
+      String name,
+      Duration interval,
+      MissedStateFetcher.Source<OrderPage.Key, OrderPage> otherReplicas) {
     Open fresh = new Open(directory.resolve(name), interval, otherReplicas);
     opened.add(fresh);
     return fresh;
@@ -612,7 +617,7 @@ class OrderLogTest {
     for (int i = 0; i < 3; i++) {
       orders().placeOne(fresh());
     }
-    MissedStateFetcher.Source<Long, OrderPage> missed =
+    MissedStateFetcher.Source<OrderPage.Key, OrderPage> missed =
         (leader, after) -> orders().log.missedAfter(after, 1_000);
     Open behind = open("behind", NEVER, missed);
     behind.log.install("order-3");
@@ -628,18 +633,17 @@ class OrderLogTest {
    * Returns pages of ten orders of another replica. A request fails if its first order has the
    * number {@code failFrom} or a higher one.
    */
-  private final class FailingPages implements MissedStateFetcher.Source<Long, OrderPage> {
+  private final class FailingPages implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
     final List<Long> requested = new ArrayList<>();
     long failFrom = Long.MAX_VALUE;
 
     @Override
-    public OrderPage fetch(String member, Long afterNumber) throws IOException {
-      requested.add(afterNumber + 1);
-      if (afterNumber + 1 >= failFrom) {
+    public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
+      requested.add(known.orders());
+      if (known.orders() >= failFrom) {
         throw new IOException("planted");
       }
-      return OrderPageCodec.decode(
-          OrderPageCodec.encode(orders().log.missedAfter(afterNumber, 10)));
+      return OrderPageCodec.decode(OrderPageCodec.encode(orders().log.missedAfter(known, 10)));
     }
   }
 
@@ -740,7 +744,7 @@ class OrderLogTest {
   @DisplayName("A damaged page of missed orders is rejected")
   void rejectsADamagedPage() {
     orders().place(fresh(), fresh());
-    byte[] page = OrderCatchUp.page(orders().log, 0);
+    byte[] page = OrderCatchUp.page(orders().log, new OrderPage.Key(0, 0));
 
     assertThatThrownBy(() -> OrderPageCodec.decode(Arrays.copyOf(page, page.length - 3)))
         .isInstanceOf(IOException.class);

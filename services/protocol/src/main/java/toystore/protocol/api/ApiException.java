@@ -56,6 +56,16 @@ public final class ApiException extends RuntimeException {
         new ApiProblem(410, "the product '" + name + "' is no longer sold", name, null));
   }
 
+  /**
+   * The error for an order that the store no longer has.
+   *
+   * @param firstKept the number of the first order that the store has
+   */
+  public static ApiException archived(long number, long firstKept) {
+    return new ApiException(
+        410, "order " + number + " is archived; the first order in the store is " + firstKept);
+  }
+
   public static ApiException unavailable(String message) {
     return new ApiException(503, message);
   }

@@ -74,6 +74,18 @@ public final class ApiPaths {
    */
   public static final String LOG = "/log";
 
+  /**
+   * The path at which every order replica describes its archived orders, and at which the order
+   * leader drops further orders that an operator has archived.
+   */
+  public static final String ARCHIVE = "/archive";
+
+  /**
+   * The path at which the catalog leader returns the order number below which its stock accounts
+   * for all orders.
+   */
+  public static final String ACCOUNTED_ORDERS = "/accounted-orders";
+
   /** The path below which the order leader returns the origin of one order. */
   public static final String ORIGINS = "/origins";
 

@@ -71,6 +71,13 @@ public final class BackupFiles {
     return new OrderFileReader(directory, manifest.orders().files());
   }
 
+  /** Opens the files whose first order has at least this number. */
+  public OrderFileReader ordersFrom(long first) {
+    return new OrderFileReader(
+        directory,
+        manifest.orders().files().stream().filter(file -> file.first() >= first).toList());
+  }
+
   /**
    * The products in the order of listings. No piece is held: each piece is on hand or sold.
    *
