@@ -105,7 +105,13 @@ public final class CatalogMain {
     node.serve(
         replica.withMemberRoutes(
             new CatalogRoutes(
-                    replica, service, opening, publisher, sessions, config.http().requestDeadline())
+                    replica,
+                    service,
+                    opening,
+                    comparison,
+                    publisher,
+                    sessions,
+                    config.http().requestDeadline())
                 .routes()),
         () -> {
           NodeStatus status =

@@ -45,6 +45,7 @@ final class CatalogRoutes {
   private final Replica<CatalogState> replica;
   private final CatalogService service;
   private final CatalogOpening opening;
+  private final OrderComparison comparison;
   private final ChangePublisher publisher;
   private final CacheSessions sessions;
   private final Duration timeout;
@@ -54,12 +55,14 @@ final class CatalogRoutes {
       Replica<CatalogState> replica,
       CatalogService service,
       CatalogOpening opening,
+      OrderComparison comparison,
       ChangePublisher publisher,
       CacheSessions sessions,
       Duration timeout) {
     this.replica = replica;
     this.service = service;
     this.opening = opening;
+    this.comparison = comparison;
     this.publisher = publisher;
     this.sessions = sessions;
     this.timeout = timeout;
@@ -105,8 +108,14 @@ final class CatalogRoutes {
         .post(ApiPaths.FENCE, replica.readGuard().leaderOnly(this::fence))
         .get(ApiPaths.FENCED_STOCK, this::fencedStock)
         .get(ApiPaths.PRODUCT_CHANGES, replica.readGuard().leaderOnly(this::productChanges))
+        .get(
+            Access.NODE, ApiPaths.ACCOUNTED_ORDERS, replica.readGuard().leaderOnly(this::accounted))
         .get(Access.NODE, CatalogCatchUp.CHANGES_PATH, this::missedChanges)
         .get(Access.NODE, CatalogCatchUp.PATH, this::missedState);
+  }
+
+  private void accounted(ServerRequest request, ServerResponse response) throws Exception {
+    ApiResponses.sendJson(request, response, comparison.storeAccounted());
   }
 
   private Hold.Answers holds(Hold.Batch batch) throws Exception {

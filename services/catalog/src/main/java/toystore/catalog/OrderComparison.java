@@ -29,6 +29,7 @@ final class OrderComparison implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(OrderComparison.class.getName());
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(9);
   private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration PAUSE_IF_ARCHIVED = Duration.ofSeconds(10);
 
   /**
    * An order leader always decides fewer purchases than this at the same time, because each front
@@ -94,6 +95,9 @@ final class OrderComparison implements LeadershipListener {
           }
         } catch (InterruptedException e) {
           throw e;
+        } catch (OrdersArchivedException e) {
+          LOG.log(Level.ERROR, e.getMessage());
+          Thread.sleep(PAUSE_IF_ARCHIVED);
         } catch (Exception e) {
           CatalogProposer.logUnlessDeposed("comparing the stock with the order log", e);
           Thread.sleep(PAUSE);
@@ -116,6 +120,18 @@ final class OrderComparison implements LeadershipListener {
       remember();
     }
     lastBelow = accounted.below();
+  }
+
+  /**
+   * Returns a number below which no later comparison of this catalog needs any order, so that these
+   * orders can be archived.
+   *
+   * @throws toystore.protocol.api.ApiException with status 503 if a comparison is not complete
+   */
+  long storeAccounted() throws Exception {
+    accounted.awaitCompared(Duration.ZERO);
+    remember();
+    return state.ordersBelow();
   }
 
   private synchronized void accountForMissing() throws Exception {
@@ -179,10 +195,23 @@ final class OrderComparison implements LeadershipListener {
   }
 
   /** Stores the number of the first order that the next comparison must fetch. */
-  private void remember() throws Exception {
+  private synchronized void remember() throws Exception {
     long below = accounted.below();
     if (state.ordersBelow() != below) {
       service.account(List.of(), below);
+    }
+  }
+
+  /** The order log no longer contains orders that the stock may lack. */
+  private static final class OrdersArchivedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    OrdersArchivedException(long from) {
+      super(
+          "the stock does not account for order "
+              + from
+              + ", which is archived, so the catalog sells nothing. Restore the catalog from the"
+              + " archive or from a newer backup: toyctl backup restore --catalog");
     }
   }
 
@@ -192,6 +221,9 @@ final class OrderComparison implements LeadershipListener {
             ApiPaths.ORDERS_SINCE,
             MessageCodec.toCbor(new OrdersSince(from)),
             Deadline.in(REQUEST_TIMEOUT));
+    if (reply.status() == 410) {
+      throw new OrdersArchivedException(from);
+    }
     if (!reply.ok()) {
       throw new IOException("the order leader responded with status " + reply.status());
     }

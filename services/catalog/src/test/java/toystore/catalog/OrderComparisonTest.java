@@ -1,6 +1,7 @@
 package toystore.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -299,6 +300,21 @@ class OrderComparisonTest {
     assertExact();
     compare();
     assertThat(calls).hasValue(1);
+  }
+
+  @Test
+  @DisplayName("Only orders that no later comparison needs may be archived")
+  void storesWhichOrdersMayBeArchived() throws Exception {
+    OrderComparison tested = Objects.requireNonNull(comparison);
+    sell(10, 3, true);
+    assertThat(tested.storeAccounted()).isEqualTo(7);
+
+    // A batch that is late carries an outdated number.
+    tested.leadershipEnded();
+    var _ = service().hold(new Hold.Batch(List.of(), Hold.Report.NONE));
+
+    assertThat(state().ordersBelow()).isEqualTo(7);
+    assertThatThrownBy(tested::storeAccounted).hasMessageContaining("not yet compared");
   }
 
   @Test

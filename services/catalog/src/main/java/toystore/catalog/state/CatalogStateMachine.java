@@ -220,9 +220,9 @@ final class CatalogStateMachine {
   private CatalogCommand.Result change(
       CatalogCommand.Change change, LogPosition position, List<CatalogRowChange> changes) {
     CommandInventory inventory = inventory(position, changes);
-    // The number decreases if the leader has noticed that the order log contains fewer orders than
-    // the stock accounts for.
-    ordersBelow = change.ordersBelow();
+    // A batch can carry an outdated number. The orders after this number may already be archived,
+    // and the next comparison could not read them. So only the command Account lowers the number.
+    ordersBelow = Math.max(ordersBelow, change.ordersBelow());
     // Apply the outcomes first: a new hold in the same command may need the stock of a released
     // hold.
     Set<UUID> unknown = new HashSet<>();

@@ -1033,11 +1033,11 @@ class CatalogStateTest {
   }
 
   @Test
-  @DisplayName("ordersBelow can decrease, and keeps the lower value after a restart")
+  @DisplayName("Only Account lowers ordersBelow, which keeps the lower value after a restart")
   void theNumberOfAccountedOrdersCanGoDown() {
     for (long below : new long[] {9, 4}) {
       catalog().apply(new CatalogCommand.Change(NOW, List.of(), Hold.Outcomes.NONE, below));
-      assertThat(reopen().state.ordersBelow()).isEqualTo(below);
+      assertThat(reopen().state.ordersBelow()).isEqualTo(9);
     }
     catalog().apply(new CatalogCommand.Account(NOW, List.of(), 3));
     assertThat(reopen().state.ordersBelow()).isEqualTo(3);
