@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ProductCache;
 import toystore.node.access.Access;
@@ -24,6 +27,8 @@ import toystore.tls.PeerRole;
 final class FrontendRoutes {
   /** The maximum number of orders in a page, which bounds the heap that one response occupies. */
   private static final int MAX_ORDERS = 1_000;
+
+  private static final Pattern FIRST_ORDER = Pattern.compile("\\{\"number\":(\\d+),");
 
   private final ProductReader products;
   private final PurchaseRoute purchases;
@@ -94,15 +99,23 @@ final class FrontendRoutes {
     }
     long after = RequestParameters.after(request);
     int limit = RequestParameters.limit(request, MAX_ORDERS);
-    NodeReply reply = orders.get(ApiPaths.ORDERS + "?after=" + after + "&limit=" + limit);
+    // Without a position, a replica begins with the first order that is not archived.
+    NodeReply reply =
+        orders.get(ApiPaths.ORDERS + "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
     // The numbers of orders have no gaps, so the last order of a full page has this number.
-    long last = after + limit;
+    long last = firstOrder(reply.body()) + limit - 1;
     if (endsWithOrder(reply.body(), last)) {
       response.header(
           HeaderNames.LINK,
           "<" + ApiPaths.ORDERS + "?after=" + last + "&limit=" + limit + ">; rel=\"next\"");
     }
     send(request, response, reply);
+  }
+
+  /** The number of the first order in a page, or 0 if there is none. */
+  private static long firstOrder(byte[] page) {
+    Matcher first = FIRST_ORDER.matcher(new String(page, 0, Math.min(page.length, 64), ISO_8859_1));
+    return first.find() ? Long.parseLong(first.group(1)) : 0;
   }
 
   /** Whether the last order in a page has this number. */
@@ -114,10 +127,9 @@ final class FrontendRoutes {
   }
 
   /** Sends the response of an order replica, and a tag for conditional requests. */
-  private static void send(ServerRequest request, ServerResponse response, NodeReply reply) {
-    if (!reply.ok()) {
-      throw ApiException.unavailable("an order replica answered " + reply.status());
-    }
+  private static void send(ServerRequest request, ServerResponse response, NodeReply reply)
+      throws IOException {
+    OrderReader.requireOk(reply);
     response.header(HeaderNames.ETAG, ContentTag.of(reply.body()));
     ApiResponses.sendEncoded(request, response, reply.body());
   }

@@ -60,9 +60,7 @@ final class OrderOriginRoute implements Handler {
         RequestParameters.number("order number", request.path().pathParameters().get("number"));
     // LeaderClient sends purchases to the node that answered last, so only the leader may answer.
     NodeReply reply = orders.call(ApiPaths.ORIGINS + "/" + number, null, Deadline.in(timeout));
-    if (!reply.ok()) {
-      throw ApiException.unavailable("the order leader answered " + reply.status());
-    }
+    OrderReader.requireOk(reply);
     OrderHistory history = Json.mapper().readValue(reply.body(), OrderHistory.class);
     LoggedOrder order = history.order();
     if (order == null) {

@@ -14,6 +14,7 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 
 /**
@@ -38,6 +39,22 @@ final class OrderReader {
     this.caller = caller;
     this.settings = settings;
     this.timeout = settings.get().http().requestDeadline();
+  }
+
+  /**
+   * Requires that an order replica has answered with status 200.
+   *
+   * @throws ApiException with status 410 if the request concerns an archived order, and otherwise
+   *     with status 503
+   */
+  static void requireOk(NodeReply reply) throws IOException {
+    if (reply.status() == 410) {
+      throw new ApiException(
+          410, Json.mapper().readTree(reply.body()).at("/error/message").asText());
+    }
+    if (!reply.ok()) {
+      throw ApiException.unavailable("an order replica answered " + reply.status());
+    }
   }
 
   /**

@@ -66,9 +66,7 @@ final class StoreReader implements StreamSources {
   @Override
   public byte[] orders(String query) throws Exception {
     NodeReply reply = orders.get(ApiPaths.ORDERS + query);
-    if (!reply.ok()) {
-      throw new IOException("an order replica answered " + reply.status());
-    }
+    OrderReader.requireOk(reply);
     return reply.body();
   }
 

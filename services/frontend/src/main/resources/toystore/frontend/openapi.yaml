@@ -293,7 +293,9 @@ paths:
       parameters:
         - name: after
           in: query
-          description: The number of the last order before the page. Without it, the first page.
+          description: |
+            The number of the last order before the page. Without it, or with -1, the page begins
+            with the first order that is not archived.
           schema: {type: integer, minimum: -1}
           example: 99
         - name: limit
@@ -329,6 +331,7 @@ paths:
                     items: {$ref: "#/components/schemas/Order"}
         "304": {$ref: "#/components/responses/NotModified"}
         "400": {$ref: "#/components/responses/Invalid"}
+        "410": {$ref: "#/components/responses/Archived"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -357,6 +360,7 @@ paths:
         "304": {$ref: "#/components/responses/NotModified"}
         "400": {$ref: "#/components/responses/Invalid"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "410": {$ref: "#/components/responses/Archived"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -392,6 +396,7 @@ paths:
                         type: [string, "null"]
         "400": {$ref: "#/components/responses/Invalid"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "410": {$ref: "#/components/responses/Archived"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -456,8 +461,8 @@ paths:
         - name: after
           in: query
           description: |
-            The number of the last order that the client has, or -1 for all orders. Without it, the
-            stream begins with the next new order.
+            The number of the last order that the client has, or -1 for all orders that are not
+            archived. Without it, the stream begins with the next new order.
           schema: {type: integer, minimum: -1}
         - name: Last-Event-ID
           in: header
@@ -467,6 +472,7 @@ paths:
         "200": {$ref: "#/components/responses/Events"}
         "400": {$ref: "#/components/responses/Invalid"}
         "406": {$ref: "#/components/responses/NotAcceptable"}
+        "410": {$ref: "#/components/responses/Archived"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -631,6 +637,18 @@ components:
           schema: {$ref: "#/components/schemas/Error"}
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
+    Archived:
+      description: |
+        An operator has archived the order, or the first order that the request asks for. The
+        message names the first order that the store still has.
+      headers:
+        Vary: {$ref: "#/components/headers/VaryByAccept"}
+        X-Request-Id: {$ref: "#/components/headers/RequestId"}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Error"}
+        application/problem+json:
+          schema: {$ref: "#/components/schemas/Problem"}
     TooLarge:
       description: The body is longer than 64 KiB.
       headers:
@@ -698,7 +716,8 @@ components:
           schema: {$ref: "#/components/schemas/Problem"}
     Events:
       description: |
-        Server-sent events. The stream ends only if the client is too slow or the front end stops.
+        Server-sent events. The stream ends only if the client is too slow, if its next order is
+        archived, or if the front end stops.
       headers:
         Cache-Control:
           description: Forbids caches to store the stream.

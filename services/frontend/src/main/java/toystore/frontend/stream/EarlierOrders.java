@@ -54,11 +54,13 @@ final class EarlierOrders {
    *
    * @param position an order number, -1 or {@link StreamRequest#NEW_ORDERS}
    * @return the number of the last order that the client has, or -1
-   * @throws ApiException with status 400 if there is no order with this number yet
+   * @throws ApiException with status 400 if there is no order with this number yet, and with status
+   *     410 if the next order is archived
    */
   long check(long position) throws Exception {
     if (position == -1) {
-      return -1;
+      JsonNode first = Json.mapper().readTree(sources.orders("?limit=1")).path("data");
+      return first.isEmpty() ? -1 : first.get(0).path("number").asLong() - 1;
     }
     JsonNode newest = Json.mapper().readTree(sources.orders("?newest=1")).path("data");
     long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
@@ -69,7 +71,11 @@ final class EarlierOrders {
               + " yet; "
               + (last < 0 ? "the store has no orders" : "the last order is " + last));
     }
-    return position == StreamRequest.NEW_ORDERS ? last : position;
+    if (position == StreamRequest.NEW_ORDERS) {
+      return last;
+    }
+    var _ = read(position, 1);
+    return position;
   }
 
   /**
@@ -98,7 +104,7 @@ final class EarlierOrders {
     long position = after;
     while (position < last && stream.queue().ended() == null) {
       int limit = (int) Math.min(OrderFeed.PAGE, last - position);
-      OrderEvents page = page(position, limit);
+      OrderEvents page = page(stream, position, limit);
       if (page == null) {
         // The order replicas elect a leader, for example. The client keeps its place.
         stream.write(SseEvent.KEEP_ALIVE);
@@ -122,8 +128,9 @@ final class EarlierOrders {
     return position;
   }
 
-  /** Returns null if no order replica can answer now. */
-  private @Nullable OrderEvents page(long after, int limit) throws InterruptedException {
+  /** Returns null if no order replica can answer now. Ends the stream if the page is archived. */
+  private @Nullable OrderEvents page(OpenStream stream, long after, int limit)
+      throws InterruptedException {
     reads.acquire();
     try {
       freeMemory.await();
@@ -131,6 +138,9 @@ final class EarlierOrders {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
+      if (e instanceof ApiException refused && refused.status() == 410) {
+        stream.queue().end(EventQueue.End.ARCHIVED);
+      }
       LOG.log(Level.DEBUG, "no orders for a stream now", e);
       return null;
     } finally {

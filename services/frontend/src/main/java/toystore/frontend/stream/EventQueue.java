@@ -17,6 +17,8 @@ final class EventQueue implements AutoCloseable {
     static final End SLOW =
         new End("slow", "this client did not read fast enough; open the stream again to continue");
     static final End STOPPING = new End("stopping", "this front end stops; open the stream again");
+    static final End ARCHIVED =
+        new End("archived", "the next order for this client was archived in the meantime");
   }
 
   /** The part of a queue that may fill while events gather. */

@@ -3,6 +3,7 @@ package toystore.frontend.stream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import toystore.protocol.api.ApiException;
 
 /**
  * Sends every new order to any number of clients. One thread reads the orders of all front ends
@@ -83,7 +84,16 @@ final class OrderFeed implements AutoCloseable {
     synchronized (this) {
       after = last;
     }
-    OrderEvents orders = source.read(after, PAGE);
+    OrderEvents orders;
+    try {
+      orders = source.read(after, PAGE);
+    } catch (ApiException e) {
+      if (e.status() != 410) {
+        throw e;
+      }
+      endFollowersUpTo(after);
+      return true;
+    }
     synchronized (this) {
       if (last != after) {
         // All clients have left in the meantime, and another one has come.
@@ -101,6 +111,17 @@ final class OrderFeed implements AutoCloseable {
       }
     }
     return orders.count() == PAGE;
+  }
+
+  /** Ends the streams whose next order is archived, and continues with the other streams. */
+  private synchronized void endFollowersUpTo(long position) {
+    for (Follower follower : followers) {
+      if (follower.last <= position) {
+        follower.queue.end(EventQueue.End.ARCHIVED);
+      }
+    }
+    followers.removeIf(follower -> follower.last <= position);
+    last = followers.stream().mapToLong(follower -> follower.last).min().orElse(last);
   }
 
   @Override

@@ -164,6 +164,20 @@ class EventStreamsTest {
         .contains("\"stopping\"");
   }
 
+  @Test
+  @DisplayName("A stream begins after the archived orders, and ends if its next order is archived")
+  void streamNeverSkipsArchivedOrders() throws Exception {
+    store.placeAndArchive(5);
+    try (EventReader stream = frontEnd().open("/streams/orders?after=-1")) {
+      assertThat(json(stream.next("start")).get("after").asLong()).isEqualTo(3);
+      assertThat(json(stream.next("order")).get("number").asLong()).isEqualTo(4);
+
+      store.placeAndArchive(5);
+
+      assertThat(json(stream.next("end")).get("code").asText()).isEqualTo("archived");
+    }
+  }
+
   private static JsonNode json(String data) throws IOException {
     return Json.mapper().readTree(data);
   }

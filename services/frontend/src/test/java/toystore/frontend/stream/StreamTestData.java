@@ -22,6 +22,7 @@ import toystore.protocol.message.NodeStatus;
 final class StreamTestData implements StreamSources {
   private final StoreConfig config;
   private long orders;
+  private long archived;
   private long quantity = 100;
   private boolean available = true;
   private String deadNode = "";
@@ -87,6 +88,12 @@ final class StreamTestData implements StreamSources {
     }
   }
 
+  /** Places orders, and archives all of them except the last one. */
+  synchronized void placeAndArchive(int count) {
+    orders += count;
+    archived = orders - 1;
+  }
+
   @Override
   public synchronized byte[] orders(String query) {
     read();
@@ -96,8 +103,14 @@ final class StreamTestData implements StreamSources {
       from = Math.max(0, orders - Long.parseLong(query.substring("?newest=".length())));
       to = orders;
     } else {
-      String[] parts = query.substring("?after=".length()).split("&limit=", -1);
-      from = Long.parseLong(parts[0]) + 1;
+      String[] parts = query.split("[?&]limit=", -1);
+      from =
+          parts[0].isEmpty()
+              ? archived
+              : Long.parseLong(parts[0].substring("?after=".length())) + 1;
+      if (from < archived) {
+        throw ApiException.archived(from, archived);
+      }
       to = Math.min(orders, from + Long.parseLong(parts[1]));
     }
     return LongStream.range(from, to)
