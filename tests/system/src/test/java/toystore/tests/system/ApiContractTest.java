@@ -173,6 +173,8 @@ class ApiContractTest {
       document.statuses(operation).forEach(status -> untested.add(operation + " " + status));
     }
     untested.removeIf(response -> response.endsWith(" 503"));
+    // Other tests need the orders of this store, so ArchiveTest checks these responses.
+    untested.removeIf(response -> response.matches("GET .*/orders.* 410"));
 
     for (Example example : examples()) {
       ApiDocument.Operation operation = example.operation();

@@ -248,7 +248,7 @@ class DocumentedCommandsTest {
         boolean hasSubcommand =
             List.of(
                         "product", "order", "demo", "engine", "backup", "certs", "token", "leader",
-                        "config", "service", "member")
+                        "config", "service", "member", "archive")
                     .contains(words.getFirst())
                 && words.size() > 1
                 && words.get(1).matches("[a-z]+");

@@ -25,6 +25,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.ProductChanges;
@@ -51,6 +52,9 @@ class BackupCreatorTest {
   private final List<LoggedOrder> orders = new ArrayList<>();
 
   private int fence;
+
+  /** The number of orders that the replicas have dropped. */
+  private int archived;
 
   /** The numbers after which pages were requested. */
   private final ConcurrentLinkedQueue<Long> requested = new ConcurrentLinkedQueue<>();
@@ -81,6 +85,11 @@ class BackupCreatorTest {
               ? Reply.ok(new LoggedOrder.Fence(30, fence))
               : Reply.problem(421, "this replica does not lead");
       case ApiPaths.LOG -> node.equals(broken) ? Reply.problem(500, "broken") : page(request);
+      case ApiPaths.ARCHIVE ->
+          Reply.ok(
+              archived == 0
+                  ? ArchivedOrders.NONE
+                  : new ArchivedOrders(archived, orders.get(archived - 1).hash(), 0, Map.of()));
       case ApiPaths.STOCK -> {
         long sold = orders.size();
         // One piece is held for a purchase that has not become an order.
@@ -115,6 +124,9 @@ class BackupCreatorTest {
   private Reply page(Request request) {
     long after = request.parameter("after", -1);
     requested.add(after);
+    if (after + 1 < archived) {
+      return Reply.problem(410, "archived");
+    }
     long limit = Math.min(PAGE, request.parameter("limit", PAGE));
     return Reply.ok(
         new LoggedOrder.Page(
@@ -160,6 +172,10 @@ class BackupCreatorTest {
   }
 
   private BackupFiles create() throws IOException, InterruptedException {
+    return create("backups");
+  }
+
+  private BackupFiles create(String name) throws IOException, InterruptedException {
     requested.clear();
     try (ApiHttpClient http = new ApiHttpClient()) {
       return new BackupCreator(
@@ -168,7 +184,9 @@ class BackupCreatorTest {
               Duration.ofSeconds(5),
               ORDERS_PER_FILE,
               progress -> {})
-          .create(new BackupDirectory(directory.resolve("backups"), warning -> {}));
+          .create(
+              new BackupDirectory(directory.resolve(name), warning -> {}),
+              new BackupDirectory(directory.resolve("archive"), warning -> {}));
     }
   }
 
@@ -207,6 +225,27 @@ class BackupCreatorTest {
     assertThat(described.files())
         .extracting(BackupManifest.OrderFile::count)
         .containsExactly(5L, 5L, 1L);
+  }
+
+  @Test
+  @DisplayName("A backup takes archived orders from the archive or an earlier backup, or fails")
+  void containsArchivedOrders() throws IOException, InterruptedException {
+    place(19, "a");
+    fence = 6;
+    var _ = create();
+    fence = 14;
+    BackupFiles archive = create("archive");
+    archived = 12;
+    fence = 19;
+
+    BackupFiles fromArchive = create();
+    Files.writeString(archive.directory().resolve("orders-000000000000.csv.gz"), "damaged");
+    BackupFiles fromBackup = create();
+
+    assertThat(read(fromArchive)).isEqualTo(orders);
+    assertThat(read(fromBackup)).isEqualTo(orders);
+    assertThat(fromArchive.products().getFirst().sold()).isEqualTo(19);
+    assertThatThrownBy(() -> create("other")).hasMessageContaining("no intact copy");
   }
 
   @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.Stock;
@@ -41,6 +42,7 @@ class VerifierTest {
   private final AtomicInteger stockReads = new AtomicInteger();
   private UnaryOperator<Stock> stockChange = UnaryOperator.identity();
   private @Nullable String leader = "order-3";
+  private final Map<String, ArchivedOrders> archived = new HashMap<>();
   private int pageSize = 5;
 
   @BeforeEach
@@ -85,6 +87,23 @@ class VerifierTest {
         .isEqualTo(
             "{\"name\":\"Tux\",\"stocked\":100,\"on_hand\":76,\"held\":0,\"sold\":24,"
                 + "\"ordered\":24,\"exact\":true}");
+  }
+
+  @Test
+  @DisplayName("Archived orders count for the stock, and replicas must keep the same of them")
+  void archivedOrdersAreCompared() {
+    for (String node : logs.keySet()) {
+      logs(node).subList(0, 4).clear();
+      archived.put(node, new ArchivedOrders(4, "hash-3", 1, Map.of("Tux", 8L)));
+    }
+    assertThat(verify().exitCode()).isZero();
+
+    archived.put("order-1", new ArchivedOrders(4, "hash-3", 2, Map.of("Tux", 8L)));
+    archived.put("order-2", new ArchivedOrders(5, "hash-4", 3, Map.of("Tux", 10L)));
+    CliHarness.Result result = verify();
+
+    assertThat(verdict(result, "order-1")).isEqualTo("diverged");
+    assertThat(verdict(result, "order-2")).isEqualTo("incomplete");
   }
 
   @Test
@@ -352,6 +371,10 @@ class VerifierTest {
               ? Reply.ok(new LoggedOrder.Fence(30, logs.isEmpty() ? 0 : expectedOrders()))
               : Reply.problem(421, "this replica does not lead");
       case ApiPaths.LOG -> Reply.ok(page(node, request.parameter("after", -1)));
+      case ApiPaths.ARCHIVE ->
+          archived.containsKey(node)
+              ? Reply.ok(archived.get(node))
+              : Reply.problem(404, "no such path");
       case ApiPaths.STOCK -> {
         Stock exact = new Stock("Tux", 1599, 100, 76, 0, 24, 25);
         Reply reply = Reply.ok(new Stock.Report(12, List.of(stockChange.apply(exact))));

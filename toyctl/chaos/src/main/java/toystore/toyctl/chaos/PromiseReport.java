@@ -88,8 +88,10 @@ public record PromiseReport(
             .orElse(report.replicas().getLast());
     Long orders = read.orders();
     try (ExecutorService fetcher = Executors.newVirtualThreadPerTaskExecutor()) {
-      LogCursor log = new LogCursor(client, config.node(read.node()), timeout, fetcher);
-      for (long row = 0; orders != null && row < orders; row++) {
+      long first = client.archived(config.node(read.node()), timeout).count();
+      audit.beginAt(first);
+      LogCursor log = new LogCursor(client, config.node(read.node()), first - 1, timeout, fetcher);
+      for (long row = first; orders != null && row < orders; row++) {
         LoggedOrder order = log.next();
         if (order == null) {
           break;

@@ -86,6 +86,8 @@ final class BackupCommand {
 
     @Mixin private final Directory directory = new Directory();
 
+    @Mixin private final ArchiveCommand.Directory archive = new ArchiveCommand.Directory();
+
     CreateCommand(CommandContext context) {
       this.context = context;
     }
@@ -103,7 +105,7 @@ final class BackupCommand {
                 context.timeout(),
                 BackupCreator.ORDERS_PER_FILE,
                 context.output()::progress);
-        Backup backup = Backup.of(creator.create(directory.open(context)));
+        Backup backup = Backup.of(creator.create(directory.open(context), archive.open(context)));
         context
             .output()
             .outcome(

@@ -116,7 +116,8 @@ final class OrderCommand {
   @Command(
       name = "export",
       description = {
-        "Prints all orders, as comma-separated values unless --output selects another format.",
+        "Prints all orders that are not archived, as comma-separated values unless --output"
+            + " selects another format.",
         "The time limit of --timeout applies to each 1000 orders."
       })
   static final class ExportCommand implements Callable<Integer> {
@@ -143,6 +144,11 @@ final class OrderCommand {
           page = store.orders(last, PAGE, context.timeout());
           if (page.isEmpty()) {
             break;
+          }
+          if (last == null && page.getFirst().number() > 0) {
+            context
+                .output()
+                .warn("the orders before " + page.getFirst().number() + " are archived");
           }
           last = page.getLast().number();
           List<Order> orders = page;

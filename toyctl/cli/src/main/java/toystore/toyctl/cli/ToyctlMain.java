@@ -247,6 +247,12 @@ public final class ToyctlMain {
                 .addSubcommand(new BackupCommand.CheckCommand(context))
                 .addSubcommand(new BackupCommand.RestoreCommand(context)));
     commands.put(
+        "archive",
+        () ->
+            new CommandLine(new ArchiveCommand())
+                .addSubcommand(new ArchiveCommand.CreateCommand(context))
+                .addSubcommand(new ArchiveCommand.CheckCommand(context)));
+    commands.put(
         "service",
         () ->
             new CommandLine(new ServiceCommand())

@@ -248,7 +248,7 @@ public final class ThrowingStoreClient {
   private static String remedy(String what, int status) {
     return switch (status) {
       case NOT_FOUND -> what.startsWith(PRODUCT) ? "toyctl product list" : "toyctl order list";
-      case 409, 410 -> "toyctl product list";
+      case 409, 410 -> what.startsWith("order") ? "toyctl archive check" : "toyctl product list";
       case WRONG_ARGUMENT ->
           what.equals("buy")
               ? "toyctl buy --help"

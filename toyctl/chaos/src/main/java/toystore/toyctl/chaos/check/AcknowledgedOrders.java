@@ -111,6 +111,11 @@ public final class AcknowledgedOrders {
       this.acknowledged = expected.size();
     }
 
+    /** Expects this order number in the first row, because the earlier orders are archived. */
+    public void beginAt(long number) {
+      next = number;
+    }
+
     /** Checks the next row of the log. */
     public void row(LoggedOrder row) {
       if (row.number() != next) {

@@ -71,14 +71,17 @@ public final class BackupCreator {
   /**
    * Creates a backup. Copies only the orders that no earlier backup in the directory contains.
    *
-   * @throws ToyctlException if the store does not answer
+   * @param archive provides the archived orders if no earlier backup has them
+   * @throws ToyctlException if the store does not answer, or if neither directory has the archived
+   *     orders
    */
-  public BackupFiles create(BackupDirectory directory) throws IOException, InterruptedException {
+  public BackupFiles create(BackupDirectory directory, BackupDirectory archive)
+      throws IOException, InterruptedException {
     Instant time = Instant.now();
-    return directory.create(time, incomplete -> write(incomplete, directory.all(), time));
+    return directory.create(time, incomplete -> write(incomplete, directory, archive, time));
   }
 
-  private void write(Path target, List<BackupFiles> earlier, Instant time)
+  private void write(Path target, BackupDirectory directory, BackupDirectory archive, Instant time)
       throws IOException, InterruptedException {
     OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
     StockReader catalog = new StockReader(config, client);
@@ -93,10 +96,14 @@ public final class BackupCreator {
           "toyctl status");
     }
     List<Node> sources = sources(fence);
-    BackupFiles base = base(earlier, sources);
+    long archived = client.archived(fence.leader(), timeout).count();
+    BackupFiles base = base(directory.all(), sources, archived);
+    if (base == null && archived > 0) {
+      base = archivedBase(archive, sources, archived);
+    }
     try (OrderCopy copy = new OrderCopy(client, sources, timeout, target, ordersPerFile)) {
       if (base != null) {
-        copy.reuse(base);
+        copy.reuse(base, archived);
       }
       progress.accept(
           "copying "
@@ -141,15 +148,30 @@ public final class BackupCreator {
     return sources;
   }
 
+  private BackupFiles archivedBase(BackupDirectory archive, List<Node> replicas, long archived)
+      throws IOException, InterruptedException {
+    BackupFiles base = base(archive.all(), replicas, archived);
+    if (base == null) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "archive " + archive.path(),
+          "the store has dropped its first "
+              + archived
+              + " orders, and this directory has no intact copy of them",
+          "toyctl archive check --archive DIRECTORY");
+    }
+    return base;
+  }
+
   /**
    * The newest intact backup whose orders are also the first orders of this store. Null if there is
    * none, or if no replica answers.
    */
-  private @Nullable BackupFiles base(List<BackupFiles> earlier, List<Node> replicas)
+  private @Nullable BackupFiles base(List<BackupFiles> earlier, List<Node> replicas, long archived)
       throws InterruptedException {
     for (Node replica : replicas) {
       try {
-        return base(earlier, replica);
+        return base(earlier, replica, archived);
       } catch (IOException e) {
         progress.accept(replica.name() + " does not return its orders: " + ErrorText.reason(e));
       }
@@ -157,19 +179,26 @@ public final class BackupCreator {
     return null;
   }
 
-  private @Nullable BackupFiles base(List<BackupFiles> earlier, Node replica)
+  private @Nullable BackupFiles base(List<BackupFiles> earlier, Node replica, long archived)
       throws IOException, InterruptedException {
     StoreHistory history = new StoreHistory(client, timeout);
     for (BackupFiles backup : earlier.reversed()) {
-      if (history.beginsWith(backup.manifest().orders(), replica) && hasProducts(backup)) {
+      if (history.beginsWith(backup.manifest().orders(), replica) && isUsable(backup, archived)) {
         return backup;
       }
     }
     return null;
   }
 
-  private boolean hasProducts(BackupFiles backup) {
+  /** Whether the parts of a backup that the store cannot replace are intact. */
+  private boolean isUsable(BackupFiles backup, long archived) {
     try {
+      for (BackupManifest.OrderFile file : backup.manifest().orders().files()) {
+        if (file.first() < archived && !backup.isIntact(file)) {
+          throw new IOException(
+              backup.directory().resolve(file.name()) + " was changed or deleted");
+        }
+      }
       return !backup.products().isEmpty();
     } catch (IOException e) {
       progress.accept("an earlier backup is damaged: " + ErrorText.reason(e));

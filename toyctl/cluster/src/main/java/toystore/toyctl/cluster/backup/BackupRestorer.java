@@ -137,6 +137,14 @@ public final class BackupRestorer {
     StoreHistory history = new StoreHistory(client, timeout);
     for (Node replica : config.nodes(Role.ORDER)) {
       try {
+        long archived = client.archived(replica, timeout).count();
+        if (backup.manifest().orders().count() < archived) {
+          throw new ToyctlException(
+              ExitCode.USAGE,
+              "backup " + BackupDirectory.name(backup),
+              "this backup lacks archived orders, so the catalog could not correct its stock",
+              "toyctl backup restore --catalog --dir ARCHIVE_DIRECTORY");
+        }
         if (!history.beginsWith(backup.manifest().orders(), replica)) {
           throw new ToyctlException(
               ExitCode.USAGE,

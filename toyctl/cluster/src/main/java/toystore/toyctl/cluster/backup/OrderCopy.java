@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,9 @@ import toystore.config.Topology.Node;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -30,9 +33,6 @@ import toystore.toyctl.cluster.verify.LogCursor;
  * on the number of orders.
  */
 final class OrderCopy implements Closeable {
-  /** The hash of a log without orders. */
-  private static final String EMPTY_HASH = "0".repeat(32);
-
   private final NodeClient client;
   private final Deque<Node> sources;
   private final Duration timeout;
@@ -41,8 +41,13 @@ final class OrderCopy implements Closeable {
   private final ExecutorService fetcher = Executors.newVirtualThreadPerTaskExecutor();
   private final List<BackupManifest.OrderFile> files = new ArrayList<>();
   private final Map<String, Long> sold = new HashMap<>();
-  private String hash = EMPTY_HASH;
+  private String hash = ArchivedOrders.NONE.hash();
   private @Nullable LogCursor cursor;
+
+  /** Reads the orders before {@link #archived} that are in no reused file. */
+  private @Nullable OrderFileReader baseOrders;
+
+  private long archived;
 
   /** The number of the first order that no file contains yet. */
   private long next;
@@ -86,20 +91,31 @@ final class OrderCopy implements Closeable {
 
   /**
    * Takes the full files of an earlier backup, whose orders must be the first orders of the store.
-   * Both backups share the space of these files if the file system has hard links.
+   * Two backups in one directory share the space of these files if the file system has hard links.
+   * A backup never shares files with the archive, because it is the second copy of these orders.
+   *
+   * @param archived the number of orders that the store has dropped; the earlier backup must have
+   *     them
    */
-  void reuse(BackupFiles base) throws IOException {
+  void reuse(BackupFiles base, long archived) throws IOException {
     for (BackupManifest.OrderFile file : base.manifest().orders().files()) {
       if (file.count() < ordersPerFile || !base.isIntact(file)) {
         break;
       }
-      linkOrCopy(base.directory().resolve(file.name()), target.resolve(file.name()));
+      Path from = base.directory().resolve(file.name());
+      if (Objects.equals(base.directory().getParent(), target.getParent())) {
+        linkOrCopy(from, target.resolve(file.name()));
+      } else {
+        Files.copy(from, target.resolve(file.name()));
+      }
       files.add(file);
       next += file.count();
     }
     for (Stock product : base.products()) {
       sold.put(product.name(), product.sold());
     }
+    this.archived = archived;
+    baseOrders = base.ordersFrom(next);
     counted = base.manifest().orders().count();
     hash = base.manifest().orders().hash();
   }
@@ -129,6 +145,9 @@ final class OrderCopy implements Closeable {
   }
 
   private @Nullable LoggedOrder nextOrder() throws IOException, InterruptedException {
+    if (next < archived && baseOrders != null) {
+      return baseOrders.next();
+    }
     while (true) {
       LogCursor rows =
           cursor == null
@@ -165,7 +184,10 @@ final class OrderCopy implements Closeable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     fetcher.shutdownNow();
+    if (baseOrders != null) {
+      baseOrders.close();
+    }
   }
 }

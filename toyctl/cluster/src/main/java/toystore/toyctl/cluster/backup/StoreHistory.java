@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -19,12 +20,14 @@ record StoreHistory(NodeClient client, Duration timeout) {
    * comparison, because its running hash depends on all earlier orders.
    *
    * @param replica an order replica
+   * @return false also if the backup lacks archived orders, because the store cannot complete it
    * @throws IOException if the replica does not answer
    */
   boolean beginsWith(BackupManifest.Orders backup, Node replica)
       throws IOException, InterruptedException {
-    if (backup.count() == 0) {
-      return true;
+    ArchivedOrders archived = client.archived(replica, timeout);
+    if (backup.count() <= archived.count()) {
+      return backup.count() == archived.count() && backup.hash().equals(archived.hash());
     }
     List<LoggedOrder> last = client.log(replica, backup.count() - 2, 1, timeout).orders();
     return !last.isEmpty() && last.getFirst().hash().equals(backup.hash());

@@ -9,6 +9,7 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 
 /** Sends requests to individual nodes, over the HTTP interface that nodes use internally. */
@@ -45,6 +46,20 @@ public final class NodeClient {
       throw new IOException(answer.errorMessage());
     }
     return Json.fromJson(answer.body(), LoggedOrder.Page.class);
+  }
+
+  /** Reads what an order replica knows about archived orders. */
+  public ArchivedOrders archived(Node node, Duration time)
+      throws IOException, InterruptedException {
+    ApiHttpClient.Response answer = get(node, ApiPaths.ARCHIVE, time);
+    if (answer.status() == 404) {
+      // The replica runs an older version, which refuses files with archived orders.
+      return ArchivedOrders.NONE;
+    }
+    if (!answer.ok()) {
+      throw new IOException(answer.errorMessage());
+    }
+    return Json.fromJson(answer.body(), ArchivedOrders.class);
   }
 
   /**

@@ -28,14 +28,6 @@ public final class LogCursor {
   private Future<LoggedOrder.Page> next;
 
   /**
-   * @param pageTimeout the limit for reading one page
-   * @param fetcher the threads that request pages
-   */
-  public LogCursor(NodeClient client, Node node, Duration pageTimeout, ExecutorService fetcher) {
-    this(client, node, -1, pageTimeout, fetcher);
-  }
-
-  /**
    * @param after the number of the last order before the first row, or -1 to begin with the first
    *     order
    * @param pageTimeout the limit for reading one page

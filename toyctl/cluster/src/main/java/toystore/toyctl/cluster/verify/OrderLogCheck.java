@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 
 /**
@@ -16,6 +17,11 @@ import toystore.protocol.message.LoggedOrder;
 final class OrderLogCheck {
   private final Map<String, Long> ordered = new TreeMap<>();
   private final Set<UUID> ids = new HashSet<>();
+
+  /** Counts the quantities of the orders that have no rows any more. */
+  void addArchived(ArchivedOrders archived) {
+    archived.quantities().forEach((name, sum) -> ordered.merge(name, sum, Long::sum));
+  }
 
   /** The ordered quantity of each product in the rows that were checked so far. */
   Map<String, Long> ordered() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Topology.Node;
+import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.ErrorText;
@@ -17,7 +18,8 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 /**
  * Compares the order logs of the replicas row by row with the log of the leader. The comparison
  * never keeps a whole log in memory. All replicas could contain the same error, so {@link
- * OrderLogCheck} also checks the rows of the leader.
+ * OrderLogCheck} also checks the rows of the leader. Of the archived orders, the comparison uses
+ * the summary that each replica keeps.
  */
 final class OrderLogComparison {
   private final NodeClient client;
@@ -84,18 +86,64 @@ final class OrderLogComparison {
    */
   List<VerifyReport.Replica> compare(Map<Node, NodeStatus> replicas) throws InterruptedException {
     try (ExecutorService fetcher = Executors.newVirtualThreadPerTaskExecutor()) {
+      ArchivedOrders archived = archived(replicas.keySet().iterator().next());
+      if (archived == null) {
+        return List.of();
+      }
+      rowCheck.addArchived(archived);
       List<ReplicaLog> logs = new ArrayList<>();
       replicas.forEach(
           (node, status) -> {
-            LogCursor cursor = new LogCursor(client, node, pageTimeout, fetcher);
+            LogCursor cursor =
+                new LogCursor(client, node, archived.count() - 1, pageTimeout, fetcher);
             logs.add(new ReplicaLog(node, status, cursor));
           });
       try {
-        compareRows(logs.getFirst(), logs.subList(1, logs.size()));
+        List<ReplicaLog> followers = logs.subList(1, logs.size());
+        for (ReplicaLog follower : followers) {
+          compareArchived(follower, archived);
+        }
+        compareRows(logs.getFirst(), followers, archived.count());
       } finally {
         fetcher.shutdownNow();
       }
       return logs.stream().map(this::verdict).toList();
+    }
+  }
+
+  /** Returns null if the archived orders of the replica cannot be compared. */
+  private @Nullable ArchivedOrders archived(Node node) throws InterruptedException {
+    try {
+      ArchivedOrders archived = client.archived(node, pageTimeout);
+      if (archived.count() <= orders) {
+        return archived;
+      }
+      findings.add(node.name() + " has archived orders during the comparison");
+    } catch (IOException e) {
+      findings.add(
+          "the log of " + node.name() + " could not be read completely: " + ErrorText.reason(e));
+    }
+    return null;
+  }
+
+  private void compareArchived(ReplicaLog follower, ArchivedOrders expected)
+      throws InterruptedException {
+    ArchivedOrders found = archived(follower.node);
+    if (found == null) {
+      follower.end(VerifyReport.Result.INCOMPLETE);
+    } else if (found.count() != expected.count()) {
+      follower.end(VerifyReport.Result.INCOMPLETE);
+      findings.add(
+          follower.node.name()
+              + " has "
+              + found.count()
+              + " archived orders, but the leader had "
+              + expected.count()
+              + "; verify again when no archiving runs");
+    } else if (!found.equals(expected)) {
+      diverged(
+          follower,
+          "the archived orders of " + follower.node.name() + " differ from those of the leader");
     }
   }
 
@@ -107,9 +155,9 @@ final class OrderLogComparison {
         log.result);
   }
 
-  private void compareRows(ReplicaLog leader, List<ReplicaLog> followers)
+  private void compareRows(ReplicaLog leader, List<ReplicaLog> followers, long first)
       throws InterruptedException {
-    for (long number = 0; number < orders; number++) {
+    for (long number = first; number < orders; number++) {
       LoggedOrder expected = next(leader);
       if (leader.result == VerifyReport.Result.INCOMPLETE) {
         // Without the log of the leader, the other logs cannot be compared further.

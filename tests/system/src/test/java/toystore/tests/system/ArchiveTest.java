@@ -1,0 +1,109 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Archives orders of a running store. Every promise must hold afterwards. */
+class ArchiveTest {
+  /** With such a short log, a replica that was down fetches the state of the leader. */
+  private static final String SETTINGS = "raft: {snapshot-entries: 10, preserve-entries: 5}\n";
+
+  @Test
+  @DisplayName("A store that has dropped archived orders keeps its promises, and can be restored")
+  void archivesWithoutAGapInTheProof() throws IOException, InterruptedException {
+    try (TestStore store = TestStore.startWithSettings(SETTINGS, "Tux", "Fox")) {
+      ToyctlInTest toyctl = store.toyctl();
+      assertThat(buyWithKey(store, 2).status()).isEqualTo(200);
+      toyctl.run("backup", "create").succeeded();
+
+      try (Buyers buyers = new Buyers(store, List.of("Tux", "Fox"), 2, Duration.ofMillis(10))) {
+        buyers.awaitMore(20, "before the first archiving");
+        long first = archive(store);
+        store.kill("order-1");
+        buyers.awaitMore(100, "while order-1 is down");
+        assertThat(archive(store)).isGreaterThan(first);
+        var _ = buyers.finish();
+      }
+      store.startNode("order-1");
+      store.assertExact();
+
+      long archived =
+          toyctl.run("archive", "check", "-o", "json").succeeded().json().get("archived").asLong();
+      assertKeyIsRecognised(store);
+      assertArchivedOrdersAreGone(store);
+      assertListingsBeginWith(store, archived);
+      assertCatalogCanBeRestored(store);
+    }
+  }
+
+  private static long archive(TestStore store) {
+    return store
+        .toyctl()
+        .run("archive", "create", "--keep", "5", "-o", "json")
+        .succeeded()
+        .json()
+        .get("archived")
+        .asLong();
+  }
+
+  private static TestStore.Answer buyWithKey(TestStore store, int quantity) {
+    return store.post("/orders", TestStore.purchase("Tux", quantity), "Idempotency-Key", "first");
+  }
+
+  private static void assertKeyIsRecognised(TestStore store) {
+    TestStore.Answer repeated = buyWithKey(store, 2);
+    assertThat(repeated.body()).isEqualTo("{\"data\":{\"order_number\":0}}");
+    assertThat(repeated.header("Idempotent-Replayed")).isEqualTo("true");
+    assertThat(buyWithKey(store, 3).status()).isEqualTo(422);
+  }
+
+  private static void assertArchivedOrdersAreGone(TestStore store) {
+    ApiDocument document = ApiDocument.read(store);
+    Map.of(
+            "/orders/{number}", "/orders/1",
+            "/orders/{number}/origin", "/orders/1/origin",
+            "/orders", "/orders?after=0",
+            "/streams/orders", "/streams/orders?after=0")
+        .forEach(
+            (route, target) -> {
+              TestStore.Answer answer = store.get(store.frontEnd() + target);
+              assertThat(answer.status()).as("%s %s", target, answer).isEqualTo(410);
+              assertThat(answer.body()).contains("order 1 is archived");
+              document.check(new ApiDocument.Operation("GET", route), answer);
+            });
+    assertThat(store.toyctl().run("order", "why", "1").err()).contains("order 1 is archived");
+  }
+
+  private static void assertListingsBeginWith(TestStore store, long first) {
+    TestStore.Answer page = store.get(store.frontEnd() + "/orders?limit=2");
+    assertThat(page.json().at("/data/0/number").asLong()).isEqualTo(first);
+    assertThat(page.header("Link")).contains("after=" + (first + 1) + "&");
+    assertThat(store.toyctl().run("order", "export").succeeded().err())
+        .contains("the orders before " + first + " are archived");
+  }
+
+  private static void assertCatalogCanBeRestored(TestStore store) throws IOException {
+    ToyctlInTest toyctl = store.toyctl();
+    String old = toyctl.run("backup", "list", "-o", "json").json().at("/0/name").asText();
+    toyctl.run("backup", "create").succeeded();
+    // The new backup contains the archived orders, so it can serve as the archive.
+    toyctl.run("archive", "check", "--archive", store.data() + "-backups").succeeded();
+    var _ = store.buy("Fox", 1);
+    store.kill("catalog");
+    Files.move(store.data().resolve("catalog"), store.data().resolveSibling("lost"));
+
+    assertThat(toyctl.run("backup", "restore", "--catalog", old).err())
+        .contains("lacks archived orders");
+    toyctl.run("backup", "restore", "--catalog", "--dir", store.data() + "-archive").succeeded();
+    store.startNode("catalog");
+    var _ = store.buy("Tux", 1);
+    store.assertExact();
+  }
+}
