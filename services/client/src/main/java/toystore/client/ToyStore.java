@@ -103,7 +103,7 @@ public final class ToyStore implements AutoCloseable {
         .map(StoreClient.ProductWithVersion::product);
   }
 
-  /** Returns an order, or nothing if no order has this number. */
+  /** Returns an order, or nothing if no order has this number. Fails if the order is archived. */
   public Optional<Order> order(long number) throws InterruptedException {
     return read("order " + number, (store, deadline) -> store.order(number, deadline));
   }

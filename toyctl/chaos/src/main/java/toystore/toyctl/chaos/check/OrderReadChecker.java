@@ -34,7 +34,7 @@ public final class OrderReadChecker {
   }
 
   /**
-   * Checks a read that was answered with status 404.
+   * Checks a read that was answered with status 404 or 410.
    *
    * @param mustExist the result of {@link #isKnown} before the read began
    */

@@ -107,7 +107,9 @@ final class WorkloadClient {
         monitor.orders().observed(order);
         monitor.reads().increment();
       }
-      case StoreResult.Refused<?> refused when refused.status() == 404 -> {
+      // Status 410: the order was archived before this check began.
+      case StoreResult.Refused<?> refused
+          when refused.status() == 404 || refused.status() == 410 -> {
         monitor.orders().notFound(number, mustExist);
         monitor.reads().increment();
       }
