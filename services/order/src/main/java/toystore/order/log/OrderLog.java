@@ -87,6 +87,7 @@ public final class OrderLog implements ReplicatedState {
       return List.of();
     }
     long orders = state.prefix().orders();
+    long archived = archived();
     List<OrderRowChange> changes = new ArrayList<>();
     Object result = state.apply(position, OrderLogCommand.decode(command), changes);
     clock.observe(state.logTimeMs());
@@ -94,6 +95,10 @@ public final class OrderLog implements ReplicatedState {
       applyTimes.applied(position.index());
     }
     writer.append(position, changes);
+    if (archived() > archived) {
+      // With several ranges in one transaction, the file would grow much more for a while.
+      var _ = writer.drain();
+    }
     return result;
   }
 

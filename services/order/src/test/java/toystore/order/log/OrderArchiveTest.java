@@ -47,7 +47,7 @@ class OrderArchiveTest {
   private final List<Entry> entries = new ArrayList<>();
   private int pagesUntilFailure = Integer.MAX_VALUE;
 
-  /** One replica. It writes rows only when the test requests it. */
+  /** One replica. It writes rows only when it archives, or when the test requests it. */
   private final class Copy {
     final String name;
     final List<Throwable> fatal = new CopyOnWriteArrayList<>();
@@ -238,20 +238,17 @@ class OrderArchiveTest {
   }
 
   @Test
-  @DisplayName("A replica that crashes before it has written the entry applies the entry again")
-  void appliesTheEntryAgainAfterACrash() {
+  @DisplayName(
+      "A replica that applies the log drops the same orders, even if it has not written them")
+  void dropsOrdersThatAreNotWrittenYet() {
     Copy leader = open("leader");
     leader.place(10);
     var _ = leader.archive(6);
-    Copy crashed = open("crashed");
-    crashed.applyLog();
-    crashed.close();
+    Copy follower = open("follower");
 
-    Copy restarted = open("crashed");
-    restarted.applyLog();
+    follower.applyLog();
 
-    leader.log.persist().join();
-    assertEqual(restarted, leader);
+    assertEqual(follower, leader);
   }
 
   @ParameterizedTest(name = "the replica has {0} orders")

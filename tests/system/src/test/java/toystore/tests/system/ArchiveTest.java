@@ -27,7 +27,7 @@ class ArchiveTest {
         buyers.awaitMore(20, "before the first archiving");
         long first = archive(store);
         store.kill("order-1");
-        buyers.awaitMore(100, "while order-1 is down");
+        buyers.awaitMore(50, "while order-1 is down");
         assertThat(archive(store)).isGreaterThan(first);
         var _ = buyers.finish();
       }

@@ -32,6 +32,7 @@ import toystore.toyctl.cluster.verify.OrderFence;
 public record Archiver(
     StoreConfig config, NodeClient client, Duration timeout, Consumer<String> progress) {
   private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration MAX_REST = Duration.ofSeconds(1);
   private static final int ORDERS_BETWEEN_REPORTS = 100_000;
 
   /**
@@ -73,7 +74,10 @@ public record Archiver(
             });
     Node leader = fence.leader();
     for (Map.Entry<Long, String> step : steps.entrySet()) {
+      long begunNanos = System.nanoTime();
       leader = drop(leader, step.getKey(), step.getValue());
+      // Purchases get the processors and the disks for at least half of the time.
+      Deadline.in(MAX_REST).pause(Duration.ofNanos(System.nanoTime() - begunNanos));
       if (step.getKey() % ORDERS_BETWEEN_REPORTS == 0) {
         progress.accept("dropped " + (step.getKey() - first) + " of " + (end - first) + " orders");
       }
