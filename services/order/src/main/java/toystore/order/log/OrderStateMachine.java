@@ -294,7 +294,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
       throws IOException {
     LogPrefix dropped = archived;
     for (ArchivedRange range : ranges) {
-      if (range.end() > dropped.orders()) {
+      // A damaged range can seem to end early. If it were skipped, the fetch would never end.
+      if (range.end() > dropped.orders() || !range.isIntact()) {
         OrderRow own = lookup.byNumber(range.end() - 1);
         if (range.first() != dropped.orders()
             || !range.isIntact()

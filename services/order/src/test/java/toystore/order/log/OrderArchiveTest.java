@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
 
 /** Drops archived orders from real files. The test itself is the replicated log. */
+@Timeout(60)
 class OrderArchiveTest {
   private static final long NOW = 1_800_000_000_000L;
   private static final Database.Sizes SIZES = new Database.Sizes(1024, 2);
@@ -293,6 +295,7 @@ class OrderArchiveTest {
       strings = {
         "UPDATE archived_orders SET purchase_digest = 1 WHERE number = 5",
         "DELETE FROM archived_orders WHERE number = 6",
+        "DELETE FROM archived_orders WHERE number >= 4",
         "DELETE FROM archived_ranges WHERE end_number = 4",
         "UPDATE archived_ranges SET quantities = X'80' WHERE end_number = 7"
       })
