@@ -16,11 +16,13 @@ final class CheckedConnectionContext implements ConnectionContext {
   private final ConnectionContext connection;
   private final DataReader reader;
   private final DataWriter writer;
+  private final PeerInfo client;
 
   CheckedConnectionContext(
       ConnectionContext connection, RequestSource requests, DataWriter writer) {
     this.connection = connection;
     this.writer = writer;
+    this.client = new RememberedPeer(connection.remotePeer());
     this.reader = DataReader.create(requests);
   }
 
@@ -61,7 +63,7 @@ final class CheckedConnectionContext implements ConnectionContext {
 
   @Override
   public PeerInfo remotePeer() {
-    return connection.remotePeer();
+    return client;
   }
 
   @Override
