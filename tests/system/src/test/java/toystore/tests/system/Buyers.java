@@ -22,6 +22,9 @@ final class Buyers implements AutoCloseable {
   /** Makes one purchase, and returns the order number. */
   interface Shop {
     long buy(String name, int quantity) throws InterruptedException;
+
+    /** Sends another request before each purchase. Its time is measured separately. */
+    default void prepare(String name) throws InterruptedException {}
   }
 
   private final Shop store;
@@ -63,8 +66,11 @@ final class Buyers implements AutoCloseable {
       int quantity = 1 + random.nextInt(MAX_QUANTITY);
       try {
         long begun = System.nanoTime();
+        store.prepare(name);
+        long prepared = System.nanoTime();
         long number = store.buy(name, quantity);
-        slowestNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
+        long slower = Math.max(prepared - begun, System.nanoTime() - prepared);
+        slowestNanos.accumulateAndGet(slower, Math::max);
         String order = number + " " + name + " " + quantity;
         String earlier = acknowledged.put(number, order);
         if (earlier != null) {
@@ -113,7 +119,7 @@ final class Buyers implements AutoCloseable {
     return acknowledged;
   }
 
-  /** The time of the slowest purchase since the last call. */
+  /** The time of the slowest request since the last call. */
   Duration takeSlowest() {
     return Duration.ofNanos(slowestNanos.getAndSet(0));
   }

@@ -25,13 +25,13 @@ import toystore.tests.ports.TestPorts;
 /**
  * Changes a store in every way that needs no stop, while clients buy through the Java client. The
  * store has certificates, three catalog replicas and two front ends. The test prints the slowest
- * purchase of each change.
+ * request of each change.
  */
 @Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ChangeWithoutStopTest {
   /** The previous version. After each release, replace this commit by the released one. */
-  private static final String PREVIOUS_COMMIT = "1f7bb90fb50f";
+  private static final String PREVIOUS_COMMIT = "42501072fdbb";
 
   private static final Path PREVIOUS =
       SourceTree.HOME.resolve("tests/system/target/previous-" + PREVIOUS_COMMIT);
@@ -106,10 +106,19 @@ class ChangeWithoutStopTest {
 
   private static Map<Long, String> changeUnderLoad(
       ToyStore client, ToyctlProcess previous, ToyctlProcess present) throws InterruptedException {
-    // After a read, the next purchase has to invalidate the cache.
     Buyers.Shop shop =
-        (name, quantity) ->
-            client.buy(client.product(name).orElseThrow().name(), quantity).orderNumber();
+        new Buyers.Shop() {
+          @Override
+          public void prepare(String name) throws InterruptedException {
+            // After a read, the next purchase has to invalidate the cache.
+            assertThat(client.product(name)).isPresent();
+          }
+
+          @Override
+          public long buy(String name, int quantity) throws InterruptedException {
+            return client.buy(name, quantity).orderNumber();
+          }
+        };
     try (Buyers buyers = new Buyers(shop, List.of("Tux"), 4, Duration.ofMillis(50))) {
       buyers.awaitMore(100, "before the changes");
       var _ = buyers.takeSlowest();
@@ -130,7 +139,7 @@ class ChangeWithoutStopTest {
     toyctl.run(command).succeeded();
     buyers.awaitMore(100, "after: " + name);
     System.out.println(
-        name + ": the slowest purchase took " + buyers.takeSlowest().toMillis() + " ms");
+        name + ": the slowest request took " + buyers.takeSlowest().toMillis() + " ms");
   }
 
   private static void assertAllNodesRun(ToyctlProcess toyctl, Path checkout) {
