@@ -933,7 +933,8 @@ class OrderLogTest {
 
     reader.get(20, TimeUnit.SECONDS);
     assertThat(reads.get()).as("reads").isGreaterThan(10);
-    await().untilAsserted(() -> assertThat(busy.log.pendingRows()).isZero());
+    // No pending rows would not be enough: the writer takes the rows before it commits them.
+    busy.write();
     assertThat(busy.log.verification().scrub(LogPrefix.EMPTY, Integer.MAX_VALUE).orders())
         .isEqualTo(busy.log.head().orders());
   }
