@@ -40,8 +40,7 @@ final class RatisProperties {
     elections(p, settings);
     log(p, settings);
     // A retry of a command has the same order id, so the state machine recognizes it. Ratis need
-    // not
-    // keep results.
+    // not keep results.
     RaftServerConfigKeys.RetryCache.setExpiryTime(p, time(Duration.ofSeconds(1)));
     return p;
   }

@@ -89,8 +89,7 @@ final class StateInstaller {
       throws IOException {
     if (machine.getLastAppliedTermIndex().getIndex() + 1 >= firstInLog) {
       // Nothing is missing. Ratis would shorten the log to a position that is returned here, so
-      // this
-      // method only makes the position durable, and the leader asks again.
+      // this method only makes the position durable, and the leader asks again.
       LogPosition position = machine.persist();
       machine.division().getRaftLog().updateSnapshotIndex(position.index());
       throw new IOException("no entry is missing up to " + position);

@@ -97,8 +97,7 @@ final class RaftSimulation {
       SimulationObserver observer) {
     this.observer = observer;
     // For seeds in sequence, the first numbers of a Random hardly differ. All simulations would
-    // then
-    // have the same fault rates.
+    // then have the same fault rates.
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.faults =
         new FaultRates(
