@@ -128,7 +128,7 @@ final class OrderComparison implements LeadershipListener {
    *
    * @throws toystore.protocol.api.ApiException with status 503 if a comparison is not complete
    */
-  long storeAccounted() throws Exception {
+  synchronized long storeAccounted() throws Exception {
     accounted.awaitCompared(Duration.ZERO);
     remember();
     return state.ordersBelow();
@@ -211,7 +211,7 @@ final class OrderComparison implements LeadershipListener {
           "the stock does not account for order "
               + from
               + ", which is archived, so the catalog sells nothing. Restore the catalog from the"
-              + " archive or from a newer backup: toyctl backup restore --catalog");
+              + " archive: toyctl backup restore --catalog --dir ARCHIVE_DIRECTORY");
     }
   }
 

@@ -5,9 +5,11 @@ import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Supplier;
 import toystore.client.Deadline;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
@@ -27,14 +29,14 @@ import toystore.protocol.message.NodeReply;
  * The endpoints with which an operator drops archived orders. The leader checks a request before it
  * proposes an entry, because older versions cannot read a log that contains such an entry.
  *
- * @param otherReplicas returns the names of the other order replicas
+ * @param settings returns the present settings, whose order replicas can change
  */
 record ArchiveRoutes(
     Replica<OrderLog> replica,
     OrderProposer proposer,
     LeaderClient catalog,
     PeerReader peers,
-    Supplier<List<String>> otherReplicas,
+    Supplier<StoreConfig> settings,
     Duration timeout) {
   private static final System.Logger LOG = System.getLogger(ArchiveRoutes.class.getName());
 
@@ -97,17 +99,26 @@ record ArchiveRoutes(
     }
   }
 
-  /** A replica of an older version would halt at the entry. */
+  /**
+   * An order replica of an older version would halt at the entry. A catalog replica of an older
+   * version might need the dropped orders when it becomes the leader.
+   */
   private void requireSameVersion() {
-    for (String other : otherReplicas.get()) {
-      NodeReply reply;
+    requireSameVersion(Role.ORDER, ApiPaths.ARCHIVE);
+    requireSameVersion(Role.CATALOG, ApiPaths.ACCOUNTED_ORDERS);
+  }
+
+  /** Requires that all nodes with a role know a path that older versions lack. */
+  private void requireSameVersion(Role role, String path) {
+    for (Topology.Node node : settings.get().nodes(role)) {
       try {
-        reply = peers.reply(other, ApiPaths.ARCHIVE);
+        requireKnown(node.name(), peers.reply(node.name(), path));
       } catch (IOException e) {
         throw new ApiException(
-            409, other + " does not answer, but all replicas must run for the first archiving", e);
+            409,
+            node.name() + " does not answer, but all replicas must run for the first archiving",
+            e);
       }
-      requireKnown(other, reply);
     }
   }
 
@@ -120,6 +131,9 @@ record ArchiveRoutes(
       throw new ApiException(503, "the catalog does not say which orders it has accounted for", e);
     }
     requireKnown("the catalog", reply);
+    if (!reply.ok()) {
+      throw ApiException.unavailable("the catalog answered " + reply.status());
+    }
     long accounted = Json.fromJson(reply.body(), Long.class);
     if (accounted < end) {
       throw ApiException.unavailable("the catalog has not yet accounted for order " + accounted);
@@ -129,9 +143,6 @@ record ArchiveRoutes(
   private static void requireKnown(String node, NodeReply reply) {
     if (reply.status() == 404) {
       throw new ApiException(409, node + " runs a version that does not know archives");
-    }
-    if (!reply.ok()) {
-      throw ApiException.unavailable(node + " answered " + reply.status());
     }
   }
 }

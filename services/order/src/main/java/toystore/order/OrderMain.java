@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
 import toystore.node.engine.LogEngines;
@@ -95,7 +94,7 @@ public final class OrderMain {
     Duration timeout = config.http().requestDeadline();
     OrderRoutes orders = new OrderRoutes(replica, purchases, proposer, histories, timeout);
     ArchiveRoutes archive =
-        new ArchiveRoutes(replica, proposer, catalog, peers, () -> otherReplicas(node), timeout);
+        new ArchiveRoutes(replica, proposer, catalog, peers, node::config, timeout);
     node.serve(
         replica.withMemberRoutes(archive.addTo(orders.routes())),
         () -> {
@@ -108,13 +107,6 @@ public final class OrderMain {
               head.hash().toString(),
               catchUpReport.get());
         });
-  }
-
-  private static List<String> otherReplicas(Node node) {
-    return node.config().nodes(Role.ORDER).stream()
-        .map(Topology.Node::name)
-        .filter(name -> !name.equals(node.name()))
-        .toList();
   }
 
   private static void bindMetrics(MeterRegistry metrics, Replica<OrderLog> replica) {

@@ -61,6 +61,20 @@ public final class OrderLookup {
         : database.read(c -> Optional.ofNullable(OrderTables.byNumber(c, number))).orElse(null);
   }
 
+  /**
+   * Like {@link #byNumber}, on the connection that is reserved for the log. A change of the leader
+   * interrupts the thread that installs orders, and this would end a wait for the pool with an
+   * error.
+   */
+  @Nullable OrderRow byNumberForLog(long number) {
+    OrderRow row = unwritten.byNumber(number);
+    return row != null
+        ? row
+        : database
+            .readForLog(c -> Optional.ofNullable(OrderTables.byNumber(c, number)))
+            .orElse(null);
+  }
+
   @Nullable PlacedOrder byOrderId(UUID orderId) {
     OrderRow row = unwritten.byOrderId(orderId);
     return row != null ? row : database.read(c -> inFile(c, orderId)).orElse(null);

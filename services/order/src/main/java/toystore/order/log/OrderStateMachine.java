@@ -296,7 +296,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     for (ArchivedRange range : ranges) {
       // A damaged range can seem to end early. If it were skipped, the fetch would never end.
       if (range.end() > dropped.orders() || !range.isIntact()) {
-        OrderRow own = lookup.byNumber(range.end() - 1);
+        OrderRow own = lookup.byNumberForLog(range.end() - 1);
         if (range.first() != dropped.orders()
             || !range.isIntact()
             || (own != null && !own.hash().toString().equals(range.hash()))) {

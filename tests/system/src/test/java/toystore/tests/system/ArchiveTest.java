@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Archives orders of a running store. Every promise must hold afterwards. */
 class ArchiveTest {
-  /** With such a short log, a replica that was down fetches the state of the leader. */
-  private static final String SETTINGS = "raft: {snapshot-entries: 10, preserve-entries: 5}\n";
+  private static final String SETTINGS = "catalog: {replicas: 3}\n";
+  private static final List<String> CATALOGS = List.of("catalog", "catalog-2", "catalog-3");
 
   @Test
   @DisplayName("A store that has dropped archived orders keeps its promises, and can be restored")
@@ -96,14 +96,21 @@ class ArchiveTest {
     // The new backup contains the archived orders, so it can serve as the archive.
     toyctl.run("archive", "check", "--archive", store.data() + "-backups").succeeded();
     var _ = store.buy("Fox", 1);
-    store.kill("catalog");
-    Files.move(store.data().resolve("catalog"), store.data().resolveSibling("lost"));
+    assertThat(restoreCatalog(store).err()).contains("copy lost data from each other");
+    for (String catalog : CATALOGS) {
+      store.kill(catalog);
+      Files.move(store.data().resolve(catalog), store.data().resolveSibling("lost-" + catalog));
+    }
 
     assertThat(toyctl.run("backup", "restore", "--catalog", old).err())
         .contains("lacks archived orders");
-    toyctl.run("backup", "restore", "--catalog", "--dir", store.data() + "-archive").succeeded();
-    store.startNode("catalog");
+    restoreCatalog(store).succeeded();
+    toyctl.run("start", "catalog", "catalog-2", "catalog-3").succeeded();
     var _ = store.buy("Tux", 1);
     store.assertExact();
+  }
+
+  private static ToyctlProcess.Outcome restoreCatalog(TestStore store) {
+    return store.toyctl().run("backup", "restore", "--catalog", "--dir", store.data() + "-archive");
   }
 }

@@ -250,7 +250,7 @@ final class BackupCommand {
                       + " in "
                       + secondsSince(begin)
                       + (catalogOnly
-                          ? "; 'toyctl start catalog' starts it"
+                          ? "; 'toyctl start " + String.join(" ", replicas) + "' starts it"
                           : "; 'toyctl up' starts the store"));
       return ExitCode.OK;
     }
@@ -259,9 +259,8 @@ final class BackupCommand {
         throws IOException, InterruptedException {
       StoreConfig config = context.ownConfig();
       try (ApiHttpClient http = new ApiHttpClient()) {
-        return List.of(
-            restorer.restoreCatalog(
-                files, context.dataDirectory(), new NodeClient(http, config), context.timeout()));
+        return restorer.restoreCatalog(
+            files, context.dataDirectory(), new NodeClient(http, config), context.timeout());
       }
     }
   }

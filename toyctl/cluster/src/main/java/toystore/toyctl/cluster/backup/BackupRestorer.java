@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.client.cluster.ProbeResult;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -78,34 +79,51 @@ public final class BackupRestorer {
    * @param data the data directory of the store
    * @param client sends requests to the order replicas, of which at least one must run
    * @param timeout the time limit for a request
-   * @return the name of the catalog
-   * @throws ToyctlException if the catalog still has files, or if the backup belongs to another
-   *     store
+   * @return the names of the restored catalog replicas, which are those of this host
+   * @throws ToyctlException if a catalog replica still has files or runs, or if the backup belongs
+   *     to another store
    */
-  public String restoreCatalog(BackupFiles backup, Path data, NodeClient client, Duration timeout)
+  public List<String> restoreCatalog(
+      BackupFiles backup, Path data, NodeClient client, Duration timeout)
       throws IOException, InterruptedException {
-    List<Node> catalogs = config.nodes(Role.CATALOG);
-    Node catalog = catalogs.getFirst();
-    if (catalogs.size() > 1) {
+    List<Node> catalogs = NodePorts.local(config.nodes(Role.CATALOG));
+    if (catalogs.isEmpty()) {
       throw new ToyctlException(
-          ExitCode.USAGE,
-          "--catalog",
-          "the catalog has " + catalogs.size() + " replicas; they copy lost data from each other",
-          "toyctl heal " + catalog.name());
+          ExitCode.USAGE, "--catalog", "no catalog replica belongs to this host", "toyctl status");
     }
     requireSameStore(backup, client, timeout);
-    requireLost(catalog, data);
+    requireNoSurvivor(catalogs.getFirst(), client, timeout);
+    catalogs.forEach(catalog -> requireLost(catalog, data));
     restore(
         backup,
-        data.resolve(catalog.name()),
+        data.resolve(catalogs.getFirst().name()),
         catalogs,
         complete -> {
           try (Closeable _ = new RunFiles(data).lock(Deadline.in(timeout))) {
-            requireLost(catalog, data);
-            move(complete.resolve(catalog.name()), data.resolve(catalog.name()));
+            catalogs.forEach(catalog -> requireLost(catalog, data));
+            for (Node catalog : catalogs) {
+              move(complete.resolve(catalog.name()), data.resolve(catalog.name()));
+            }
           }
         });
-    return catalog.name();
+    return catalogs.stream().map(Node::name).toList();
+  }
+
+  /** A restored replica has a new log, so it must not join a group that has the old one. */
+  private void requireNoSurvivor(Node lost, NodeClient client, Duration timeout)
+      throws InterruptedException {
+    List<Node> group = config.nodes(Role.CATALOG);
+    for (Node catalog : group) {
+      if (group.size() > 1 && client.probe(catalog, timeout) instanceof ProbeResult.Answered) {
+        throw new ToyctlException(
+            ExitCode.IN_USE,
+            "--catalog",
+            catalog.name()
+                + " runs. Catalog replicas copy lost data from each other; restore them only if"
+                + " all of them have lost their files",
+            "toyctl heal " + lost.name());
+      }
+    }
   }
 
   /**
@@ -121,7 +139,7 @@ public final class BackupRestorer {
           directory
               + " exists. A restore never replaces a catalog; stop the node, and rename the"
               + " directory",
-          "toyctl stop catalog && mv " + directory + " " + directory + "-lost");
+          "toyctl stop " + catalog.name() + " && mv " + directory + " " + directory + "-lost");
     }
     if (new RunFiles(data).process(catalog.name()).isPresent()) {
       throw new ToyctlException(

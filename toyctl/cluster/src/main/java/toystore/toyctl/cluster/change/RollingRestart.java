@@ -109,8 +109,7 @@ public final class RollingRestart {
         new NodeStarter(cluster).start(List.of(node), Deadline.in(startTime)).getFirst();
     if (inGroup && others.stream().allMatch(other -> other.id() < node.id())) {
       // This node takes over leadership soon. If the next node stopped at that moment, clients
-      // would
-      // wait for both changes.
+      // would wait for both changes.
       leadership.waitWhileOtherLeads(node, Deadline.in(TAKEOVER_TIME));
     }
     return ready;
