@@ -61,17 +61,6 @@ public final class AotCacheTraining {
         caught-up-for: 1s
       """;
 
-  /**
-   * Ratis is the default engine for several hosts. Such a store has certificates and three catalog
-   * replicas. Without their classes in its cache, a replica needs twice as long to start, and is
-   * slow when it first leads.
-   */
-  private static final String LIKE_SEVERAL_HOSTS =
-      """
-      catalog: {replicas: 3}
-      security: {certificates: '%s'}
-      """;
-
   private final Distribution distribution;
   private final @Nullable String commandsMain;
   private final StoreConfig config;
@@ -103,13 +92,17 @@ public final class AotCacheTraining {
     this.nodes = new NodeClient(http, config);
   }
 
+  /**
+   * Ratis is the default engine for several hosts. Such a store has certificates and three catalog
+   * replicas, so the caches of Ratis need the classes for both.
+   */
   private static String engineSettings(Engine engine, Path certificates) {
     String choice = "replication: {engine: " + EngineChange.name(engine) + "}\n";
-    return engine == Engine.BUILTIN
-        ? choice
-        : choice
-            + LIKE_SEVERAL_HOSTS.formatted(
-                certificates.toAbsolutePath().toString().replace("'", "''"));
+    if (engine == Engine.BUILTIN) {
+      return choice;
+    }
+    String directory = certificates.toAbsolutePath().toString().replace("'", "''");
+    return choice + "catalog: {replicas: 3}\nsecurity: {certificates: '" + directory + "'}\n";
   }
 
   /** Creates the AOT caches of the replicas that use an engine other than the built-in one. */
