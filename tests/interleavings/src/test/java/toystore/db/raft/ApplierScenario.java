@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import static toystore.tests.interleavings.Scenario.check;
+import static toystore.tests.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.util.List;
@@ -13,14 +13,14 @@ import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.Raft;
 import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.Scenario;
+import toystore.tests.interleavings.RaceScenario;
 
 /**
  * Two threads commit entries on a follower and call its {@link Applier}. A third thread waits for
  * the last entry, and a fourth one may close the applier. {@link ScenarioMember} checks the order
  * in which the entries are applied.
  */
-public final class ApplierScenario implements Scenario {
+public final class ApplierScenario implements RaceScenario {
   private static final long TERM = 1;
   private static final int LAST = 2;
 

@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import static toystore.tests.interleavings.Scenario.check;
+import static toystore.tests.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -16,14 +16,14 @@ import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.Scenario;
+import toystore.tests.interleavings.RaceScenario;
 
 /**
  * Three {@link RaftNode}s elect a leader. Then two threads submit a command each, and read on the
  * leader or on a follower. Meanwhile, the leader may transfer leadership or be closed. Each
  * submission and each barrier must end without the help of a timer, and its outcome must be true.
  */
-public final class RaftNodeScenario implements Scenario {
+public final class RaftNodeScenario implements RaceScenario {
   private enum Disturbance {
     NONE,
     STEP_DOWN,

@@ -1,6 +1,6 @@
 package toystore.db.raft;
 
-import static toystore.tests.interleavings.Scenario.check;
+import static toystore.tests.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package toystore.node.rpc;
 
-import static toystore.tests.interleavings.Scenario.check;
+import static toystore.tests.interleavings.RaceScenario.check;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,14 +11,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.node.failure.OverloadedException;
 import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.Scenario;
+import toystore.tests.interleavings.RaceScenario;
 
 /**
  * Three threads give items to a {@link Batcher} with one or two lanes. In some variants, a fourth
  * thread closes the batcher. Each item must either be sent once and get its own answer, or be
  * refused and never be sent.
  */
-public final class BatcherScenario implements Scenario {
+public final class BatcherScenario implements RaceScenario {
   private static final int MAX_BATCH = 2;
 
   private final List<Integer> sent = new ArrayList<>();

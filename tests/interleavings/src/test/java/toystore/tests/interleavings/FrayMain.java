@@ -29,7 +29,7 @@ import org.pastalab.fray.rmi.ScheduleObserver;
 import toystore.tests.simulation.ReplacingLoader;
 
 /**
- * Searches the interleavings of one {@link Scenario}, in a process that {@link FrayJdk} has
+ * Searches the interleavings of one {@link RaceScenario}, in a process that {@link FrayJdk} has
  * started. At the first finding, Fray prints the finding and ends the process with exit code 1.
  */
 final class FrayMain implements ScheduleObserver<ThreadContext> {
@@ -124,7 +124,7 @@ final class FrayMain implements ScheduleObserver<ThreadContext> {
 
   private Unit runOnce() {
     try {
-      ((Scenario) scenario.getConstructor().newInstance()).run(new Random(seeds.nextLong()));
+      ((RaceScenario) scenario.getConstructor().newInstance()).run(new Random(seeds.nextLong()));
     } catch (Exception e) {
       throw new AssertionError("the scenario has failed: " + e, e);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Lets Fray search the interleavings of each {@link Scenario}. The system property {@code
+ * Lets Fray search the interleavings of each {@link RaceScenario}. The system property {@code
  * fray.seed} chooses other interleavings, and {@code fray.factor} multiplies their number.
  */
 @EnabledOnOs(

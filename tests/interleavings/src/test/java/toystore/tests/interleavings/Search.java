@@ -12,10 +12,10 @@ enum Search {
   REPLICATION(ReplicationScenario.class, 1_000),
   RAFT_NODE(RaftNodeScenario.class, 100);
 
-  final Class<? extends Scenario> scenario;
+  final Class<? extends RaceScenario> scenario;
   final int interleavings;
 
-  Search(Class<? extends Scenario> scenario, int interleavings) {
+  Search(Class<? extends RaceScenario> scenario, int interleavings) {
     this.scenario = scenario;
     this.interleavings = interleavings;
   }

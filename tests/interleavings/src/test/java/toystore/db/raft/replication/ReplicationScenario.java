@@ -1,6 +1,6 @@
 package toystore.db.raft.replication;
 
-import static toystore.tests.interleavings.Scenario.check;
+import static toystore.tests.interleavings.RaceScenario.check;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +21,7 @@ import toystore.db.raft.transport.RaftConnection;
 import toystore.db.raft.transport.RaftConnection.Kind;
 import toystore.db.raft.transport.RaftMessageCodec;
 import toystore.tests.interleavings.Actors;
-import toystore.tests.interleavings.Scenario;
+import toystore.tests.interleavings.RaceScenario;
 
 /**
  * Threads append entries and start a read round while a {@link FollowerReplicator} connects to its
@@ -29,7 +29,7 @@ import toystore.tests.interleavings.Scenario;
  * may close the first connection. The follower must get the entries in order, and must acknowledge
  * each entry and the round without the help of a periodic heartbeat.
  */
-public final class ReplicationScenario implements Scenario {
+public final class ReplicationScenario implements RaceScenario {
   private static final UUID GROUP = new UUID(0, 1);
   private static final Member LEADER = new Member("leader", 1, "127.0.0.1", 1);
   private static final Member FOLLOWER = new Member("follower", 2, "127.0.0.1", 2);

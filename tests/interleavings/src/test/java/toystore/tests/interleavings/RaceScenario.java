@@ -6,7 +6,7 @@ import java.util.Random;
  * A small program whose threads Fray interleaves. Each interleaving has a new object of the
  * scenario. An exception on any thread is a finding, and so is a thread that never ends.
  */
-public interface Scenario {
+public interface RaceScenario {
   /**
    * Runs the program once.
    *
