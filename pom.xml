@@ -183,7 +183,12 @@
         <executions>
           <execution>
             <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[${java.release},)</version></configuration>
+            <configuration>
+              <version>[${java.release},)</version>
+              <!-- Also if Maven itself runs on a suitable JDK. Without a toolchain, the steps that run java would take it
+                   from PATH, where it can be older. -->
+              <useJdk>Never</useJdk>
+            </configuration>
           </execution>
         </executions>
       </plugin>
