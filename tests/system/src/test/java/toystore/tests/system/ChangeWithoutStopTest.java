@@ -31,7 +31,7 @@ import toystore.tests.ports.TestPorts;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ChangeWithoutStopTest {
   /** The previous version. After each release, replace this commit by the released one. */
-  private static final String PREVIOUS_COMMIT = "42501072fdbb";
+  private static final String PREVIOUS_COMMIT = "e19bbd8ca03e";
 
   private static final Path PREVIOUS =
       SourceTree.HOME.resolve("tests/system/target/previous-" + PREVIOUS_COMMIT);
