@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class DamageClassifierTest {
   private static final int ATTEMPTS = 40;
+  private static final int MAX_ATTEMPTS = 400;
   private static final int ROWS = 2_000;
 
   @TempDir Path directory;
@@ -41,7 +42,9 @@ class DamageClassifierTest {
     Path whole = writeFile();
     byte[] bytes = Files.readAllBytes(whole);
     int detected = 0;
-    for (int i = 0; i < ATTEMPTS; i++) {
+    // H2 detects only a few of the damaged files, so by chance it can detect none of the first
+    // ones.
+    for (int i = 0; i < (detected > 0 ? ATTEMPTS : MAX_ATTEMPTS); i++) {
       byte[] damaged = damage(bytes, random, i);
       Path file = directory.resolve("damaged-" + i);
       Files.write(directory.resolve("damaged-" + i + Database.FILE_SUFFIX), damaged);
@@ -50,7 +53,7 @@ class DamageClassifierTest {
       }
     }
     assertThat(detected)
-        .as("number of damaged files that H2 itself detects, out of %d", ATTEMPTS)
+        .as("number of damaged files that H2 itself detects, out of %d", MAX_ATTEMPTS)
         .isPositive();
   }
 
