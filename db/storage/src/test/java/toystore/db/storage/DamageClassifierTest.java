@@ -42,8 +42,7 @@ class DamageClassifierTest {
     Path whole = writeFile();
     byte[] bytes = Files.readAllBytes(whole);
     int detected = 0;
-    // H2 detects only a few of the damaged files, so by chance it can detect none of the first
-    // ones.
+    // H2 detects few damaged files, so by chance it can detect none of the first ones.
     for (int i = 0; i < (detected > 0 ? ATTEMPTS : MAX_ATTEMPTS); i++) {
       byte[] damaged = damage(bytes, random, i);
       Path file = directory.resolve("damaged-" + i);
