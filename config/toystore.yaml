@@ -108,12 +108,12 @@ storage:
   # writes all applied changes to H2 in one transaction, after each flush-interval, or earlier if
   # flush-rows rows are pending.
   flush-interval: 250ms
-  flush-rows: 5000
+  flush-rows: 3000
   # The largest number of rows that are applied but not yet in H2. When this number is reached, the
   # replica applies no further log entries until H2 has written some rows.
   max-pending-rows: 20000
   # The size of the H2 page cache, which is part of the heap.
-  cache-kb: 4096
+  cache-kb: 2048
   # The number of connections with which a node reads from H2.
   read-connections: 4
   # When an order replica starts, it verifies only the newest rows against the running hash. After

@@ -27,7 +27,13 @@ public final class JvmProfile {
   private final JvmSettings added;
 
   /** The keys of a profile file. */
-  record Options(String common, String linux, String catalog, String order, String frontend) {}
+  record Options(
+      String common,
+      String linux,
+      int compilerNice,
+      String catalog,
+      String order,
+      String frontend) {}
 
   private JvmProfile(String name, Options options, JvmSettings added) {
     this.name = name;
@@ -81,6 +87,11 @@ public final class JvmProfile {
   /** The name of this profile: {@code small} or {@code standard}. */
   public String name() {
     return name;
+  }
+
+  /** The nice value of the optimizing compiler (C2) of a node on Linux; 0 is the usual priority. */
+  public int compilerNice() {
+    return options.compilerNice();
   }
 
   /**

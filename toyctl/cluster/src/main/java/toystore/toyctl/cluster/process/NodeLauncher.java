@@ -115,6 +115,7 @@ public final class NodeLauncher {
               environment.put(END_FILE, NodeLog.reservePath(log).toString());
               environment.put(OutputRotation.LOG_FILE, log.toString());
             });
+    CompilerPriority.lowerSoon(process.toHandle(), commands.profile().compilerNice());
     return new NodeProcess(node, process, log, logStart);
   }
 

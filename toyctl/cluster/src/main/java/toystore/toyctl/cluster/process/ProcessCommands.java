@@ -23,6 +23,7 @@ final class ProcessCommands {
   private final NodeOverrides overrides;
   private final Path data;
   private final AotCaches caches;
+  private final JvmProfile profile;
 
   /** The AOT caches of replicas, which contain the classes of their engine. */
   private final AotCaches replicaCaches;
@@ -38,11 +39,16 @@ final class ProcessCommands {
     this.overrides = overrides;
     this.data = data;
     this.caches = caches;
+    this.profile = JvmProfile.ofThisMachine(config.jvm());
     this.replicaCaches =
         caches.use() == AotCaches.Use.START_FROM
                 && config.replication().engine() != ReplicationSettings.Engine.BUILTIN
             ? distribution.aotCaches(config.replication().engine()).ifCurrent()
             : caches;
+  }
+
+  JvmProfile profile() {
+    return profile;
   }
 
   /**
@@ -69,9 +75,7 @@ final class ProcessCommands {
   }
 
   private void addJvmOptions(List<String> command, Node node) {
-    command.addAll(
-        JvmProfile.ofThisMachine(config.jvm())
-            .options(node.role(), System.getProperty("os.name").equals("Linux")));
+    command.addAll(profile.options(node.role(), System.getProperty("os.name").equals("Linux")));
     // An AOT cache is valid only for the class path of the distribution.
     if (overrides.classes(node).isEmpty()) {
       command.addAll(cacheOptions(node.role()));
