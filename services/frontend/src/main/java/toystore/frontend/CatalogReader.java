@@ -27,7 +27,13 @@ import toystore.protocol.message.ProductReadRequest;
  * call.
  */
 final class CatalogReader implements AutoCloseable {
-  private static final int LANES = 2;
+  private static final int PAGE_LANES = 2;
+
+  /** After a batch with this number of queries, the front end counts as busy. */
+  private static final int BUSY_BATCH = 4;
+
+  /** The longest time for which a busy front end delays the next batch. */
+  private static final Duration MAX_DELAY = Duration.ofMillis(5);
 
   /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
   private static final int MAX_PAGES = 16;
@@ -47,8 +53,8 @@ final class CatalogReader implements AutoCloseable {
     this.batchSizes = new BatchSizes(metrics, "product_reads");
     int maxBatch = config.batch().maxSize();
     int maxQueued = config.batch().maxQueued();
-    this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, LANES, this::fetch);
-    this.pages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
+    this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, 1, new ProductBatches());
+    this.pages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, PAGE_LANES, this::fetchPages);
   }
 
   /** Requests one product. Use {@link #await} to wait for the answer. */
@@ -97,17 +103,39 @@ final class CatalogReader implements AutoCloseable {
     };
   }
 
-  private List<ProductReadRequest.Answer> fetch(List<String> names) throws IOException {
-    batchSizes.record(names.size());
-    NodeReply reply =
-        catalog.call(
-            ApiPaths.PRODUCT_READS,
-            MessageCodec.toCbor(new ProductReadRequest(names)),
-            Deadline.in(timeout));
-    if (!reply.ok()) {
-      throw new IOException("the catalog answered " + reply.status());
+  /** Sends batches of queries for single products. */
+  private final class ProductBatches implements Batcher.Send<String, ProductReadRequest.Answer> {
+    @Override
+    public List<ProductReadRequest.Answer> send(List<String> names) throws IOException {
+      batchSizes.record(names.size());
+      NodeReply reply =
+          catalog.call(
+              ApiPaths.PRODUCT_READS,
+              MessageCodec.toCbor(new ProductReadRequest(names)),
+              Deadline.in(timeout));
+      if (!reply.ok()) {
+        throw new IOException("the catalog answered " + reply.status());
+      }
+      return MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers();
     }
-    return MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers();
+
+    /**
+     * Lets the threads of a busy front end send their responses before the next batch begins. The
+     * catalog answers much faster than they do. Without this wait, many small batches would take
+     * the CPU time that these threads need.
+     */
+    @Override
+    public void afterAnswers(int queries) {
+      if (queries < BUSY_BATCH) {
+        return;
+      }
+      try {
+        // The scheduler queues a new virtual thread behind those that the answers have woken.
+        var _ = Thread.startVirtualThread(() -> {}).join(MAX_DELAY);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   /** Answers a batch of page queries. Queries for the same page share one call to the catalog. */

@@ -35,6 +35,12 @@ public final class Batcher<I, O> implements AutoCloseable {
   @FunctionalInterface
   public interface Send<I, O> {
     List<O> send(List<I> items) throws Exception;
+
+    /**
+     * Runs after the futures of a batch have received their answers. Until this method returns, the
+     * batch counts as in flight, so further items can gather for the next batch.
+     */
+    default void afterAnswers(int items) {}
   }
 
   private static final System.Logger LOG = System.getLogger(Batcher.class.getName());
@@ -204,6 +210,7 @@ public final class Batcher<I, O> implements AutoCloseable {
       for (int i = 0; i < batch.size(); i++) {
         batch.get(i).answer().complete(answers.get(i));
       }
+      send.afterAnswers(batch.size());
     } catch (Exception | Error e) {
       batch.forEach(item -> item.answer().completeExceptionally(e));
     } finally {

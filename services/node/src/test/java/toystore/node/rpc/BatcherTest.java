@@ -79,6 +79,42 @@ class BatcherTest {
   }
 
   @Test
+  @DisplayName("Items that arrive while the sender pauses after its answers form one batch")
+  void itemsGatherAfterTheAnswers() throws Exception {
+    CompletableFuture<Boolean> pauseEnds = new CompletableFuture<>();
+    List<List<String>> batches = new CopyOnWriteArrayList<>();
+    AtomicInteger answered = new AtomicInteger();
+    Batcher.Send<String, String> pausing =
+        new Batcher.Send<>() {
+          @Override
+          public List<String> send(List<String> items) {
+            batches.add(items);
+            return items;
+          }
+
+          @Override
+          public void afterAnswers(int items) {
+            answered.addAndGet(items);
+            pauseEnds.join();
+          }
+        };
+    try (Batcher<String, String> batcher = new Batcher<>("test", 10, 100, 1, pausing)) {
+      assertThat(get(batcher.submit("a"))).as("the pause delays no answer").isEqualTo("a");
+      await().until(() -> answered.get() == 1);
+      var _ = batcher.submit("b");
+      CompletableFuture<String> last = batcher.submit("c");
+      assertThat(batcher.queued()).isEqualTo(2);
+
+      pauseEnds.complete(true);
+
+      assertThat(get(last)).isEqualTo("c");
+      assertThat(batches).containsExactly(List.of("a"), List.of("b", "c"));
+    } finally {
+      pauseEnds.complete(true);
+    }
+  }
+
+  @Test
   @DisplayName("A single item is sent at once")
   void sendsSingleItemAtOnce() throws Exception {
     CompletableFuture<String> answer = batcher(10, 100, 1).submit("a");
