@@ -7,6 +7,7 @@ The script measures in phases, and ends with a table of all figures that have a 
   warm    runs all systems at the same time and measures them in turn, so that a slow minute of the
           machine affects all of them
   open    the latency of purchases that are due at fixed times, at half of the store's capacity
+  cores   the throughput of the store and its load generator on one core, and on all cores
   status  the time of `toyctl status`, on an idle machine and while all cores are busy
   memory  the memory of all nodes of the store
   kills   the longest time without an answered purchase when the leader is killed
@@ -19,6 +20,8 @@ Compare ratios within one run rather than numbers of different runs. The measure
                   synchronous_commit=on, it waits for one of two standbys
   nginx-static    a constant JSON answer that is as long as a product
   ratis-purchase  like store-purchase, in a second store whose engine is Apache Ratis (--peers ratis)
+  standard-purchase  like store-purchase, in a second store with the JVM profile "standard"
+                  (--peers standard)
 
 The script starts the store of this checkout with default settings in a temporary directory. It
 needs wrk, and the Debian packages of the other systems: etcd-server, etcd-client, postgresql and
@@ -43,10 +46,10 @@ import phases
 from peers import Etcd, Nginx, Postgres
 from processes import CompareError, interrupt_once, started
 from report import Results
-from store import RatisStore, Store
+from store import RatisStore, StandardProfileStore, Store
 
-PEERS = {kind.name: kind for kind in (Etcd, Postgres, Nginx, RatisStore)}
-PHASES = ("cold", "warm", "open", "status", "memory", "kills")
+PEERS = {kind.name: kind for kind in (Etcd, Postgres, Nginx, RatisStore, StandardProfileStore)}
+PHASES = ("cold", "warm", "open", "cores", "status", "memory", "kills")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -93,7 +96,7 @@ def parse_arguments():
                         help="measure for less than a minute, without PostgreSQL and without programs that are not "
                              "installed; this only shows that the script works")
     parser.add_argument("--only", type=names(PHASES), metavar="PHASES", help=f"default {','.join(PHASES)}")
-    parser.add_argument("--peers", type=names(PEERS), help="default etcd,postgres,nginx; ratis is possible, too")
+    parser.add_argument("--peers", type=names(PEERS), help="default etcd,postgres,nginx; also ratis and standard")
     parser.add_argument("--starts", type=positive, help="cold starts of each system; default 5")
     parser.add_argument("--rounds", type=positive, help="rounds of warm measurements; default 3")
     parser.add_argument("--seconds", type=positive, help="length of one warm measurement; default 8")
@@ -126,8 +129,9 @@ def measure(plan, kinds, work, results):
         return phase in plan.only
 
     if is_due("cold"):
-        phases.measure_cold(plan, work, [Store, *(kind for kind in kinds if kind in (Etcd, RatisStore))], results)
-    if {"warm", "open", "status", "memory"} & set(plan.only):
+        phases.measure_cold(plan, work, [Store, *(kind for kind in kinds if kind is Etcd or issubclass(kind, Store))],
+                            results)
+    if {"warm", "open", "cores", "status", "memory"} & set(plan.only):
         phases.progress("starting and warming up the store")
         with started(Store(work)) as store:
             store.warm_up(plan.warm_up)
@@ -135,6 +139,8 @@ def measure(plan, kinds, work, results):
                 phases.measure_warm(plan, work, store, kinds, results)
             if is_due("open"):
                 phases.measure_open_loop(plan, store, results)
+            if is_due("cores"):
+                phases.measure_cores(plan, store, results)
             if is_due("status"):
                 phases.measure_status(plan, store, results)
             if is_due("memory"):

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 
-from processes import end, started
+from processes import end, run, started
 from report import COLD_1, COLD_2, WARM
 from store import Store, gaps_at_kills
 
@@ -73,6 +73,29 @@ def measure_open_loop(plan, store, results):
         f"p50 {latency['p50']:.1f} ms, p99 {latency['p99']:.1f} ms, p99.9 {latency['p999']:.1f} ms, "
         f"{report['failed']} failed, {report['behind']} not sent in time")
     results.set_figure("open-loop p99.9", latency["p999"])
+
+
+def move_to_cores(store, cores):
+    """Lets all threads of the store, and the programs that this script starts, run only on these cores."""
+    for node in store.nodes():
+        run(["taskset", "--all-tasks", "--cpu-list", "--pid", ",".join(map(str, cores)), str(node["pid"])])
+    os.sched_setaffinity(0, cores)
+
+
+def measure_cores(plan, store, results):
+    """Measures purchases with 64 connections, alternately on one core and on all cores."""
+    progress("cores: measuring on one core and on all cores")
+    cores = sorted(os.sched_getaffinity(0))
+    on_one, on_all = [], []
+    for _ in range(plan.rounds):
+        try:
+            move_to_cores(store, cores[:1])
+            on_one.append(store.write(64, plan.seconds).per_second)
+        finally:
+            move_to_cores(store, cores)
+        on_all.append(store.write(64, plan.seconds).per_second)
+    results.details["purchases with 64 connections, one core"] = spread(on_one, "per second", 0)
+    results.details[f"purchases with 64 connections, all {len(cores)} cores"] = spread(on_all, "per second", 0)
 
 
 @contextlib.contextmanager

@@ -5,7 +5,7 @@ import statistics
 
 COLD_1, COLD_2, WARM = "cold 1", "cold 2", "warm"
 RATIOS = (("store-purchase", "etcd-put"), ("store-purchase", "postgres-buy"), ("store-read", "nginx-static"),
-          ("store-purchase", "ratis-purchase"))
+          ("store-purchase", "ratis-purchase"), ("store-purchase", "standard-purchase"))
 
 
 @dataclasses.dataclass(frozen=True)

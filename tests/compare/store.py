@@ -23,7 +23,7 @@ class Store(System):
 
     name = "store"
     write_name = "store-purchase"
-    programs = ("wrk",)
+    programs = ("wrk", "taskset")
     environment = {}
 
     def __init__(self, work):
@@ -112,6 +112,17 @@ class RatisStore(Store):
         # The first start after a build creates a start-up cache, which takes long.
         self.start()
         self.stop()
+
+    def measures(self):
+        return {self.write_name: self.write}
+
+
+class StandardProfileStore(Store):
+    """A store whose JVMs have the profile "standard", which leaves the compilers at their defaults."""
+
+    name = "standard"
+    write_name = "standard-purchase"
+    environment = {"TOYSTORE_JVM_PROFILE": "standard"}
 
     def measures(self):
         return {self.write_name: self.write}
