@@ -175,6 +175,17 @@ public record StoreConfig(
   }
 
   /**
+   * Reads the shipped settings on another thread, and discards them. This loads the necessary
+   * classes on an idle core, so that the first call of {@link #load} takes less time.
+   */
+  public static void prepareLoading() {
+    Thread.ofPlatform()
+        .daemon()
+        .name("prepare-settings")
+        .start(() -> SettingsReader.shipped().config());
+  }
+
+  /**
    * Reads the shipped settings and a settings file, but no environment variables or system
    * properties.
    *

@@ -8,7 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -18,6 +19,9 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Reads a settings file into maps, lists and strings. {@link RecordBinder} later converts the
@@ -42,7 +46,11 @@ final class YamlFile {
    */
   static Map<String, @Nullable Object> read(Reader in, String fileName) throws IOException {
     try {
-      Node root = new Yaml().compose(in);
+      // The class Yaml would also prepare the creation of Java objects, which delays each start.
+      LoaderOptions options = new LoaderOptions();
+      Node root =
+          new Composer(new ParserImpl(new StreamReader(in), options), new Resolver(), options)
+              .getSingleNode();
       if (root instanceof MappingNode mapping) {
         return map(mapping, 0);
       }

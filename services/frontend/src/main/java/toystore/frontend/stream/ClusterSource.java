@@ -47,15 +47,11 @@ final class ClusterSource implements StateSource {
       }
       recent.addLast(change);
     }
-    List<byte[]> events = new ArrayList<>();
     List<Object> facts = facts(state);
-    if (!facts.equals(sentFacts) || Math.abs(state.timeMs() - sentMs) >= MAX_AGE_MS) {
+    boolean stateDue = !facts.equals(sentFacts) || Math.abs(state.timeMs() - sentMs) >= MAX_AGE_MS;
+    if (stateDue) {
       sentFacts = facts;
       sentMs = state.timeMs();
-      events.add(SseEvent.of("cluster", state));
-    }
-    if (!changes.isEmpty()) {
-      events.add(SseEvent.of("changes", new Changes(false, changes)));
     }
     List<ClusterChange> all = List.copyOf(recent);
     List<PurchaseSamples.Sample> past = samples.latest();
@@ -66,7 +62,18 @@ final class ClusterSource implements StateSource {
                     SseEvent.of("history", new History(past)),
                     SseEvent.of("cluster", state),
                     SseEvent.of("changes", new Changes(true, all)))),
-        SseEvent.join(events));
+        () -> encodeChanges(stateDue ? state : null, changes));
+  }
+
+  private static byte[] encodeChanges(@Nullable ClusterState state, List<ClusterChange> changes) {
+    List<byte[]> events = new ArrayList<>();
+    if (state != null) {
+      events.add(SseEvent.of("cluster", state));
+    }
+    if (!changes.isEmpty()) {
+      events.add(SseEvent.of("changes", new Changes(false, changes)));
+    }
+    return SseEvent.join(events);
   }
 
   /** Everything in a state that does not change by itself with time. */

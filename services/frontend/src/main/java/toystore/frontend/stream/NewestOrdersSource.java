@@ -44,6 +44,6 @@ final class NewestOrdersSource implements StateSource {
     byte[] event = SseEvent.of("orders", new Orders(System.currentTimeMillis(), count, latest));
     boolean changed = count != previousCount;
     previousCount = count;
-    return new Update(() -> event, changed ? event : new byte[0]);
+    return new Update(() -> event, () -> changed ? event : new byte[0]);
   }
 }

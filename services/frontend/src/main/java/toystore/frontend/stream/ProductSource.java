@@ -77,7 +77,7 @@ final class ProductSource implements StateSource {
     boolean removed = !current.keySet().containsAll(previous.keySet());
     return new Update(
         () -> encode(true, current.values()),
-        removed ? encode(true, current.values()) : encode(false, changed));
+        () -> removed ? encode(true, current.values()) : encode(false, changed));
   }
 
   private static byte[] encode(boolean all, Collection<Product.Versioned> products) {

@@ -68,8 +68,9 @@ final class StateFeed implements AutoCloseable {
     }
     StateSource.Update update = source.read();
     synchronized (this) {
-      if (update.changes().length > 0) {
-        EventMemory.Events changes = memory.events(update.changes());
+      byte[] encoded = following.isEmpty() ? new byte[0] : update.changes().get();
+      if (encoded.length > 0) {
+        EventMemory.Events changes = memory.events(encoded);
         following.forEach(queue -> queue.offer(changes));
       }
       // A client may have left in the meantime.

@@ -11,7 +11,8 @@ interface StateSource {
    * The events of one read.
    *
    * @param all encodes the events for a client that knows nothing yet
-   * @param changes the events for a client that knows the previous state; empty if nothing changed
+   * @param changes encodes the events for a client that knows the previous state, which are empty
+   *     if nothing changed
    */
-  record Update(Supplier<byte[]> all, byte[] changes) {}
+  record Update(Supplier<byte[]> all, Supplier<byte[]> changes) {}
 }

@@ -1,5 +1,6 @@
 package toystore.node.http;
 
+import io.helidon.http.HeaderValues;
 import io.helidon.http.encoding.ContentEncodingContext;
 import io.helidon.http.media.MediaContext;
 import io.helidon.metadata.MetadataDiscovery;
@@ -9,6 +10,8 @@ import io.helidon.service.registry.ServiceRegistryConfig;
 import io.helidon.service.registry.ServiceRegistryManager;
 import io.helidon.webserver.ListenerConfig;
 import io.helidon.webserver.WebServer;
+import io.helidon.webserver.WebServerConfig;
+import io.helidon.webserver.http.Handler;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -79,7 +82,6 @@ public final class NodeServer implements AutoCloseable {
       Supplier<NodeStatus> status,
       Duration maxIdle) {
     InetAddress address = ListenerAddresses.resolve(node.host());
-    ListenerAddresses.requireFree(address, config.httpPort(node));
     ListenerAddresses.requireFree(address, config.observePort(node));
     routes.get(
         ApiPaths.STATUS,
@@ -89,10 +91,7 @@ public final class NodeServer implements AutoCloseable {
     boolean openToClients = node.role() == Role.FRONTEND;
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());
     WebServer server =
-        WebServer.builder()
-            .serviceRegistry(emptyRegistry())
-            .featuresDiscoverServices(false)
-            .protocolsDiscoverServices(false)
+        builder(config, node, openToClients)
             .addConnectionSelector(
                 new LimitedConnections(
                     maxConnections,
@@ -101,21 +100,10 @@ public final class NodeServer implements AutoCloseable {
                             new ClientConnections(
                                 openToClients ? security.connectionsPerClient() : 0)),
                         routes.messages())))
-            .address(address)
-            .port(config.httpPort(node))
-            .tls(ListenerEncryption.of(config, openToClients))
             .backlog(1024)
             .maxTcpConnections(maxConnections + LimitedConnections.MARGIN)
             .idleConnectionTimeout(maxIdle)
             .idleConnectionPeriod(maxIdle.dividedBy(4))
-            .connectionOptions(options -> options.tcpNoDelay(true))
-            .maxPayloadSize(MAX_BODY_BYTES)
-            .shutdownGracePeriod(GRACE)
-            .shutdownHook(false)
-            .mediaContext(MediaContext.builder().mediaSupportsDiscoverServices(false).build())
-            .contentEncoding(
-                ContentEncodingContext.builder().contentEncodingsDiscoverServices(false).build())
-            .directHandlers(EarlyErrorResponses.handlers())
             .routing(
                 routing -> {
                   if (openToClients && security.requestsPerClient() > 0) {
@@ -145,9 +133,60 @@ public final class NodeServer implements AutoCloseable {
                     .build())
             .routing(
                 OBSERVE, routing -> ObserveRoutes.of(metrics, status).addTo(routing, access, null))
-            .build()
-            .start();
-    if (!server.isRunning()) {
+            .build();
+    return started(server, config, node);
+  }
+
+  /**
+   * Starts only the API listener, for a node that cannot serve yet. Only processes with a
+   * certificate can connect if the store encrypts its connections. Each connection ends after one
+   * response, because another listener soon replaces this one.
+   *
+   * @param handler answers all requests
+   * @throws StartRefusedException if the port is in use
+   */
+  public static NodeServer startTemporary(StoreConfig config, Topology.Node node, Handler handler) {
+    WebServer server =
+        builder(config, node, false)
+            .addConnectionSelector(new CheckedHttpSelector(new ClientConnections(0)))
+            .maxTcpConnections(ConnectionLimit.ofThisProcess(config.security().encrypted()))
+            .routing(
+                routing ->
+                    routing
+                        .addFilter(new RequestFilter())
+                        .any(
+                            (request, response) -> {
+                              response.header(HeaderValues.CONNECTION_CLOSE);
+                              handler.handle(request, response);
+                            }))
+            .build();
+    return started(server, config, node);
+  }
+
+  /** Begins to build a server with the API listener of a node. */
+  private static WebServerConfig.Builder builder(
+      StoreConfig config, Topology.Node node, boolean openToClients) {
+    InetAddress address = ListenerAddresses.resolve(node.host());
+    ListenerAddresses.requireFree(address, config.httpPort(node));
+    return WebServer.builder()
+        .serviceRegistry(emptyRegistry())
+        .featuresDiscoverServices(false)
+        .protocolsDiscoverServices(false)
+        .address(address)
+        .port(config.httpPort(node))
+        .tls(ListenerEncryption.of(config, openToClients))
+        .connectionOptions(options -> options.tcpNoDelay(true))
+        .maxPayloadSize(MAX_BODY_BYTES)
+        .shutdownGracePeriod(GRACE)
+        .shutdownHook(false)
+        .mediaContext(MediaContext.builder().mediaSupportsDiscoverServices(false).build())
+        .contentEncoding(
+            ContentEncodingContext.builder().contentEncodingsDiscoverServices(false).build())
+        .directHandlers(EarlyErrorResponses.handlers());
+  }
+
+  private static NodeServer started(WebServer server, StoreConfig config, Topology.Node node) {
+    if (!server.start().isRunning()) {
       throw new StartRefusedException(
           "cannot listen on " + node.host() + ":" + config.httpPort(node));
     }

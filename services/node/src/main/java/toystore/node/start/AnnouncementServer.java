@@ -1,40 +1,32 @@
 package toystore.node.start;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Status;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLParameters;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
-import toystore.node.access.ListenerEncryption;
+import toystore.node.access.AccessControl;
 import toystore.node.failure.StartRefusedException;
-import toystore.node.http.ListenerAddresses;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeServer;
 import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiPaths;
-import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
 import toystore.tls.PeerIdentity;
-import toystore.tls.ProcessCertificate;
 
 /**
  * Exchanges announcements over HTTP. Listens on the API port of the member, because the listeners
@@ -54,24 +46,19 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
   private final Map<String, String> membersByPath;
 
   private final Set<String> received = ConcurrentHashMap.newKeySet();
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final HttpServer server;
+  private final NodeServer server;
 
   private AnnouncementServer(
-      StoreConfig config,
-      Topology.Node self,
-      NodeCaller caller,
-      Supplier<NodeStatus> status,
-      HttpServer server) {
+      StoreConfig config, Topology.Node self, NodeCaller caller, Supplier<NodeStatus> status) {
     this.config = config;
     this.caller = caller;
     this.status = status;
-    this.server = server;
     this.ownPath = path(config, self);
     this.membersByPath =
         config.nodes(self.role()).stream()
             .filter(node -> !node.name().equals(self.name()))
             .collect(Collectors.toMap(node -> path(config, node), Topology.Node::name));
+    this.server = NodeServer.startTemporary(config, self, this::answer);
   }
 
   private static String path(StoreConfig config, Topology.Node node) {
@@ -90,74 +77,30 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
    */
   public static AnnouncementServer start(
       StoreConfig config, Topology.Node self, NodeCaller caller, Supplier<NodeStatus> status) {
-    int port = config.httpPort(self);
-    try {
-      HttpServer server =
-          create(config, new InetSocketAddress(ListenerAddresses.resolve(self.host()), port));
-      AnnouncementServer started = new AnnouncementServer(config, self, caller, status, server);
-      server.setExecutor(started.threads);
-      server.createContext("/", started::answer);
-      server.start();
-      return started;
-    } catch (IOException e) {
-      throw new StartRefusedException("port " + port + " on " + self.host() + " is in use", e);
-    }
-  }
-
-  private static HttpServer create(StoreConfig config, InetSocketAddress address)
-      throws IOException {
-    if (!config.security().encrypted()) {
-      return HttpServer.create(address, 0);
-    }
-    HttpsServer server = HttpsServer.create(address, 0);
-    server.setHttpsConfigurator(
-        new HttpsConfigurator(ListenerEncryption.context()) {
-          @Override
-          public void configure(HttpsParameters connection) {
-            SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
-            parameters.setProtocols(new String[] {ProcessCertificate.PROTOCOL});
-            parameters.setNeedClientAuth(true);
-            connection.setSSLParameters(parameters);
-          }
-        });
-    return server;
+    return new AnnouncementServer(config, self, caller, status);
   }
 
   /** Whether a member itself has sent a request, if its certificate shows who has sent it. */
-  private static boolean isFrom(String member, HttpExchange exchange) throws IOException {
-    try {
-      return !(exchange instanceof HttpsExchange encrypted)
-          || PeerIdentity.of(encrypted.getSSLSession().getPeerCertificates()).name().equals(member);
-    } catch (CertificateException e) {
-      throw new IOException("the certificate names no member", e);
+  private boolean isFrom(String member, ServerRequest request) {
+    if (!config.security().encrypted()) {
+      return true;
     }
+    PeerIdentity peer = AccessControl.identity(request.remotePeer());
+    return peer != null && peer.name().equals(member);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    String path = exchange.getRequestURI().getRawPath();
+  private void answer(ServerRequest request, ServerResponse response) {
+    String path = request.prologue().uriPath().rawPath();
     String member = membersByPath.get(path);
-    if (member != null && !isFrom(member, exchange)) {
-      member = null;
-    }
-    try (exchange) {
-      // The listener of the node soon replaces this server on the same port.
-      exchange.getResponseHeaders().set("Connection", "close");
-      if (member != null) {
-        exchange.sendResponseHeaders(200, -1);
-      } else if (path.equals(ApiPaths.STATUS)) {
-        byte[] body = Json.toJson(status.get());
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(200, body.length);
-        exchange.getResponseBody().write(body);
-      } else {
-        exchange.getResponseHeaders().set("Retry-After", "1");
-        exchange.sendResponseHeaders(503, -1);
-      }
-    }
-    if (member != null) {
+    if (member != null && isFrom(member, request)) {
+      response.send();
       // This server closes as soon as all other members are known. A member that had not received
       // its answer by then would later find that the group has voted.
       received.add(member);
+    } else if (path.equals(ApiPaths.STATUS)) {
+      ApiResponses.sendJson(request, response, status.get());
+    } else {
+      response.status(Status.SERVICE_UNAVAILABLE_503).header(HeaderNames.RETRY_AFTER, "1").send();
     }
   }
 
@@ -185,7 +128,6 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
 
   @Override
   public void close() {
-    server.stop(0);
-    threads.shutdownNow();
+    server.close();
   }
 }

@@ -41,18 +41,18 @@ public final class CatchUpReport implements Runnable {
     List<FetchedOrders.Range> fetched = log.fetched();
     long end = log.head().orders();
     long next = fetched.isEmpty() ? log.ordersAtStart() : fetched.getLast().last() + 1;
-    String text = describe(fetched, firstAfterOwnLog(next), end, leader.get());
+    String text = describe(fetched, firstAfterOwnLog(next, end), end, leader.get());
     System.getLogger(CatchUpReport.class.getName()).log(Level.INFO, text);
     onReport.accept(text);
   }
 
   /**
    * Returns the number of the first order that the replica's own log did not contain. The search
-   * begins at the given number.
+   * covers the orders from {@code from} up to {@code end}, exclusively.
    */
-  private long firstAfterOwnLog(long from) {
+  private long firstAfterOwnLog(long from, long end) {
     long number = from;
-    while (true) {
+    while (number < end) {
       List<OrderRow> rows = log.lookup().after(number - 1, PAGE_ROWS);
       for (OrderRow row : rows) {
         if (row.logIndex() > logEnd) {
@@ -61,9 +61,10 @@ public final class CatchUpReport implements Runnable {
         number = row.number() + 1;
       }
       if (rows.isEmpty()) {
-        return number;
+        break;
       }
     }
+    return number;
   }
 
   /**

@@ -14,6 +14,7 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
+import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.GlobalOptions;
 import toystore.toyctl.cli.context.ImmediateExit;
@@ -74,6 +75,7 @@ public final class ToyctlMain {
   private ToyctlMain() {}
 
   public static void main(String[] args) {
+    StoreConfig.prepareLoading();
     ImmediateExit.exit(run(args));
   }
 

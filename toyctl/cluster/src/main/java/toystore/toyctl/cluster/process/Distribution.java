@@ -43,7 +43,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
           "-XX:-UsePerfData",
           "--enable-native-access=ALL-UNNAMED",
           "-Djdk.reflect.useNativeAccessorOnly=true",
-          "-Dpicocli.disable.closures=true");
+          "-Dpicocli.disable.closures=true",
+          "-Dpicocli.converters.excludes=java.sql..+,java.time..+");
 
   public Distribution {
     mains = Map.copyOf(mains);
