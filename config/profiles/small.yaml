@@ -22,8 +22,8 @@ common: >-
 # use pages of 2 MB if the kernel allows them.
 linux: -XX:+UseTransparentHugePages
 
-# On Linux, the thread of C2 has this nice value, so that it mostly uses time in which a core would
-# be idle. With higher values, a garbage collection can wait too long for this thread.
+# On Linux, the thread of C2 has this nice value, so that the other threads of its node come first.
+# With higher values, a garbage collection can wait too long for this thread.
 compiler-nice: 10
 
 # A catalog or order node uses about 25 MB of its heap. A catalog with 100,000 products uses more.

@@ -153,6 +153,9 @@ def main():
     plan, short, file = parse_arguments()
     kinds = [PEERS[name] for name in plan.peers]
     missing = missing_programs([Store, *kinds])
+    if "cores" in plan.only and not shutil.which("taskset"):
+        phases.progress("cores: skipped, because the program taskset is not installed")
+        plan = dataclasses.replace(plan, only=tuple(phase for phase in plan.only if phase != "cores"))
     if missing:
         print(f"compare: not found: {', '.join(missing)}\n  try: apt-get install wrk etcd-server etcd-client "
               "postgresql nginx, or fewer --peers", file=sys.stderr)

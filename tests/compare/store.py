@@ -23,7 +23,7 @@ class Store(System):
 
     name = "store"
     write_name = "store-purchase"
-    programs = ("wrk", "taskset")
+    programs = ("wrk",)
     environment = {}
 
     def __init__(self, work):

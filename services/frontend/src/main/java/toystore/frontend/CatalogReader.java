@@ -27,9 +27,9 @@ import toystore.protocol.message.ProductReadRequest;
  * call.
  */
 final class CatalogReader implements AutoCloseable {
-  private static final int PAGE_LANES = 2;
+  private static final int LANES = 2;
 
-  /** After a batch with this number of queries, the front end counts as busy. */
+  /** After a batch with at least this number of queries, the front end counts as busy. */
   private static final int BUSY_BATCH = 4;
 
   /** The longest time for which a busy front end delays the next batch. */
@@ -53,8 +53,8 @@ final class CatalogReader implements AutoCloseable {
     this.batchSizes = new BatchSizes(metrics, "product_reads");
     int maxBatch = config.batch().maxSize();
     int maxQueued = config.batch().maxQueued();
-    this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, 1, new ProductBatches());
-    this.pages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, PAGE_LANES, this::fetchPages);
+    this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, LANES, new ProductBatches());
+    this.pages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
   }
 
   /** Requests one product. Use {@link #await} to wait for the answer. */
@@ -119,10 +119,16 @@ final class CatalogReader implements AutoCloseable {
       return MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers();
     }
 
+    /** A second batch is sent only if the first one is slow, for example on a dead connection. */
+    @Override
+    public boolean overlapsEarly() {
+      return false;
+    }
+
     /**
      * Lets the threads of a busy front end send their responses before the next batch begins. The
-     * catalog answers much faster than they do. Without this wait, many small batches would take
-     * the CPU time that these threads need.
+     * catalog answers a batch in less time than these responses take. Without this wait, many small
+     * batches would take the CPU time that these threads need.
      */
     @Override
     public void afterAnswers(int queries) {
@@ -130,7 +136,7 @@ final class CatalogReader implements AutoCloseable {
         return;
       }
       try {
-        // The scheduler queues a new virtual thread behind those that the answers have woken.
+        // This thread is only a marker: it usually runs after those that the answers have woken.
         var _ = Thread.startVirtualThread(() -> {}).join(MAX_DELAY);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

@@ -11,7 +11,7 @@ interface StateSource {
    * The events of one read.
    *
    * @param all encodes the events for a client that knows nothing yet
-   * @param changes encodes the events for a client that knows the previous state, which are empty
+   * @param changes encodes the events for a client that knows the previous state; returns no bytes
    *     if nothing changed
    */
   record Update(Supplier<byte[]> all, Supplier<byte[]> changes) {}

@@ -50,7 +50,7 @@ public final class ListenerEncryption {
   }
 
   /** The context with the certificate of this process. */
-  public static SSLContext context() {
+  private static SSLContext context() {
     try {
       return SSLContext.getDefault();
     } catch (NoSuchAlgorithmException e) {

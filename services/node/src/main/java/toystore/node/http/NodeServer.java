@@ -40,6 +40,7 @@ public final class NodeServer implements AutoCloseable {
   private static final String OBSERVE = "observe";
   private static final long MAX_BODY_BYTES = 16L << 20;
   private static final Duration GRACE = Duration.ofSeconds(2);
+  private static final Duration TEMPORARY_GRACE = Duration.ofMillis(100);
 
   /**
    * The maximum time for which a connection waits for its client. Other nodes close their idle
@@ -123,10 +124,7 @@ public final class NodeServer implements AutoCloseable {
                     .idleConnectionTimeout(maxIdle)
                     .idleConnectionPeriod(maxIdle.dividedBy(4))
                     .protocolsDiscoverServices(false)
-                    .addConnectionSelector(
-                        new LimitedConnections(
-                            ConnectionLimit.OF_OBSERVE_LISTENER,
-                            new CheckedHttpSelector(new ClientConnections(0))))
+                    .addConnectionSelector(fewConnections())
                     .maxPayloadSize(MAX_BODY_BYTES)
                     .directHandlers(EarlyErrorResponses.handlers())
                     .shutdownGracePeriod(GRACE)
@@ -148,8 +146,9 @@ public final class NodeServer implements AutoCloseable {
   public static NodeServer startTemporary(StoreConfig config, Topology.Node node, Handler handler) {
     WebServer server =
         builder(config, node, false)
-            .addConnectionSelector(new CheckedHttpSelector(new ClientConnections(0)))
-            .maxTcpConnections(ConnectionLimit.ofThisProcess(config.security().encrypted()))
+            .addConnectionSelector(fewConnections())
+            .maxTcpConnections(ConnectionLimit.OF_OBSERVE_LISTENER + LimitedConnections.MARGIN)
+            .shutdownGracePeriod(TEMPORARY_GRACE)
             .routing(
                 routing ->
                     routing
@@ -161,6 +160,12 @@ public final class NodeServer implements AutoCloseable {
                             }))
             .build();
     return started(server, config, node);
+  }
+
+  /** Serves HTTP at a listener that has few clients. Idle connections make room for new ones. */
+  private static LimitedConnections fewConnections() {
+    return new LimitedConnections(
+        ConnectionLimit.OF_OBSERVE_LISTENER, new CheckedHttpSelector(new ClientConnections(0)));
   }
 
   /** Begins to build a server with the API listener of a node. */

@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li>The next batch is full.
- *   <li>The next batch has at least as many items as the average batch in flight.
+ *   <li>The next batch has at least as many items as the average batch in flight, and the sender
+ *       allows this ({@link Batcher.Send#overlapsEarly}).
  *   <li>The first item of the next batch has waited for the maximum delay.
  * </ul>
  */
@@ -26,16 +27,24 @@ final class BatchQueue<I, O> {
   private final int maxQueued;
   private final int lanes;
   private final long maxDelayNanos;
+  private final boolean overlapsEarly;
   private final Predicate<I> wanted;
   private final Queue<PendingItem<I, O>> queue = new ArrayDeque<>();
   private int batchesInFlight;
   private int itemsInFlight;
 
-  BatchQueue(int maxBatch, int maxQueued, int lanes, Duration maxDelay, Predicate<I> wanted) {
+  BatchQueue(
+      int maxBatch,
+      int maxQueued,
+      int lanes,
+      Duration maxDelay,
+      boolean overlapsEarly,
+      Predicate<I> wanted) {
     this.maxBatch = maxBatch;
     this.maxQueued = maxQueued;
     this.lanes = lanes;
     this.maxDelayNanos = maxDelay.toNanos();
+    this.overlapsEarly = overlapsEarly;
     this.wanted = wanted;
   }
 
@@ -63,7 +72,7 @@ final class BatchQueue<I, O> {
         && hasFreeLane()
         && (batchesInFlight == 0
             || queue.size() >= maxBatch
-            || (long) queue.size() * batchesInFlight >= itemsInFlight
+            || (overlapsEarly && (long) queue.size() * batchesInFlight >= itemsInFlight)
             || nowNanos - first.sinceNanos() >= maxDelayNanos);
   }
 

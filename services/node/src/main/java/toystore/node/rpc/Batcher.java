@@ -41,6 +41,14 @@ public final class Batcher<I, O> implements AutoCloseable {
      * batch counts as in flight, so further items can gather for the next batch.
      */
     default void afterAnswers(int items) {}
+
+    /**
+     * Whether a further lane may send a batch that is as large as those in flight. If not, it sends
+     * only a batch that is full or has waited for the maximum delay.
+     */
+    default boolean overlapsEarly() {
+      return true;
+    }
   }
 
   private static final System.Logger LOG = System.getLogger(Batcher.class.getName());
@@ -103,7 +111,8 @@ public final class Batcher<I, O> implements AutoCloseable {
     this.name = name;
     this.lanes = lanes;
     this.send = send;
-    this.queue = new BatchQueue<>(maxBatch, maxQueued, lanes, maxDelay, wanted);
+    this.queue =
+        new BatchQueue<>(maxBatch, maxQueued, lanes, maxDelay, send.overlapsEarly(), wanted);
   }
 
   /**

@@ -115,6 +115,39 @@ class BatcherTest {
   }
 
   @Test
+  @DisplayName("If batches must not overlap early, a second lane sends only a batch that is due")
+  void secondLaneWaitsIfBatchesMustNotOverlap() throws Exception {
+    Batcher.Send<String, String> late =
+        new Batcher.Send<>() {
+          @Override
+          public List<String> send(List<String> items) throws Exception {
+            Sent batch = new Sent(items, new CompletableFuture<>());
+            sent.add(batch);
+            return get(batch.end());
+          }
+
+          @Override
+          public boolean overlapsEarly() {
+            return false;
+          }
+        };
+    try (Batcher<String, String> batcher =
+        new Batcher<>("test", 3, 100, 2, Duration.ofHours(1), item -> true, late)) {
+      var _ = batcher.submit("a");
+      Sent first = next();
+      var _ = batcher.submit("b");
+      assertThat(sent.poll(100, TimeUnit.MILLISECONDS)).as("a batch of one item").isNull();
+
+      var _ = batcher.submitAll(List.of("c", "d"));
+
+      Sent second = next();
+      assertThat(second.items()).containsExactly("b", "c", "d");
+      first.answerAll();
+      second.answerAll();
+    }
+  }
+
+  @Test
   @DisplayName("A single item is sent at once")
   void sendsSingleItemAtOnce() throws Exception {
     CompletableFuture<String> answer = batcher(10, 100, 1).submit("a");

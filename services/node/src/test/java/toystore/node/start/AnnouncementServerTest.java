@@ -1,8 +1,13 @@
 package toystore.node.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
@@ -17,6 +22,9 @@ class AnnouncementServerTest {
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final int RUNS = 100;
 
+  /** More connections than the server accepts. */
+  private static final int SILENT_CONNECTIONS = 120;
+
   private static AnnouncementServer start(String node, SocketNodeCaller caller) {
     return AnnouncementServer.start(
         CONFIG,
@@ -25,6 +33,31 @@ class AnnouncementServerTest {
         () -> {
           throw new IllegalStateException("nobody asks for the status");
         });
+  }
+
+  @Test
+  @DisplayName("Silent connections keep no announcement out")
+  void silentConnectionsMakeRoom() throws Exception {
+    List<Socket> silent = new ArrayList<>();
+    try (SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
+        AnnouncementServer first = start("order-1", caller);
+        AnnouncementServer second = start("order-2", caller)) {
+      for (int i = 0; i < SILENT_CONNECTIONS; i++) {
+        silent.add(
+            new Socket(InetAddress.getLoopbackAddress(), CONFIG.httpPort(CONFIG.node("order-2"))));
+      }
+
+      await()
+          .atMost(Duration.ofSeconds(40))
+          .ignoreExceptions()
+          .until(() -> first.announceTo("order-2"));
+
+      await().until(() -> second.received().contains("order-1"));
+    } finally {
+      for (Socket socket : silent) {
+        socket.close();
+      }
+    }
   }
 
   /**

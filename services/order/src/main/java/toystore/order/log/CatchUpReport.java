@@ -48,7 +48,7 @@ public final class CatchUpReport implements Runnable {
 
   /**
    * Returns the number of the first order that the replica's own log did not contain. The search
-   * covers the orders from {@code from} up to {@code end}, exclusively.
+   * covers the orders from {@code from} up to {@code end}, excluding {@code end}.
    */
   private long firstAfterOwnLog(long from, long end) {
     long number = from;

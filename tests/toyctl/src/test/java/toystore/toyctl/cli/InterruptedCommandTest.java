@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -96,7 +97,7 @@ class InterruptedCommandTest {
     CliHarness unused = CliHarness.onFreePorts(directory);
     ToyctlChild command = start(unused, "bench --duration 1h --warm-up 0s");
     await().atMost(DEADLINE).until(() -> command.output().contains("measuring for"));
-    List<ProcessHandle> nodes = command.process().descendants().toList();
+    List<ProcessHandle> nodes = jvmsOf(command);
 
     command.interrupt();
 
@@ -189,8 +190,8 @@ class InterruptedCommandTest {
     words.addAll(0, List.of("env", "TOYSTORE_CATALOG_REPLICAS=3"));
     ToyctlChild training = ToyctlChild.start(directory, words);
     child = training;
-    await().atMost(DEADLINE).until(() -> training.process().descendants().count() == 4);
-    List<ProcessHandle> nodes = training.process().descendants().toList();
+    await().atMost(DEADLINE).until(() -> jvmsOf(training).size() == 4);
+    List<ProcessHandle> nodes = jvmsOf(training);
     try {
       Path environment = Path.of("/proc", Long.toString(nodes.getFirst().pid()), "environ");
       if (Files.exists(environment)) {
@@ -206,5 +207,18 @@ class InterruptedCommandTest {
     } finally {
       nodes.forEach(ProcessHandle::destroyForcibly);
     }
+  }
+
+  /** The nodes that a command has started. It also runs other programs for a moment. */
+  private static List<ProcessHandle> jvmsOf(ToyctlChild command) {
+    return command
+        .process()
+        .descendants()
+        .filter(
+            process ->
+                process.info().arguments().stream()
+                    .flatMap(Arrays::stream)
+                    .anyMatch("--node"::equals))
+        .toList();
   }
 }

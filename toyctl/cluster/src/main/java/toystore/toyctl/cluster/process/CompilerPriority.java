@@ -10,13 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import toystore.client.Deadline;
 
 /**
- * Lowers the priority of the optimizing compiler (C2) of a node on Linux, so that requests need not
- * wait for it. On two cores, these compilers would otherwise take almost half of the CPU time
- * during the first half minute of load (decision 17).
+ * Lowers the priority of the optimizing compiler (C2) of a node on Linux, so that the requests of
+ * this node need not wait for it. On two cores, the compilers of five nodes would otherwise take
+ * almost half of the CPU time during the first half minute of load (decision 17).
  *
  * <p>The JVM has an option only for both of its compilers together. But the first compiler (C1)
  * must keep its priority, because code is very slow until C1 has compiled it.
@@ -37,7 +41,7 @@ final class CompilerPriority {
    * Waits in the background until a JVM that has just started has its compiler thread, and then
    * lowers the priority of this thread. If this is not possible, the thread keeps its priority.
    *
-   * @param nice the nice value of the thread, from 0 (no change) to 19
+   * @param nice the nice value of the thread, from 0 (no change) to 19; a higher value stays
    */
   static void lowerSoon(ProcessHandle jvm, int nice) {
     if (nice > 0 && Files.isDirectory(PROCESSES)) {
@@ -50,9 +54,11 @@ final class CompilerPriority {
     try {
       while (!deadline.passed()) {
         deadline.pause(POLL);
-        List<String> threads = compilerThreads(jvm);
+        Map<String, Integer> threads = compilerThreads(jvm);
         if (!threads.isEmpty()) {
-          renice(threads, nice);
+          if (Collections.min(threads.values()) < nice) {
+            renice(threads.keySet(), nice);
+          }
           return;
         }
       }
@@ -64,34 +70,37 @@ final class CompilerPriority {
   }
 
   /**
-   * The ids of the threads of C2 in a process.
+   * The nice value of each thread of C2 in a process, by the id of the thread.
    *
    * @throws IOException if the process has ended
    */
-  private static List<String> compilerThreads(ProcessHandle jvm) throws IOException {
-    List<String> ids = new ArrayList<>();
+  private static Map<String, Integer> compilerThreads(ProcessHandle jvm) throws IOException {
+    Map<String, Integer> found = new HashMap<>();
     try (DirectoryStream<Path> threads =
         Files.newDirectoryStream(PROCESSES.resolve(jvm.pid() + "/task"))) {
       for (Path thread : threads) {
-        if (isCompiler(thread)) {
-          ids.add(String.valueOf(thread.getFileName()));
+        String stat = stat(thread);
+        if (stat.contains("(" + THREAD_NAME)) {
+          // The nice value is the 17th field after the name; see proc(5).
+          String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+          found.put(String.valueOf(thread.getFileName()), Integer.parseInt(fields[16]));
         }
       }
     }
-    return ids;
+    return found;
   }
 
-  private static boolean isCompiler(Path thread) {
+  private static String stat(Path thread) {
     try {
-      return Files.readString(thread.resolve("comm"), ISO_8859_1).startsWith(THREAD_NAME);
+      return Files.readString(thread.resolve("stat"), ISO_8859_1);
     } catch (IOException _) {
       // The thread has ended since the directory was listed.
-      return false;
+      return "";
     }
   }
 
   /** On Linux, each thread has its own nice value, and renice accepts the id of a thread. */
-  private static void renice(List<String> threads, int nice) throws IOException {
+  private static void renice(Set<String> threads, int nice) throws IOException {
     List<String> command = new ArrayList<>(List.of("renice", "-n", Integer.toString(nice), "-p"));
     command.addAll(threads);
     new ProcessBuilder(command)

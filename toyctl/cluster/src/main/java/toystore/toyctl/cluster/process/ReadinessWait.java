@@ -69,12 +69,13 @@ final class ReadinessWait {
     CountDownLatch frontEnds =
         new CountDownLatch(
             (int) nodes.stream().filter(node -> node.role() == Role.FRONTEND).count());
-    boolean mayMissNodes = processes.size() < config.nodes().size();
+    boolean othersMayBeDown = processes.size() < config.nodes().size();
     Map<Node, ProbeResult> last;
     try {
       last =
           ParallelTasks.forEach(
-              nodes, node -> await(node, processes.get(node), mayMissNodes, frontEnds, deadline));
+              nodes,
+              node -> await(node, processes.get(node), othersMayBeDown, frontEnds, deadline));
     } catch (RuntimeException e) {
       stopper.undo(started, e);
       throw e;
@@ -108,7 +109,7 @@ final class ReadinessWait {
   /**
    * Polls a node until the node is ready or the deadline passes.
    *
-   * @param mayMissNodes whether the store has nodes that this program has not started
+   * @param othersMayBeDown whether the store has nodes that this program has not started
    * @param frontEnds the number of front ends that are still polled; this method decrements the
    *     number when a front end is ready or the deadline has passed
    * @return the result of the last status request
@@ -116,7 +117,7 @@ final class ReadinessWait {
   private ProbeResult await(
       Node node,
       @Nullable NodeProcess process,
-      boolean mayMissNodes,
+      boolean othersMayBeDown,
       CountDownLatch frontEnds,
       Deadline deadline)
       throws InterruptedException {
@@ -135,7 +136,7 @@ final class ReadinessWait {
         return last;
       }
       requireAlive(node, process);
-      if (mayMissNodes && last instanceof ProbeResult.Answered answer) {
+      if (othersMayBeDown && last instanceof ProbeResult.Answered answer) {
         monitor.check(node, answer.status());
       }
       if (frontEnd || frontEnds.getCount() == 0) {
