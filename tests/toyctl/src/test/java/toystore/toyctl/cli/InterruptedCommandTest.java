@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -214,11 +213,7 @@ class InterruptedCommandTest {
     return command
         .process()
         .descendants()
-        .filter(
-            process ->
-                process.info().arguments().stream()
-                    .flatMap(Arrays::stream)
-                    .anyMatch("--node"::equals))
+        .filter(process -> process.info().command().orElse("").endsWith("/java"))
         .toList();
   }
 }
