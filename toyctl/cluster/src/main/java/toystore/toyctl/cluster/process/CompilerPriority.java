@@ -1,7 +1,5 @@
 package toystore.toyctl.cluster.process;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.DirectoryIteratorException;
@@ -16,11 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import toystore.client.Deadline;
+import toystore.toyctl.cluster.datadir.ProcessStat;
 
 /**
  * Lowers the priority of the optimizing compiler (C2) of a node on Linux, so that the requests of
  * this node need not wait for it. On two cores, the compilers of five nodes would otherwise take
- * almost half of the CPU time during the first half minute of load (decision 17).
+ * almost half of the CPU time between seconds 5 and 15 of a load (decision 17).
  *
  * <p>The JVM has an option only for both of its compilers together. But the first compiler (C1)
  * must keep its priority, because code is very slow until C1 has compiled it.
@@ -79,24 +78,12 @@ final class CompilerPriority {
     try (DirectoryStream<Path> threads =
         Files.newDirectoryStream(PROCESSES.resolve(jvm.pid() + "/task"))) {
       for (Path thread : threads) {
-        String stat = stat(thread);
-        if (stat.contains("(" + THREAD_NAME)) {
-          // The nice value is the 17th field after the name; see proc(5).
-          String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-          found.put(String.valueOf(thread.getFileName()), Integer.parseInt(fields[16]));
-        }
+        ProcessStat.read(thread)
+            .filter(stat -> stat.name().startsWith(THREAD_NAME))
+            .ifPresent(stat -> found.put(String.valueOf(thread.getFileName()), stat.nice()));
       }
     }
     return found;
-  }
-
-  private static String stat(Path thread) {
-    try {
-      return Files.readString(thread.resolve("stat"), ISO_8859_1);
-    } catch (IOException _) {
-      // The thread has ended since the directory was listed.
-      return "";
-    }
   }
 
   /** On Linux, each thread has its own nice value, and renice accepts the id of a thread. */
