@@ -122,7 +122,11 @@ public final class NewGroupCheck {
       MemberRejoin.PeerStatus status = peers.status(member);
       // A member in term 0 has files, but has never voted. Its first start may have been
       // interrupted.
-      return status.term() == 0 && status.appliedIndex() < 0 ? Answer.NEW : Answer.HAS_VOTED;
+      boolean neverVoted = status.term() == 0 && status.appliedIndex() < 0;
+      // The member may have announced itself and then voted while this one waited for an answer.
+      return neverVoted || announcements.received().contains(member)
+          ? Answer.NEW
+          : Answer.HAS_VOTED;
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "{0} does not answer yet: {1}", member, e.getMessage());
       return Answer.SILENT;

@@ -35,7 +35,9 @@ class NewGroupCheckTest {
     DOWN,
     NO_FILES,
     NEVER_VOTED,
-    HAS_VOTED
+    HAS_VOTED,
+    /** The member announces that it has no files, and votes before it answers. */
+    VOTES_BEFORE_ANSWER
   }
 
   /** The members of a group in one process. */
@@ -94,6 +96,9 @@ class NewGroupCheckTest {
 
     @Override
     public boolean announceTo(String member) throws IOException {
+      if (group.conditions.replace(member, Condition.VOTES_BEFORE_ANSWER, Condition.HAS_VOTED)) {
+        group.received.getOrDefault(self, Set.of()).add(member);
+      }
       if (condition(member) != Condition.NO_FILES) {
         return false;
       }
@@ -137,6 +142,8 @@ class NewGroupCheckTest {
     "NO_FILES, NO_FILES, true",
     "NO_FILES, NEVER_VOTED, true",
     "NEVER_VOTED, NEVER_VOTED, true",
+    "NO_FILES, VOTES_BEFORE_ANSWER, true",
+    "VOTES_BEFORE_ANSWER, HAS_VOTED, false",
     "HAS_VOTED, HAS_VOTED, false",
     "HAS_VOTED, NO_FILES, false",
     "NO_FILES, HAS_VOTED, false",

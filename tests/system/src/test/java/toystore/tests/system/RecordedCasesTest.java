@@ -3,7 +3,6 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
@@ -13,11 +12,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.client.ApiHttpClient;
-import toystore.client.http.SilentNodePolicy;
 import toystore.config.StoreConfig;
-import toystore.node.rpc.SocketNodeCaller;
-import toystore.protocol.message.MessageCodec;
-import toystore.protocol.message.NodeReply;
+import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.toyctl.chaos.recorded.CaseClient;
 import toystore.toyctl.chaos.recorded.RecordedCase;
@@ -39,13 +35,18 @@ class RecordedCasesTest {
   void behavesLikeTheReferenceSystem(RecordedCase recorded, TestStore store)
       throws IOException, InterruptedException {
     try (ApiHttpClient http = new ApiHttpClient()) {
-      recorded.run(new CaseClient(http, StoreConfig.load(null).withPortBase(store.portBase())));
+      recorded.run(new CaseClient(http, settings(store)));
     }
+  }
+
+  private static StoreConfig settings(TestStore store) {
+    return StoreConfig.load(null).withPortBase(store.portBase());
   }
 
   @Test
   @DisplayName("A purchase whose order id is in the log returns that order")
-  void repeatedOrderIdReturnsTheSameOrder(TestStore store) throws IOException {
+  void repeatedOrderIdReturnsTheSameOrder(TestStore store)
+      throws IOException, InterruptedException {
     PurchaseRequest purchase = new PurchaseRequest(UUID.randomUUID(), "Fox", 1);
 
     PurchaseRequest.Answer first = buy(store, purchase);
@@ -62,16 +63,15 @@ class RecordedCasesTest {
   }
 
   private static PurchaseRequest.Answer buy(TestStore store, PurchaseRequest purchase)
-      throws IOException {
-    try (SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5))) {
-      NodeReply reply =
-          caller.send(
-              store.orderReplica(3) + "/purchases",
-              MessageCodec.toCbor(new PurchaseRequest.Batch(5_000, List.of(purchase))),
-              Duration.ofSeconds(20),
-              SilentNodePolicy.NONE);
-      assertThat(reply.status()).isEqualTo(200);
-      return MessageCodec.fromCbor(reply.body(), PurchaseRequest.Answers.class)
+      throws IOException, InterruptedException {
+    StoreConfig settings = settings(store);
+    try (ApiHttpClient http = new ApiHttpClient()) {
+      return new CaseClient(http, settings)
+          .call(
+              settings.node(TestStore.LEADER),
+              ApiPaths.PURCHASES,
+              new PurchaseRequest.Batch(5_000, List.of(purchase)),
+              PurchaseRequest.Answers.class)
           .answers()
           .getFirst();
     }

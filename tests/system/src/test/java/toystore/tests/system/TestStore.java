@@ -355,6 +355,20 @@ final class TestStore implements AutoCloseable {
         .asText();
   }
 
+  /**
+   * Waits until the store has this health and its preferred leader, and returns the status. On a
+   * busy machine, an election or a slow answer can change the status for some seconds.
+   */
+  JsonNode awaitStatus(String health) {
+    return Awaitility.await(health + " with the leader " + LEADER)
+        .atMost(Duration.ofSeconds(60))
+        .until(
+            this::status,
+            status ->
+                status.get("health").asText().equals(health)
+                    && status.get("leader").asText().equals(LEADER));
+  }
+
   /** Fails unless all replicas have the same data, and the stock matches the order log exactly. */
   void assertExact() {
     JsonNode verified = verify().succeeded().json();

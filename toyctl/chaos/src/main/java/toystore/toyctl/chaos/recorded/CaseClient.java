@@ -29,6 +29,9 @@ public final class CaseClient {
   /** The HTTP status with which a node asks the client to repeat the request later. */
   private static final int NOT_NOW = 503;
 
+  /** The HTTP status with which a replica says that it is not the leader. */
+  private static final int MISDIRECTED = 421;
+
   private final ApiHttpClient http;
   private final StoreConfig config;
 
@@ -73,6 +76,25 @@ public final class CaseClient {
     }
   }
 
+  /**
+   * Repeats a check until it passes or the time is up. On a busy machine, an election can change
+   * the leader and the health of the store for some seconds.
+   */
+  void eventually(RecordedCase.Check check) throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(TIMEOUT);
+    while (true) {
+      try {
+        check.run(this);
+        return;
+      } catch (CaseFailedException e) {
+        if (deadline.passed()) {
+          throw e;
+        }
+      }
+      deadline.pause(RETRY_PAUSE);
+    }
+  }
+
   Answer health(Node node) throws IOException, InterruptedException {
     return answer(http.get(config.observeUrl(node) + ApiPaths.HEALTH, TIMEOUT));
   }
@@ -110,8 +132,24 @@ public final class CaseClient {
     return new Answer(response.status(), Json.mapper().readTree(response.body()));
   }
 
-  /** Sends a message as another node of the store would, on a connection of its own. */
-  <T> T call(Node node, String path, Object message, Class<T> type) throws IOException {
+  /**
+   * Sends a message as another node of the store would. Repeats the message while the node does not
+   * lead or cannot answer now.
+   */
+  public <T> T call(Node node, String path, Object message, Class<T> type)
+      throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(TIMEOUT);
+    NodeReply reply = send(node, path, message);
+    while ((reply.status() == MISDIRECTED || reply.status() == NOT_NOW) && !deadline.passed()) {
+      deadline.pause(RETRY_PAUSE);
+      reply = send(node, path, message);
+    }
+    CaseFailedException.expect("the status of " + node.name() + path, reply.status(), 200);
+    return MessageCodec.fromCbor(reply.body(), type);
+  }
+
+  /** Sends a message on a connection of its own. */
+  private NodeReply send(Node node, String path, Object message) throws IOException {
     try (Socket socket = new Socket()) {
       int millis = (int) TIMEOUT.toMillis();
       socket.connect(new InetSocketAddress(node.host(), config.httpPort(node)), millis);
@@ -120,9 +158,7 @@ public final class CaseClient {
       socket.getOutputStream().write(MessageFrames.request(path, MessageCodec.toCbor(message)));
       DataInputStream in = new DataInputStream(socket.getInputStream());
       byte[] frame = in.readNBytes(MessageFrames.length(in.readNBytes(MessageFrames.LENGTH)));
-      NodeReply reply = MessageFrames.decodeResponse(ByteBuffer.wrap(frame));
-      CaseFailedException.expect("the status of " + node.name() + path, reply.status(), 200);
-      return MessageCodec.fromCbor(reply.body(), type);
+      return MessageFrames.decodeResponse(ByteBuffer.wrap(frame));
     }
   }
 }

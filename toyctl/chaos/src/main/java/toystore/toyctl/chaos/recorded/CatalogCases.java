@@ -40,17 +40,18 @@ final class CatalogCases {
     expect("the quantity after the release", store.quantity("Giraffe"), before);
   }
 
-  private static void holdOfUnknown(CaseClient store) throws IOException {
+  private static void holdOfUnknown(CaseClient store) throws IOException, InterruptedException {
     Hold hold = new Hold(Uuids.fresh(), "Yo-yo", 1, UUID.randomUUID());
     expect("the answer", answer(store, hold).getClass(), Hold.NoSuchProduct.class);
   }
 
-  private static Hold.Answer answer(CaseClient store, Hold hold) throws IOException {
+  private static Hold.Answer answer(CaseClient store, Hold hold)
+      throws IOException, InterruptedException {
     return send(store, List.of(hold), Hold.Report.NONE).getFirst();
   }
 
   private static List<Hold.Answer> send(CaseClient store, List<Hold> holds, Hold.Report outcomes)
-      throws IOException {
+      throws IOException, InterruptedException {
     return store
         .call(store.catalog(), ApiPaths.HOLDS, new Hold.Batch(holds, outcomes), Hold.Answers.class)
         .answers();

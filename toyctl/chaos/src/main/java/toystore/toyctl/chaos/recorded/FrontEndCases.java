@@ -31,8 +31,12 @@ final class FrontEndCases {
         new RecordedCase(PART, "an order is found by its number", FrontEndCases::orderByNumber),
         new RecordedCase(
             PART, "an unknown order number is not found", FrontEndCases::unknownNumber),
-        new RecordedCase(PART, "the health check reports UP", FrontEndCases::health),
-        new RecordedCase(PART, "all nodes know the order leader", FrontEndCases::leader));
+        new RecordedCase(
+            PART, "the health check reports UP", store -> store.eventually(FrontEndCases::health)),
+        new RecordedCase(
+            PART,
+            "all nodes know the order leader",
+            store -> store.eventually(FrontEndCases::leader)));
   }
 
   private static void product(CaseClient store) throws IOException, InterruptedException {

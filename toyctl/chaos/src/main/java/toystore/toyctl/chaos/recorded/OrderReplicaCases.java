@@ -31,7 +31,7 @@ final class OrderReplicaCases {
         new RecordedCase(PART, "an order reaches the followers", OrderReplicaCases::followers));
   }
 
-  private static void place(CaseClient store) throws IOException {
+  private static void place(CaseClient store) throws IOException, InterruptedException {
     expect("the answer", buy(store, "Barbie", 1).getClass(), PurchaseRequest.Placed.class);
   }
 
@@ -53,14 +53,14 @@ final class OrderReplicaCases {
     }
   }
 
-  private static void tooManyUnits(CaseClient store) throws IOException {
+  private static void tooManyUnits(CaseClient store) throws IOException, InterruptedException {
     expect(
         "the answer",
         buy(store, "Monopoly", FrontEndCases.TOO_MANY).getClass(),
         PurchaseRequest.OutOfStock.class);
   }
 
-  private static void noSuchProduct(CaseClient store) throws IOException {
+  private static void noSuchProduct(CaseClient store) throws IOException, InterruptedException {
     expect("the answer", buy(store, "Yo-yo", 1).getClass(), PurchaseRequest.UnknownProduct.class);
   }
 
@@ -84,7 +84,7 @@ final class OrderReplicaCases {
   }
 
   private static PurchaseRequest.Answer buy(CaseClient store, String name, int quantity)
-      throws IOException {
+      throws IOException, InterruptedException {
     PurchaseRequest purchase = new PurchaseRequest(UUID.randomUUID(), name, quantity);
     return store
         .call(

@@ -41,6 +41,7 @@ public final class RecordedExperiment {
   private final RecordedRun recorded = RecordedRun.load();
   private final List<String> findings = new ArrayList<>();
   private final List<String> missed = new ArrayList<>();
+  private int bought;
 
   private RecordedExperiment(ThrowawayStore store, Consumer<String> listener, ApiHttpClient http) {
     this.store = store;
@@ -99,12 +100,16 @@ public final class RecordedExperiment {
                     Deadline.in(TIMEOUT),
                     () -> true)
                 .orderNumber();
+        bought++;
         listener.accept("order " + number + ": " + buy.quantity() + " " + buy.name());
         if (number != buy.number()) {
           findings.add("order " + number + " was recorded as order " + buy.number());
         }
       }
       case RecordedRun.Kill kill -> {
+        // Two replicas suffice for a purchase, so the third one can lag. It would then miss more
+        // orders than it did in the recorded experiment.
+        var _ = awaitOrders(store.config().node(kill.node()), bought);
         store.kill(List.of(kill.node()));
         listener.accept("killed " + kill.node() + ": " + kill.why());
       }
@@ -160,17 +165,20 @@ public final class RecordedExperiment {
     Map<String, List<Order>> logs = new TreeMap<>();
     int count = recorded.finalOrders().size();
     for (Node node : store.config().nodes(Role.ORDER)) {
-      Deadline deadline = Deadline.in(TIMEOUT);
-      List<LoggedOrder> rows;
-      do {
-        rows = store.client().log(node, -1, count + 1, deadline.timeLimit()).orders();
-        deadline.pause(POLL);
-      } while (rows.size() < count && !deadline.passed());
-      logs.put(
-          node.name(),
-          rows.stream().map(row -> new Order(row.number(), row.name(), row.quantity())).toList());
+      logs.put(node.name(), awaitOrders(node, count));
     }
     return logs;
+  }
+
+  /** Waits until a replica has this number of orders or the time is up, and returns its orders. */
+  private List<Order> awaitOrders(Node node, int count) throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(TIMEOUT);
+    List<LoggedOrder> rows;
+    do {
+      rows = store.client().log(node, -1, count + 1, deadline.timeLimit()).orders();
+      deadline.pause(POLL);
+    } while (rows.size() < count && !deadline.passed());
+    return rows.stream().map(row -> new Order(row.number(), row.name(), row.quantity())).toList();
   }
 
   private List<CaseResult> cases() throws InterruptedException {

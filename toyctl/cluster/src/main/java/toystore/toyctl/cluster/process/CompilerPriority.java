@@ -29,7 +29,9 @@ final class CompilerPriority {
   private static final Path PROCESSES = Path.of("/proc");
 
   /** Linux shortens the name "C2 CompilerThread0". */
-  private static final String THREAD_NAME = "C2 Compiler";
+  private static final String OPTIMIZING_COMPILER = "C2 Compiler";
+
+  private static final String FIRST_COMPILER = "C1 Compiler";
 
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -50,15 +52,20 @@ final class CompilerPriority {
 
   private static void lower(ProcessHandle jvm, int nice) {
     Deadline deadline = Deadline.in(TIMEOUT);
+    // A JVM starts both compilers at the same time. If only C1 runs for long, C2 is switched off.
+    int pollsWithOnlyC1 = 0;
     try {
-      while (!deadline.passed()) {
+      while (!deadline.passed() && pollsWithOnlyC1 < 2) {
         deadline.pause(POLL);
-        Map<String, Integer> threads = compilerThreads(jvm);
+        Map<String, Integer> threads = threads(jvm, OPTIMIZING_COMPILER);
         if (!threads.isEmpty()) {
           if (Collections.min(threads.values()) < nice) {
             renice(threads.keySet(), nice);
           }
           return;
+        }
+        if (!threads(jvm, FIRST_COMPILER).isEmpty()) {
+          pollsWithOnlyC1++;
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
@@ -69,17 +76,17 @@ final class CompilerPriority {
   }
 
   /**
-   * The nice value of each thread of C2 in a process, by the id of the thread.
+   * The nice value of each thread whose name begins like this, by the id of the thread.
    *
    * @throws IOException if the process has ended
    */
-  private static Map<String, Integer> compilerThreads(ProcessHandle jvm) throws IOException {
+  private static Map<String, Integer> threads(ProcessHandle jvm, String name) throws IOException {
     Map<String, Integer> found = new HashMap<>();
     try (DirectoryStream<Path> threads =
         Files.newDirectoryStream(PROCESSES.resolve(jvm.pid() + "/task"))) {
       for (Path thread : threads) {
         ProcessStat.read(thread)
-            .filter(stat -> stat.name().startsWith(THREAD_NAME))
+            .filter(stat -> stat.name().startsWith(name))
             .ifPresent(stat -> found.put(String.valueOf(thread.getFileName()), stat.nice()));
       }
     }

@@ -63,11 +63,12 @@ public final class NodePorts {
 
   /**
    * Returns the settings with a random port base at which all ports of the nodes are free. The
-   * ports are below the range from which operating systems take ports for outgoing connections.
+   * ports are below the range from which operating systems take ports for outgoing connections, and
+   * above those that the tests of one build reserve.
    */
   public static StoreConfig withFreePorts(StoreConfig config) {
     while (true) {
-      int base = ThreadLocalRandom.current().nextInt(20_000, 31_000);
+      int base = ThreadLocalRandom.current().nextInt(24_000, 32_000);
       StoreConfig moved = config.withPortBase(base);
       if (taken(moved, moved.nodes()).isEmpty()) {
         return moved;
