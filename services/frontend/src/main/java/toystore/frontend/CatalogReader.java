@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,12 +29,6 @@ import toystore.protocol.message.ProductReadRequest;
  */
 final class CatalogReader implements AutoCloseable {
   private static final int LANES = 2;
-
-  /** After a batch with at least this number of queries, the front end counts as busy. */
-  private static final int BUSY_BATCH = 4;
-
-  /** The longest time for which a busy front end delays the next batch. */
-  private static final Duration MAX_DELAY = Duration.ofMillis(5);
 
   /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
   private static final int MAX_PAGES = 16;
@@ -103,45 +98,43 @@ final class CatalogReader implements AutoCloseable {
     };
   }
 
-  /** Sends batches of queries for single products. */
+  /** Sends batches of queries for single products. Queries for the same name share one answer. */
   private final class ProductBatches implements Batcher.Send<String, ProductReadRequest.Answer> {
     @Override
     public List<ProductReadRequest.Answer> send(List<String> names) throws IOException {
       batchSizes.record(names.size());
-      NodeReply reply =
-          catalog.call(
-              ApiPaths.PRODUCT_READS,
-              MessageCodec.toCbor(new ProductReadRequest(names)),
-              Deadline.in(timeout));
-      if (!reply.ok()) {
-        throw new IOException("the catalog answered " + reply.status());
-      }
-      return MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers();
-    }
-
-    /** A second batch is sent only if the first one is slow, for example on a dead connection. */
-    @Override
-    public boolean overlapsEarly() {
-      return false;
+      Map<String, Integer> positions = new LinkedHashMap<>();
+      names.forEach(name -> positions.putIfAbsent(name, positions.size()));
+      List<ProductReadRequest.Answer> answers = fetch(List.copyOf(positions.keySet()));
+      return names.stream().map(positions::get).map(answers::get).toList();
     }
 
     /**
-     * Lets the threads of a busy front end send their responses before the next batch begins. The
-     * catalog answers a batch in less time than these responses take. Without this wait, many small
-     * batches would take the CPU time that these threads need.
+     * The catalog answers a batch in less time than the front end needs for the HTTP responses. So
+     * batches would stay small, and their calls would take the CPU time that the responses need.
      */
     @Override
-    public void afterAnswers(int queries) {
-      if (queries < BUSY_BATCH) {
-        return;
-      }
-      try {
-        // This thread is only a marker: it usually runs after those that the answers have woken.
-        var _ = Thread.startVirtualThread(() -> {}).join(MAX_DELAY);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-      }
+    public boolean prefersLargeBatches() {
+      return true;
     }
+  }
+
+  private List<ProductReadRequest.Answer> fetch(List<String> names) throws IOException {
+    NodeReply reply =
+        catalog.call(
+            ApiPaths.PRODUCT_READS,
+            MessageCodec.toCbor(new ProductReadRequest(names)),
+            Deadline.in(timeout));
+    if (!reply.ok()) {
+      throw new IOException("the catalog answered " + reply.status());
+    }
+    List<ProductReadRequest.Answer> answers =
+        MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers();
+    if (answers.size() != names.size()) {
+      throw new IOException(
+          "the catalog sent " + answers.size() + " answers to " + names.size() + " queries");
+    }
+    return answers;
   }
 
   /** Answers a batch of page queries. Queries for the same page share one call to the catalog. */

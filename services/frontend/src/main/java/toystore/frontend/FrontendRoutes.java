@@ -35,6 +35,7 @@ final class FrontendRoutes {
   private final OrderReader orders;
   private final @Nullable ProductCache cache;
   private final PurchaseMetrics metrics;
+  private final EncodedProducts encodedProducts = new EncodedProducts();
 
   FrontendRoutes(
       ProductReader products,
@@ -66,11 +67,12 @@ final class FrontendRoutes {
   private void product(ServerRequest request, ServerResponse response) throws Exception {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
     ProductReader.Found found = products.product(name);
-    response.header(HeaderNames.ETAG, "\"" + found.product().version() + "\"");
+    EncodedProducts.Encoded encoded = encodedProducts.of(found.product());
+    response.header(encoded.tag());
     if (found.age() != null) {
       response.header(HeaderNames.AGE, Long.toString(found.age().toSeconds()));
     }
-    ApiResponses.sendData(request, response, found.product().product());
+    ApiResponses.sendEncoded(request, response, encoded.json());
   }
 
   private void products(ServerRequest request, ServerResponse response) throws Exception {

@@ -11,40 +11,48 @@ import java.util.function.Predicate;
  * The waiting items of a {@link Batcher}. The queue decides when the next batch is due (must be
  * sent). Not thread-safe: the batcher's lock guards the queue.
  *
- * <p>If no batch is in flight, the next batch is due at once. If other batches are in flight, the
- * next batch is due when a lane (a thread that sends batches) is free and one of these conditions
- * is true:
+ * <p>The next batch is due when a lane (a thread that sends batches) is free and one of these
+ * conditions is true:
  *
  * <ul>
  *   <li>The next batch is full.
- *   <li>The next batch has at least as many items as the average batch in flight, and the sender
- *       allows this ({@link Batcher.Send#overlapsEarly}).
  *   <li>The first item of the next batch has waited for the maximum delay.
+ *   <li>No batch is in flight, and no further items are expected ({@link #expectMore}).
+ *   <li>The next batch has at least as many items as the average batch in flight, and the sender
+ *       does not prefer large batches ({@link Batcher.Send#prefersLargeBatches}).
  * </ul>
  */
 final class BatchQueue<I, O> {
+  /** After a smaller batch, the sender is not busy, so larger batches would gain nothing. */
+  private static final int BUSY_BATCH = 4;
+
   private final int maxBatch;
   private final int maxQueued;
   private final int lanes;
   private final long maxDelayNanos;
-  private final boolean overlapsEarly;
+  private final boolean prefersLarge;
   private final Predicate<I> wanted;
   private final Queue<PendingItem<I, O>> queue = new ArrayDeque<>();
   private int batchesInFlight;
   private int itemsInFlight;
+
+  /** The size for which the next batch waits, and the time at which this wait began. */
+  private int expectedItems;
+
+  private long expectedSinceNanos;
 
   BatchQueue(
       int maxBatch,
       int maxQueued,
       int lanes,
       Duration maxDelay,
-      boolean overlapsEarly,
+      boolean prefersLarge,
       Predicate<I> wanted) {
     this.maxBatch = maxBatch;
     this.maxQueued = maxQueued;
     this.lanes = lanes;
     this.maxDelayNanos = maxDelay.toNanos();
-    this.overlapsEarly = overlapsEarly;
+    this.prefersLarge = prefersLarge;
     this.wanted = wanted;
   }
 
@@ -67,13 +75,25 @@ final class BatchQueue<I, O> {
 
   /** Whether a lane should send the next batch now. */
   boolean isDue(long nowNanos) {
-    PendingItem<I, O> first = queue.peek();
-    return first != null
-        && hasFreeLane()
-        && (batchesInFlight == 0
-            || queue.size() >= maxBatch
-            || (overlapsEarly && (long) queue.size() * batchesInFlight >= itemsInFlight)
-            || nowNanos - first.sinceNanos() >= maxDelayNanos);
+    return hasDueTime() && (isLargeEnough() || nowNanos - dueNanos() >= 0);
+  }
+
+  private boolean isLargeEnough() {
+    int size = queue.size();
+    if (batchesInFlight == 0) {
+      return size >= Math.min(expectedItems, maxBatch);
+    }
+    return size >= maxBatch || (!prefersLarge && (long) size * batchesInFlight >= itemsInFlight);
+  }
+
+  /**
+   * Notes that the clients of a batch are about to get their answers. Most of them will soon submit
+   * their next item. The next batch therefore waits until it has three quarters of the answered and
+   * the waiting items, but at most for the maximum delay.
+   */
+  void expectMore(int answered, long nowNanos) {
+    expectedItems = answered >= BUSY_BATCH ? (answered + queue.size()) * 3 / 4 : 0;
+    expectedSinceNanos = nowNanos;
   }
 
   /**
@@ -85,11 +105,14 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * The time at which the first item will have waited for the maximum delay, on the clock of {@link
+   * The time at which the next batch is due even if no further item arrives, on the clock of {@link
    * System#nanoTime}.
    */
   long dueNanos() {
-    return queue.element().sinceNanos() + maxDelayNanos;
+    long since = queue.element().sinceNanos();
+    boolean expectedEarlier =
+        batchesInFlight == 0 && expectedItems > 0 && expectedSinceNanos - since < 0;
+    return (expectedEarlier ? expectedSinceNanos : since) + maxDelayNanos;
   }
 
   private boolean hasFreeLane() {

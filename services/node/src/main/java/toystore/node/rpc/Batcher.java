@@ -37,17 +37,12 @@ public final class Batcher<I, O> implements AutoCloseable {
     List<O> send(List<I> items) throws Exception;
 
     /**
-     * Runs after the futures of a batch have received their answers. Until this method returns, the
-     * batch counts as in flight, so further items can gather for the next batch.
+     * Whether few large batches are better than short waits. If so, a busy batcher waits for the
+     * next items of the clients that it has just answered. A further lane then sends only a batch
+     * that is full or has waited for the maximum delay.
      */
-    default void afterAnswers(int items) {}
-
-    /**
-     * Whether a further lane may send a batch that is as large as those in flight. If not, it sends
-     * only a batch that is full or has waited for the maximum delay.
-     */
-    default boolean overlapsEarly() {
-      return true;
+    default boolean prefersLargeBatches() {
+      return false;
     }
   }
 
@@ -112,7 +107,7 @@ public final class Batcher<I, O> implements AutoCloseable {
     this.lanes = lanes;
     this.send = send;
     this.queue =
-        new BatchQueue<>(maxBatch, maxQueued, lanes, maxDelay, send.overlapsEarly(), wanted);
+        new BatchQueue<>(maxBatch, maxQueued, lanes, maxDelay, send.prefersLargeBatches(), wanted);
   }
 
   /**
@@ -216,14 +211,25 @@ public final class Batcher<I, O> implements AutoCloseable {
         throw new IllegalStateException(
             name + ": " + answers.size() + " answers to " + batch.size() + " requests");
       }
+      if (send.prefersLargeBatches()) {
+        expectMore(batch.size());
+      }
       for (int i = 0; i < batch.size(); i++) {
         batch.get(i).answer().complete(answers.get(i));
       }
-      send.afterAnswers(batch.size());
     } catch (Exception | Error e) {
       batch.forEach(item -> item.answer().completeExceptionally(e));
     } finally {
       batchEnded(batch.size());
+    }
+  }
+
+  private void expectMore(int answered) {
+    lock.lock();
+    try {
+      queue.expectMore(answered, System.nanoTime());
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -79,71 +79,31 @@ class BatcherTest {
   }
 
   @Test
-  @DisplayName("Items that arrive while the sender pauses after its answers form one batch")
-  void itemsGatherAfterTheAnswers() throws Exception {
-    CompletableFuture<Boolean> pauseEnds = new CompletableFuture<>();
-    List<List<String>> batches = new CopyOnWriteArrayList<>();
-    AtomicInteger answered = new AtomicInteger();
-    Batcher.Send<String, String> pausing =
+  @DisplayName("If the sender prefers large batches, the next batch waits for the answered clients")
+  void largeBatchWaitsForTheAnsweredClients() throws Exception {
+    Batcher.Send<String, String> large =
         new Batcher.Send<>() {
           @Override
           public List<String> send(List<String> items) {
-            batches.add(items);
+            sent.add(new Sent(items, new CompletableFuture<>()));
             return items;
           }
 
           @Override
-          public void afterAnswers(int items) {
-            answered.addAndGet(items);
-            pauseEnds.join();
-          }
-        };
-    try (Batcher<String, String> batcher = new Batcher<>("test", 10, 100, 1, pausing)) {
-      assertThat(get(batcher.submit("a"))).as("the pause delays no answer").isEqualTo("a");
-      await().until(() -> answered.get() == 1);
-      var _ = batcher.submit("b");
-      CompletableFuture<String> last = batcher.submit("c");
-      assertThat(batcher.queued()).isEqualTo(2);
-
-      pauseEnds.complete(true);
-
-      assertThat(get(last)).isEqualTo("c");
-      assertThat(batches).containsExactly(List.of("a"), List.of("b", "c"));
-    } finally {
-      pauseEnds.complete(true);
-    }
-  }
-
-  @Test
-  @DisplayName("If batches must not overlap early, a second lane sends only a batch that is due")
-  void secondLaneWaitsIfBatchesMustNotOverlap() throws Exception {
-    Batcher.Send<String, String> late =
-        new Batcher.Send<>() {
-          @Override
-          public List<String> send(List<String> items) throws Exception {
-            Sent batch = new Sent(items, new CompletableFuture<>());
-            sent.add(batch);
-            return get(batch.end());
-          }
-
-          @Override
-          public boolean overlapsEarly() {
-            return false;
+          public boolean prefersLargeBatches() {
+            return true;
           }
         };
     try (Batcher<String, String> batcher =
-        new Batcher<>("test", 3, 100, 2, Duration.ofHours(1), item -> true, late)) {
-      var _ = batcher.submit("a");
-      Sent first = next();
-      var _ = batcher.submit("b");
-      assertThat(sent.poll(100, TimeUnit.MILLISECONDS)).as("a batch of one item").isNull();
+        new Batcher<>("test", 10, 100, 2, Duration.ofHours(1), item -> true, large)) {
+      assertThat(get(batcher.submitAll(List.of("a", "b", "c", "d")).getLast())).isEqualTo("d");
+      assertThat(next().items()).hasSize(4);
 
-      var _ = batcher.submitAll(List.of("c", "d"));
+      var _ = batcher.submit("e");
+      await().during(Duration.ofMillis(20)).until(() -> batcher.queued() == 1);
+      var _ = batcher.submitAll(List.of("f", "g"));
 
-      Sent second = next();
-      assertThat(second.items()).containsExactly("b", "c", "d");
-      first.answerAll();
-      second.answerAll();
+      assertThat(next().items()).containsExactly("e", "f", "g");
     }
   }
 

@@ -37,6 +37,9 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private @Nullable ChunkedBody chunks;
   private boolean refused;
 
+  /** Whether the most recent request had no body, which is typical of queries. */
+  private boolean afterQuery;
+
   /**
    * Creates the source of the requests of one connection.
    *
@@ -89,6 +92,12 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   }
 
   private byte @Nullable [] nextHead() {
+    if (afterQuery) {
+      // While other connections are served, the next query usually arrives. This saves a failed
+      // read and a registration with the poller. A client that sends its queries without pause also
+      // cannot keep a carrier thread for itself.
+      Thread.yield();
+    }
     received.beginRequest();
     try {
       int length = headLength();
@@ -97,6 +106,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       }
       RequestHead head = RequestHead.parse(received.array(), received.from(), length, secure);
       responses.beginResponse(isHeadRequest());
+      afterQuery = head.bodyLength() == 0;
       if (head.bodyLength() == RequestHead.CHUNKED) {
         chunks = new ChunkedBody(received);
       } else {

@@ -1,0 +1,76 @@
+package toystore.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Checks when a batch is due for a sender that prefers large batches. */
+class BatchQueueTest {
+  private static final int MAX_BATCH = 20;
+  private static final long DELAY = 1_000;
+
+  private final BatchQueue<String, String> queue =
+      new BatchQueue<>(MAX_BATCH, 100, 2, Duration.ofNanos(DELAY), true, item -> true);
+
+  private void add(int items, long nowNanos) {
+    for (int i = 0; i < items; i++) {
+      assertThat(queue.offer(new PendingItem<>("item", new CompletableFuture<>(), nowNanos)))
+          .isTrue();
+    }
+  }
+
+  @Test
+  @DisplayName("The next batch waits for three quarters of the answered and the waiting items")
+  void waitsForTheExpectedItems() {
+    add(4, 0);
+    queue.expectMore(12, 10);
+
+    add(7, 20);
+    assertThat(queue.isDue(20)).isFalse();
+    add(1, 30);
+    assertThat(queue.isDue(30)).isTrue();
+  }
+
+  @Test
+  @DisplayName("The wait ends with the maximum delay, also for items that arrive during the wait")
+  void waitEndsWithTheDelay() {
+    queue.expectMore(12, 10);
+    add(1, 500);
+
+    assertThat(queue.dueNanos()).isEqualTo(10 + DELAY);
+    assertThat(queue.isDue(9 + DELAY)).isFalse();
+    assertThat(queue.isDue(10 + DELAY)).isTrue();
+  }
+
+  @Test
+  @DisplayName("After a small batch, a single item is due at once")
+  void smallBatchEndsTheWaiting() {
+    queue.expectMore(12, 10);
+    queue.expectMore(3, 20);
+    add(1, 30);
+
+    assertThat(queue.isDue(30)).isTrue();
+  }
+
+  @Test
+  @DisplayName("A full batch waits for no further items")
+  void fullBatchIsDue() {
+    add(MAX_BATCH, 0);
+    queue.expectMore(MAX_BATCH, 10);
+
+    assertThat(queue.isDue(10)).isTrue();
+  }
+
+  @Test
+  @DisplayName("A second batch overlaps a slow one only after the maximum delay")
+  void overlapsOnlyASlowBatch() {
+    queue.batchStarted(1);
+    add(5, 10);
+
+    assertThat(queue.isDue(9 + DELAY)).isFalse();
+    assertThat(queue.isDue(10 + DELAY)).isTrue();
+  }
+}
