@@ -100,7 +100,14 @@ class Store(System):
         return total / 1024
 
 
-class RatisStore(Store):
+class OtherStore(Store):
+    """A second store with other settings. The comparison measures only its purchases."""
+
+    def measures(self):
+        return {self.write_name: self.write}
+
+
+class RatisStore(OtherStore):
     """A store with the engine Apache Ratis."""
 
     name = "ratis"
@@ -113,19 +120,13 @@ class RatisStore(Store):
         self.start()
         self.stop()
 
-    def measures(self):
-        return {self.write_name: self.write}
 
-
-class StandardProfileStore(Store):
+class StandardProfileStore(OtherStore):
     """A store whose JVMs have the profile "standard", which leaves the compilers at their defaults."""
 
     name = "standard"
     write_name = "standard-purchase"
     environment = {"TOYSTORE_JVM_PROFILE": "standard"}
-
-    def measures(self):
-        return {self.write_name: self.write}
 
 
 def gaps_at_kills(times):
