@@ -35,6 +35,6 @@ order: -Xms36m -Xmx56m -Xmn16m -XX:SurvivorRatio=2 -XX:TargetSurvivorRatio=90
 
 # A front end needs more than 30 MB only while thousands of connections are busy. Large survivor
 # spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill
-# with old garbage under load. A platform thread polls the sockets. By default a virtual thread does,
-# which has to wait behind the busy connections.
+# with old garbage under load. A platform thread polls the sockets. The default poller is a virtual
+# thread, which waits behind the busy connections.
 frontend: -Xms32m -Xmx272m -XX:SurvivorRatio=4 -Djdk.pollerMode=1

@@ -3,6 +3,7 @@ package toystore.frontend;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,9 +105,12 @@ final class CatalogReader implements AutoCloseable {
     public List<ProductReadRequest.Answer> send(List<String> names) throws IOException {
       batchSizes.record(names.size());
       Map<String, Integer> positions = new LinkedHashMap<>();
-      names.forEach(name -> positions.putIfAbsent(name, positions.size()));
+      List<Integer> answerOfQuery = new ArrayList<>(names.size());
+      for (String name : names) {
+        answerOfQuery.add(positions.computeIfAbsent(name, _ -> positions.size()));
+      }
       List<ProductReadRequest.Answer> answers = fetch(List.copyOf(positions.keySet()));
-      return names.stream().map(positions::get).map(answers::get).toList();
+      return answerOfQuery.stream().map(answers::get).toList();
     }
 
     /**

@@ -20,7 +20,6 @@ final class EncodedProducts {
   private final AtomicReferenceArray<@Nullable Encoded> slots = new AtomicReferenceArray<>(SLOTS);
 
   /** The entity tag and the body of a response. Nobody may change the body. */
-  @SuppressWarnings("ArrayRecordComponent") // these records are never compared
   record Encoded(Product.Versioned state, Header tag, byte[] json) {}
 
   Encoded of(Product.Versioned state) {

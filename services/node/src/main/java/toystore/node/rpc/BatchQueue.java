@@ -88,8 +88,8 @@ final class BatchQueue<I, O> {
 
   /**
    * Notes that the clients of a batch are about to get their answers. Most of them will soon submit
-   * their next item. The next batch therefore waits until it has three quarters of the answered and
-   * the waiting items, but at most for the maximum delay.
+   * their next item. The next batch therefore waits until it has three quarters of the sum of the
+   * answered and the waiting items, but at most for the maximum delay.
    */
   void expectMore(int answered, long nowNanos) {
     expectedItems = answered >= BUSY_BATCH ? (answered + queue.size()) * 3 / 4 : 0;

@@ -14,8 +14,9 @@ import toystore.node.failure.OverloadedException;
 
 /**
  * Sends items in batches (group commit). Items that are submitted while a batch is in flight form
- * the next batch. If no batch is in flight, an item is sent at once. Under load, one call, one Raft
- * entry and one fsync therefore serve many items.
+ * the next batch. If no batch is in flight, an item is sent at once, unless the sender prefers
+ * large batches ({@link Send#prefersLargeBatches}). Under load, one call, one Raft entry and one
+ * fsync therefore serve many items.
  *
  * <p>A lane is a thread that sends one batch after another. With several lanes, an idle lane can
  * send a batch while other batches are in flight. An idle lane does not send a small batch at once.

@@ -42,7 +42,7 @@ class CommandLineTest {
   @Test
   @DisplayName("The status contains all documented fields")
   void statusHasAllDocumentedFields(TestStore store) {
-    JsonNode status = store.awaitStatus("healthy");
+    JsonNode status = store.awaitHealthy();
 
     assertThat(status.get("term").isIntegralNumber()).isTrue();
     assertThat(status.get("nodes")).hasSize(5);

@@ -47,10 +47,7 @@ class LiveStreamsTest {
       try {
         awaitOrders(ORDERS_BETWEEN);
         store.kill("frontend");
-        eventually(
-            () ->
-                assertThat(store.awaitStatus("degraded").at("/cluster/groups/0/leader").asText())
-                    .isEqualTo(TestStore.LEADER));
+        eventually(() -> checkDegraded(store));
         store.startNode("frontend");
         awaitOrders(lastShown.get() + ORDERS_BETWEEN);
         eventually(() -> checkCluster(store));
@@ -76,6 +73,12 @@ class LiveStreamsTest {
     Awaitility.await().atMost(TIMEOUT).untilAsserted(check);
   }
 
+  private static void checkDegraded(TestStore store) {
+    JsonNode status = store.status();
+    assertThat(status.get("health").asText()).isEqualTo("degraded");
+    assertThat(status.at("/cluster/groups/0/leader").asText()).isEqualTo(TestStore.LEADER);
+  }
+
   private static void checkCluster(TestStore store) {
     JsonNode cluster = store.get(store.frontEnd() + "/cluster").json().get("data");
     assertThat(cluster.get("health").asText()).isEqualTo("healthy");
@@ -83,9 +86,9 @@ class LiveStreamsTest {
   }
 
   /** Only the leader may answer, because front ends then send their purchases to this node. */
-  private static void checkOrigin(TestStore store) {
-    assertThat(store.get(store.frontEnd() + "/orders/0/origin").json().at("/data/leader").asText())
-        .isIn(TestStore.ORDER_NODES);
+  private void checkOrigin(TestStore store) {
+    String origin = store.frontEnd() + "/orders/" + lastShown.get() + "/origin";
+    assertThat(store.get(origin).json().at("/data/leader").asText()).isEqualTo(TestStore.LEADER);
     assertThat(store.get(store.orderReplica(1) + "/origins/0").status()).isEqualTo(421);
   }
 

@@ -356,16 +356,16 @@ final class TestStore implements AutoCloseable {
   }
 
   /**
-   * Waits until the store has this health and its preferred leader, and returns the status. On a
+   * Waits until the store is healthy and has its preferred leader, and returns the status. On a
    * busy machine, an election or a slow answer can change the status for some seconds.
    */
-  JsonNode awaitStatus(String health) {
-    return Awaitility.await(health + " with the leader " + LEADER)
+  JsonNode awaitHealthy() {
+    return Awaitility.await("a healthy store with the leader " + LEADER)
         .atMost(Duration.ofSeconds(60))
         .until(
             this::status,
             status ->
-                status.get("health").asText().equals(health)
+                status.get("health").asText().equals("healthy")
                     && status.get("leader").asText().equals(LEADER));
   }
 

@@ -26,6 +26,9 @@ import toystore.protocol.codec.Json;
  * bytes might belong to the same request.
  */
 final class RequestSource implements Supplier<byte @Nullable []> {
+  /** Of this number of consecutive queries, one is not followed by a yield. */
+  private static final int YIELD_CYCLE = 8;
+
   private final boolean secure;
   private final ResponseWriter responses;
   private final ReceivedBytes received;
@@ -37,8 +40,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private @Nullable ChunkedBody chunks;
   private boolean refused;
 
-  /** Whether the most recent request had no body, which is typical of queries. */
-  private boolean afterQuery;
+  /** The number of requests without a body since the last request with a body. */
+  private long queries;
 
   /**
    * Creates the source of the requests of one connection.
@@ -92,12 +95,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   }
 
   private byte @Nullable [] nextHead() {
-    if (afterQuery) {
-      // While other connections are served, the next query usually arrives. This saves a failed
-      // read and a registration with the poller. A client that sends its queries without pause also
-      // cannot keep a carrier thread for itself.
-      Thread.yield();
-    }
+    yieldAfterQuery();
     received.beginRequest();
     try {
       int length = headLength();
@@ -106,7 +104,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       }
       RequestHead head = RequestHead.parse(received.array(), received.from(), length, secure);
       responses.beginResponse(isHeadRequest());
-      afterQuery = head.bodyLength() == 0;
+      queries = head.bodyLength() == 0 ? queries + 1 : 0;
       if (head.bodyLength() == RequestHead.CHUNKED) {
         chunks = new ChunkedBody(received);
       } else {
@@ -120,6 +118,21 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     } catch (InvalidRequestException e) {
       refuse(e);
       throw new CloseConnectionException("malformed request: " + e.reason());
+    }
+  }
+
+  /**
+   * Lets other connections run before this one reads its next query. By then, the query has usually
+   * arrived, which saves a failed read and a registration with the poller (decision 18).
+   *
+   * <p>The JDK runs threads that have yielded until none is left, and only then turns to other
+   * threads. So a connection must sometimes read at once and block. Otherwise, busy connections
+   * could keep purchases waiting without limit.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // only the speed depends on the scheduler
+  private void yieldAfterQuery() {
+    if (queries % YIELD_CYCLE != 0) {
+      Thread.yield();
     }
   }
 

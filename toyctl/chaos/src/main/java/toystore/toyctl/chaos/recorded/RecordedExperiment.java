@@ -173,9 +173,15 @@ public final class RecordedExperiment {
   /** Waits until a replica has this number of orders or the time is up, and returns its orders. */
   private List<Order> awaitOrders(Node node, int count) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(TIMEOUT);
-    List<LoggedOrder> rows;
+    List<LoggedOrder> rows = List.of();
     do {
-      rows = store.client().log(node, -1, count + 1, deadline.timeLimit()).orders();
+      try {
+        rows = store.client().log(node, -1, count + 1, TIMEOUT).orders();
+      } catch (IOException e) {
+        if (deadline.passed()) {
+          throw e;
+        }
+      }
       deadline.pause(POLL);
     } while (rows.size() < count && !deadline.passed());
     return rows.stream().map(row -> new Order(row.number(), row.name(), row.quantity())).toList();

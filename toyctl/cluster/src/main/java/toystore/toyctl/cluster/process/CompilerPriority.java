@@ -52,7 +52,7 @@ final class CompilerPriority {
 
   private static void lower(ProcessHandle jvm, int nice) {
     Deadline deadline = Deadline.in(TIMEOUT);
-    // A JVM starts both compilers at the same time. If only C1 runs for long, C2 is switched off.
+    // A JVM starts both compilers at the same time. If two polls find only C1, this JVM has no C2.
     int pollsWithOnlyC1 = 0;
     try {
       while (!deadline.passed() && pollsWithOnlyC1 < 2) {
