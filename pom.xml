@@ -34,6 +34,7 @@
     <module>tests/system</module>
     <module>tests/engines</module>
     <module>tests/toyctl</module>
+    <module>tests/lint</module>
     <module>tests/benchmarks</module>
   </modules>
 
@@ -82,6 +83,9 @@
     <!-- The tests of most modules end before the second compiler pays. Modules whose tests compute
          for long, or need more, have a property of their own. -->
     <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+    <!-- For tests that compute for long: a young generation in which most objects die, and a second
+         compiler that compiles only the hottest methods. -->
+    <computing.jvm>-XX:+UseSerialGC -Xmn192m -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000</computing.jvm>
     <test.limit.seconds>1200</test.limit.seconds>
     <!-- Tags of tests; see the profiles with these names. -->
     <excluded.tests>slow,long</excluded.tests>
@@ -250,48 +254,13 @@
   </build>
 
   <profiles>
-    <!-- Only the slow tests of documents, pages and terminals, and TLC's searches for planted mistakes.
-         CI runs them after all other tests. -->
+    <!-- Only the slow tests: documents, pages, terminals, the tasks of operators, and TLC's searches
+         for planted mistakes. CI runs them after all other tests. -->
     <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests></properties></profile>
     <!-- All tests, also those that take too long for CI. -->
     <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>5400</test.limit.seconds></properties></profile>
     <!-- Adds the searches for races with Fray; see docs/correctness.md. Other builds do not download Fray. -->
     <profile><id>interleavings</id><modules><module>tests/interleavings</module></modules></profile>
-    <!-- Error Prone and NullAway check every build but one with -Dquick, which bin/toyctl uses to
-         make the distribution. -->
-    <profile>
-      <id>checks</id>
-      <activation><property><name>!quick</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=toystore -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StringConcatToTextBlock:OFF</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Tests are neither compiled nor run. -->
     <profile>
       <id>quick</id>

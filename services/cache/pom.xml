@@ -15,6 +15,6 @@
   </dependencies>
   <properties>
     <!-- CacheProtocolTest keeps a hundred thousand states of the protocol in memory. -->
-    <test.jvm>-Xmx1g -XX:+UseSerialGC</test.jvm>
+    <test.jvm>-Xms1g -Xmx1g ${computing.jvm}</test.jvm>
   </properties>
 </project>

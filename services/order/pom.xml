@@ -6,7 +6,7 @@
   <description>The order service: purchases, the replicated order log, and the resolution of doubtful holds.</description>
   <properties>
     <!-- PurchaseProtocolTest keeps many states of the protocol in memory. -->
-    <test.jvm>-Xmx512m -XX:+UseSerialGC</test.jvm>
+    <test.jvm>-Xmx512m ${computing.jvm}</test.jvm>
   </properties>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>

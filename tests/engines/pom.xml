@@ -8,7 +8,7 @@
     <!-- The simulations of the protocol run long enough to benefit from the second compiler.
          The simulation of whole members runs virtual threads on a scheduler of its own, and lets
          the threads of killed members be collected. -->
-    <test.jvm>-Xmx768m --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm>
+    <test.jvm>-Xms768m -Xmx768m ${computing.jvm} --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm>
   </properties>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-framing</artifactId><scope>test</scope></dependency>

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code bin/toyctl} in unusual environments, from other directories, and as a copy. */
+@Tag("slow")
 class LauncherTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final Path LIB = Path.of("toyctl", "cli", "target", "dist", "lib");

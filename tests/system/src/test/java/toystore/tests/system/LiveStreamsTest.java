@@ -14,12 +14,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.protocol.codec.Json;
 import toystore.tests.http.EventReader;
 
 /** A client listens to all orders while its front end is killed and clients buy. */
+@Tag("slow")
 @Timeout(300)
 class LiveStreamsTest {
   private static final int CLIENTS = 4;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Order replicas are added to a store and removed from it while clients buy. */
+@Tag("slow")
 class MemberChangeTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
 

@@ -10,9 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replaces the catalog with an older copy or a backup (P3). */
+@Tag("slow")
 class RestoredCatalogTest {
   @Test
   @DisplayName(

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import toystore.protocol.message.MessageFrames;
@@ -33,6 +34,7 @@ import toystore.tls.PeerRole;
  * A store with unusual hosts, in a directory with an unusual name. Other computers can reach some
  * of its nodes, so the store has certificates.
  */
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UnusualStoreTest {
   private static final String SETTINGS =

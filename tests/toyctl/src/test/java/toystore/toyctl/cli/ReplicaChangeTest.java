@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
@@ -31,6 +32,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 
 /** Removes a replica from simulated nodes. The replica order-3 always leads. */
+@Tag("slow")
 class ReplicaChangeTest {
   @TempDir private Path directory = Path.of("");
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.Supervisor;
 
 /** A supervisor in this JVM, and nodes that are {@link FakeNode} processes. */
+@Tag("slow")
 @Timeout(60)
 class SupervisorTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

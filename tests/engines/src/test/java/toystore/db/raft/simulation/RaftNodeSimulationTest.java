@@ -46,19 +46,19 @@ class RaftNodeSimulationTest {
   @Test
   @DisplayName("The same seed repeats the same run to the letter")
   void sameSeedSameRun() {
+    Worlds first = new Worlds(World.class, Map.of());
+    Worlds second = new Worlds(World.class, Map.of());
     for (long seed = 1; seed <= 2; seed++) {
-      assertThat(new Worlds(World.class, Map.of()).run(seed).hash())
-          .as("seed %d", seed)
-          .isEqualTo(new Worlds(World.class, Map.of()).run(seed).hash());
+      assertThat(first.run(seed).hash()).as("seed %d", seed).isEqualTo(second.run(seed).hash());
     }
   }
 
   @Test
   @DisplayName("A leader does not halt because the disks of its followers hang")
   void leaderWaitsForFollowersWithHungDisks() {
+    Worlds worlds = new Worlds(HungFollowersWorld.class, Map.of());
     for (long seed = 1; seed <= 3; seed++) {
-      assertThat(new Worlds(HungFollowersWorld.class, Map.of()).run(seed).totals())
-          .containsEntry("halt", 2L);
+      assertThat(worlds.run(seed).totals()).containsEntry("halt", 2L);
     }
   }
 
