@@ -10,6 +10,7 @@
   <description>A replicated order store that loses nothing. Versions and checks, nothing else.</description>
 
   <modules>
+    <module>tests/lint</module>
     <module>tests/models</module>
     <module>db/framing</module>
     <module>db/tls</module>
@@ -34,7 +35,6 @@
     <module>tests/system</module>
     <module>tests/engines</module>
     <module>tests/toyctl</module>
-    <module>tests/lint</module>
     <module>tests/benchmarks</module>
   </modules>
 
