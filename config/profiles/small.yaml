@@ -19,8 +19,9 @@ common: >-
   -Djdk.reflect.useNativeAccessorOnly=true
 
 # Options for Linux only, because other systems do not support them. The heap and the compiled code
-# use pages of 2 MB if the kernel allows them.
-linux: -XX:+UseTransparentHugePages
+# use pages of 2 MB if the kernel allows them. The compiled code has one area instead of three,
+# because the last page of each area is partly empty.
+linux: -XX:+UseTransparentHugePages -XX:-SegmentedCodeCache
 
 # On Linux, the thread of C2 has this nice value, so that the other threads of its node come first.
 # With higher values, a garbage collection can wait too long for this thread.
@@ -29,12 +30,14 @@ compiler-nice: 10
 # A catalog or order node uses about 25 MB of its heap. A catalog with 100,000 products uses more.
 # The catalog itself starts garbage collections, so that its heap grows no larger than necessary.
 # The survivor spaces have room for the rows of one transaction. Otherwise, these rows would fill the
-# old generation, whose collection stops the node for 50 to 100 ms.
-catalog: -Xms36m -Xmx320m -Xmn16m -XX:SurvivorRatio=2 -XX:TargetSurvivorRatio=90
-order: -Xms36m -Xmx56m -Xmn16m -XX:SurvivorRatio=2 -XX:TargetSurvivorRatio=90
+# old generation, whose collection stops the node for 50 to 100 ms. Each collection of the young
+# generation copies about the same amount of data, so a large young generation saves time.
+catalog: -Xms44m -Xmx320m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
+order: -Xms44m -Xmx56m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
 
 # A front end needs more than 30 MB only while thousands of connections are busy. Large survivor
 # spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill
-# with old garbage under load. A platform thread polls the sockets. The default poller is a virtual
-# thread, which waits behind the busy connections.
+# with old garbage under load. Like the catalog, a front end starts garbage collections itself.
+# A platform thread polls the sockets. The default poller is a virtual thread, which waits behind
+# the busy connections.
 frontend: -Xms32m -Xmx272m -XX:SurvivorRatio=4 -Djdk.pollerMode=1

@@ -20,6 +20,7 @@ import toystore.config.StoreConfig;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
 import toystore.node.engine.LogEngines;
+import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.replica.PeerReader;
 import toystore.node.replica.ReachabilityMonitor;
@@ -40,6 +41,7 @@ public final class CatalogMain {
   }
 
   private static void assemble(Node node) throws IOException {
+    node.onStop("heap limit", HeapGrowthLimit.start());
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT));
     Path backup = node.backup();

@@ -21,7 +21,7 @@ import toystore.protocol.message.NodeReply;
 /**
  * The periodic tasks of the catalog leader: restocking, the resolution of doubtful holds by the
  * order log, metrics of new products, and the deletion of old ended holds. On followers, only the
- * task that limits the memory runs.
+ * task that frees the list of the first products runs.
  */
 final class CatalogMaintenance implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(CatalogMaintenance.class.getName());
@@ -81,15 +81,8 @@ final class CatalogMaintenance implements AutoCloseable {
     this.timer =
         new ScheduledThreadPoolExecutor(
             2, Thread.ofPlatform().daemon().name("catalog-maintenance").factory());
-    HeapGrowthLimit heap = HeapGrowthLimit.ofThisProcess();
     timer.scheduleWithFixedDelay(
-        () -> {
-          opening.releaseFirstProducts();
-          heap.enforce();
-        },
-        MEMORY_CHECK_MS,
-        MEMORY_CHECK_MS,
-        TimeUnit.MILLISECONDS);
+        opening::releaseFirstProducts, MEMORY_CHECK_MS, MEMORY_CHECK_MS, TimeUnit.MILLISECONDS);
     every(settings.restockInterval(), "restocking", this::restock);
     every(settings.doubtAfter().dividedBy(10), "resolving doubtful holds", this::resolve);
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);

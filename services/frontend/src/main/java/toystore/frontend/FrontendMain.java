@@ -14,6 +14,7 @@ import toystore.node.Node;
 import toystore.node.access.Access;
 import toystore.node.http.ConnectionLimit;
 import toystore.node.http.NodeRoutes;
+import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
@@ -36,6 +37,7 @@ public final class FrontendMain {
   }
 
   private static void assemble(Node node) throws GeneralSecurityException {
+    node.onStop("heap limit", HeapGrowthLimit.start());
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());

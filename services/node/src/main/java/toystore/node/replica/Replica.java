@@ -149,7 +149,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       throw new StorageException("the Raft directory " + raft + " cannot be used", e);
     }
     Database database = node.onStop("database", ready.opened().database());
-    node.onStop("compaction", new FileCompaction(database));
+    node.onStop("compaction", FileCompaction.start(database));
     return node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
   }
 

@@ -1,7 +1,8 @@
-package toystore.catalog;
+package toystore.node.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.Reference;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
@@ -20,9 +21,9 @@ class HeapGrowthLimitTest {
   }
 
   @Test
-  @DisplayName("Garbage is collected when the heap has doubled, but not below 50 MB")
+  @DisplayName("Garbage is collected when the heap has doubled, but not below 20 MB")
   void garbageIsCollectedWhenTheHeapHasDoubled() {
-    AtomicLong live = new AtomicLong(20 * MB);
+    AtomicLong live = new AtomicLong(8 * MB);
     HeapGrowthLimit limit =
         new HeapGrowthLimit(
             used::get,
@@ -31,12 +32,23 @@ class HeapGrowthLimitTest {
               used.set(live.get());
             });
 
-    assertThat(collectionsAt(limit, 49)).isZero();
-    assertThat(collectionsAt(limit, 51)).isEqualTo(1);
-    assertThat(collectionsAt(limit, 49)).isEqualTo(1);
+    assertThat(collectionsAt(limit, 19)).isZero();
+    assertThat(collectionsAt(limit, 21)).isEqualTo(1);
+    assertThat(collectionsAt(limit, 19)).isEqualTo(1);
     live.set(80 * MB);
-    assertThat(collectionsAt(limit, 51)).isEqualTo(2);
+    assertThat(collectionsAt(limit, 21)).isEqualTo(2);
     assertThat(collectionsAt(limit, 159)).isEqualTo(2);
     assertThat(collectionsAt(limit, 161)).isEqualTo(3);
+  }
+
+  @Test
+  @DisplayName("The limit sees the objects that have survived a collection in this JVM")
+  void limitSeesTheOldGeneration() {
+    byte[] survivor = new byte[(int) (30 * MB)];
+
+    System.gc();
+
+    assertThat(HeapGrowthLimit.oldGenerationBytes()).isGreaterThan(survivor.length);
+    Reference.reachabilityFence(survivor);
   }
 }

@@ -1,0 +1,74 @@
+package toystore.node.limit;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the heap of a node small if its maximum is large. With the JVM profile {@code small}, the
+ * maximum heap of a catalog has room for the largest number of products, and that of a front end
+ * for thousands of connections. The serial garbage collector would let every such heap grow to its
+ * maximum before it looks for garbage in the old generation.
+ */
+public final class HeapGrowthLimit implements AutoCloseable {
+  /** While the old generation contains at most this number of bytes, it keeps its garbage. */
+  private static final long SMALL = 20L << 20;
+
+  private static final long INTERVAL_MS = 1_000;
+
+  /** Only the serial garbage collector has a memory pool with this name. */
+  private static final String OLD_GENERATION = "Tenured Gen";
+
+  private final LongSupplier used;
+  private final Runnable collect;
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("heap-limit").factory());
+  private long usedAfterCollection;
+
+  /**
+   * Creates a limit that only {@link #enforce} checks.
+   *
+   * @param used returns the number of bytes in the old generation
+   * @param collect removes all garbage from the heap
+   */
+  HeapGrowthLimit(LongSupplier used, Runnable collect) {
+    this.used = used;
+    this.collect = collect;
+  }
+
+  /**
+   * Checks the heap of this process every second until the result is closed. With another garbage
+   * collector than the serial one, the check does nothing.
+   */
+  public static HeapGrowthLimit start() {
+    HeapGrowthLimit limit = new HeapGrowthLimit(HeapGrowthLimit::oldGenerationBytes, System::gc);
+    limit.timer.scheduleWithFixedDelay(
+        limit::enforce, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    return limit;
+  }
+
+  /** The number of bytes in the old generation of the serial garbage collector, or 0. */
+  static long oldGenerationBytes() {
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getName().equals(OLD_GENERATION)) {
+        return pool.getUsage().getUsed();
+      }
+    }
+    return 0;
+  }
+
+  /** Collects garbage if the old generation contains twice as much as after the last collection. */
+  void enforce() {
+    if (used.getAsLong() > Math.max(SMALL, 2 * usedAfterCollection)) {
+      collect.run();
+      usedAfterCollection = used.getAsLong();
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdown();
+  }
+}

@@ -1,0 +1,50 @@
+package toystore.node.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.node.replica.FileCompaction.IDLE_STEPS;
+import static toystore.node.replica.FileCompaction.LARGE_STEP_BYTES;
+import static toystore.node.replica.FileCompaction.SMALL_STEP_BYTES;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class FileCompactionTest {
+  /**
+   * Returns the number of bytes that each call has allowed H2 to rewrite.
+   *
+   * @param rewrites whether the call with this number, from 1, rewrites anything
+   */
+  private static List<Integer> sizesOfSteps(int steps, IntPredicate rewrites) {
+    List<Integer> sizes = new ArrayList<>();
+    try (FileCompaction compaction =
+        new FileCompaction(
+            bytes -> {
+              sizes.add(bytes);
+              return CompletableFuture.completedFuture(rewrites.test(sizes.size()));
+            })) {
+      for (int step = 0; step < steps; step++) {
+        compaction.step();
+      }
+    }
+    return sizes;
+  }
+
+  @Test
+  @DisplayName("While small steps make progress from time to time, no step is large")
+  void stepsStaySmallWhileTheyMakeProgress() {
+    assertThat(sizesOfSteps(5 * IDLE_STEPS, call -> call % IDLE_STEPS == 0))
+        .containsOnly(SMALL_STEP_BYTES);
+  }
+
+  @Test
+  @DisplayName("If small steps rewrite nothing, large steps reach the large chunks")
+  void largeStepFollowsStepsWithoutProgress() {
+    assertThat(sizesOfSteps(3 * IDLE_STEPS, call -> false))
+        .filteredOn(bytes -> bytes == LARGE_STEP_BYTES)
+        .hasSize(3);
+  }
+}
