@@ -254,8 +254,7 @@
   </build>
 
   <profiles>
-    <!-- Only the slow tests: documents, pages, terminals, the tasks of operators, and TLC's searches
-         for planted mistakes. CI runs them after all other tests. -->
+    <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
     <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests></properties></profile>
     <!-- All tests, also those that take too long for CI. -->
     <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>5400</test.limit.seconds></properties></profile>

@@ -31,7 +31,8 @@ compiler-nice: 10
 # The catalog itself starts garbage collections, so that its heap grows no larger than necessary.
 # The survivor spaces have room for the rows of one transaction. Otherwise, these rows would fill the
 # old generation, whose collection stops the node for 50 to 100 ms. Each collection of the young
-# generation copies about the same amount of data, so a large young generation saves time.
+# generation copies about the same amount of data, so a larger young generation, which is collected
+# less often, saves time.
 catalog: -Xms44m -Xmx320m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
 order: -Xms44m -Xmx56m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
 

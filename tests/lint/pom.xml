@@ -6,7 +6,7 @@
   <packaging>pom</packaging>
   <description>Checks the Java files of all modules with Error Prone and NullAway. Error Prone needs seconds to start, so one run for all files takes less than half the time of one run for each module.</description>
   <properties>
-    <!-- A build without the profile interleavings does not download the libraries of these files. -->
+    <!-- These files are not checked, because only the profile interleavings downloads Fray. -->
     <unchecked.files>tests/interleavings/**</unchecked.files>
   </properties>
   <dependencies>
@@ -91,8 +91,18 @@
     </plugins>
   </build>
   <profiles>
-    <!-- The build without this profile has checked the files already. -->
+    <!-- The check takes minutes, so builds that run no tests or only some tests leave it out. -->
     <profile><id>slow</id><properties><maven.test.skip>true</maven.test.skip></properties></profile>
+    <profile>
+      <id>no-tests</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+    </profile>
+    <profile>
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+    </profile>
     <profile>
       <id>interleavings</id>
       <properties><unchecked.files>none</unchecked.files></properties>

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the heap of a node small if its maximum is large. With the JVM profile {@code small}, the
- * maximum heap of a catalog has room for the largest number of products, and that of a front end
- * for thousands of connections. The serial garbage collector would let every such heap grow to its
+ * Keeps a heap small although its maximum is large. With the JVM profile {@code small}, the maximum
+ * heap of a catalog has room for the largest number of products, and that of a front end for
+ * thousands of connections. The serial garbage collector would let every such heap grow to its
  * maximum before it looks for garbage in the old generation.
  */
 public final class HeapGrowthLimit implements AutoCloseable {
-  /** While the old generation contains at most this number of bytes, it keeps its garbage. */
+  /** Below this number of bytes in the old generation, this class starts no collection. */
   private static final long SMALL = 20L << 20;
 
   private static final long INTERVAL_MS = 1_000;
@@ -61,7 +61,10 @@ public final class HeapGrowthLimit implements AutoCloseable {
 
   /** Collects garbage if the old generation contains twice as much as after the last collection. */
   void enforce() {
-    if (used.getAsLong() > Math.max(SMALL, 2 * usedAfterCollection)) {
+    long now = used.getAsLong();
+    // A smaller number shows that the JVM has collected garbage by itself.
+    usedAfterCollection = Math.min(usedAfterCollection, now);
+    if (now > Math.max(SMALL, 2 * usedAfterCollection)) {
       collect.run();
       usedAfterCollection = used.getAsLong();
     }

@@ -12,8 +12,8 @@ import toystore.db.storage.Database;
  * Compacts an H2 file in small steps. In a node, H2 writes each commit to the file at once, and
  * therefore does not free the space of dead pages by itself.
  *
- * <p>H2 keeps all pages of a step in the heap until the next commit. The pages of a small step are
- * garbage before the garbage collector moves them to the old generation (decision 19).
+ * <p>H2 keeps all pages of a step in the heap until the next commit. After a small step, these
+ * pages become garbage so soon that they do not reach the old generation (decision 19).
  */
 final class FileCompaction implements AutoCloseable {
   static final int SMALL_STEP_BYTES = 512 << 10;
@@ -24,6 +24,9 @@ final class FileCompaction implements AutoCloseable {
   /** A large step follows when this number of small steps in a row have rewritten nothing. */
   static final int IDLE_STEPS = 20;
 
+  /** A large step also follows after this number of small steps, which take ten minutes. */
+  static final int MAX_SMALL_STEPS = 2_400;
+
   private static final System.Logger LOG = System.getLogger(FileCompaction.class.getName());
   private static final long INTERVAL_MS = 250;
   private static final long FIRST_STEP_MS = 5_000;
@@ -32,6 +35,7 @@ final class FileCompaction implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("compaction").factory());
   private int idleSteps;
+  private int smallSteps;
 
   /**
    * Creates a compaction that takes no steps by itself.
@@ -53,10 +57,11 @@ final class FileCompaction implements AutoCloseable {
   /** Takes one step and waits for it, so that steps do not pile up behind a slow disk. */
   void step() {
     try {
-      if (compact.apply(SMALL_STEP_BYTES).join()) {
+      idleSteps = compact.apply(SMALL_STEP_BYTES).join() ? 0 : idleSteps + 1;
+      smallSteps++;
+      if (idleSteps == IDLE_STEPS || smallSteps == MAX_SMALL_STEPS) {
         idleSteps = 0;
-      } else if (++idleSteps == IDLE_STEPS) {
-        idleSteps = 0;
+        smallSteps = 0;
         var _ = compact.apply(LARGE_STEP_BYTES).join();
       }
     } catch (CompletionException e) {

@@ -21,7 +21,7 @@ class HeapGrowthLimitTest {
   }
 
   @Test
-  @DisplayName("Garbage is collected when the heap has doubled, but not below 20 MB")
+  @DisplayName("A collection starts when the old generation has doubled, but not below 20 MB")
   void garbageIsCollectedWhenTheHeapHasDoubled() {
     AtomicLong live = new AtomicLong(8 * MB);
     HeapGrowthLimit limit =
@@ -39,6 +39,8 @@ class HeapGrowthLimitTest {
     assertThat(collectionsAt(limit, 21)).isEqualTo(2);
     assertThat(collectionsAt(limit, 159)).isEqualTo(2);
     assertThat(collectionsAt(limit, 161)).isEqualTo(3);
+    assertThat(collectionsAt(limit, 8)).as("after a collection by the JVM").isEqualTo(3);
+    assertThat(collectionsAt(limit, 21)).isEqualTo(4);
   }
 
   @Test
@@ -46,9 +48,12 @@ class HeapGrowthLimitTest {
   void limitSeesTheOldGeneration() {
     byte[] survivor = new byte[(int) (30 * MB)];
 
-    System.gc();
+    try {
+      System.gc();
 
-    assertThat(HeapGrowthLimit.oldGenerationBytes()).isGreaterThan(survivor.length);
-    Reference.reachabilityFence(survivor);
+      assertThat(HeapGrowthLimit.oldGenerationBytes()).isGreaterThan(survivor.length);
+    } finally {
+      Reference.reachabilityFence(survivor);
+    }
   }
 }

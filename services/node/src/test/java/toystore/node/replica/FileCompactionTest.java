@@ -3,6 +3,7 @@ package toystore.node.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static toystore.node.replica.FileCompaction.IDLE_STEPS;
 import static toystore.node.replica.FileCompaction.LARGE_STEP_BYTES;
+import static toystore.node.replica.FileCompaction.MAX_SMALL_STEPS;
 import static toystore.node.replica.FileCompaction.SMALL_STEP_BYTES;
 
 import java.util.ArrayList;
@@ -34,10 +35,18 @@ class FileCompactionTest {
   }
 
   @Test
-  @DisplayName("While small steps make progress from time to time, no step is large")
+  @DisplayName("While small steps make progress from time to time, large steps wait")
   void stepsStaySmallWhileTheyMakeProgress() {
     assertThat(sizesOfSteps(5 * IDLE_STEPS, call -> call % IDLE_STEPS == 0))
         .containsOnly(SMALL_STEP_BYTES);
+  }
+
+  @Test
+  @DisplayName("Even if small steps always make progress, a large step comes from time to time")
+  void largeChunksDoNotWaitForever() {
+    assertThat(sizesOfSteps(2 * MAX_SMALL_STEPS, call -> true))
+        .filteredOn(bytes -> bytes == LARGE_STEP_BYTES)
+        .hasSize(2);
   }
 
   @Test
