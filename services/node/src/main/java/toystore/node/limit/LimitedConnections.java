@@ -56,7 +56,20 @@ public final class LimitedConnections implements ServerConnectionSelector {
     return new LimitedConnection(selector.connection(context));
   }
 
-  private void closeLongestWait() {
+  /**
+   * Closes connections until a new one has room. Two new connections can choose the same victim, so
+   * one attempt is not enough: the surplus would grow to {@link #MARGIN}, and Helidon would then
+   * accept no further connection.
+   */
+  private void makeRoom() {
+    boolean found = true;
+    while (found && open.size() >= limit) {
+      found = closeLongestWait();
+    }
+  }
+
+  /** Returns false if no connection waits for its client. */
+  private boolean closeLongestWait() {
     LimitedConnection longest = null;
     Duration wait = Duration.ZERO;
     for (LimitedConnection connection : open) {
@@ -72,6 +85,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
         && longest.connection instanceof EndableWait slowest) {
       slowest.endWait();
     }
+    return longest != null;
   }
 
   private final class LimitedConnection implements ServerConnection, InterruptableTask<Void> {
@@ -83,9 +97,7 @@ public final class LimitedConnections implements ServerConnectionSelector {
 
     @Override
     public void handle(Limit requests) throws InterruptedException {
-      if (open.size() >= limit) {
-        closeLongestWait();
-      }
+      makeRoom();
       open.add(this);
       try {
         connection.handle(requests);
