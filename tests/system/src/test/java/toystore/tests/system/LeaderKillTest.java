@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -76,6 +77,8 @@ class LeaderKillTest {
       Map<Long, String> bought = buyers.finish();
       assertThat(ACKNOWLEDGED).doesNotContainKeys(bought.keySet().toArray(Long[]::new));
       ACKNOWLEDGED.putAll(bought);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(e.getMessage() + "\n" + store.describe(), e);
     }
     store.assertExact();
   }

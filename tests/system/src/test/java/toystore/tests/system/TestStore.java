@@ -369,6 +369,14 @@ final class TestStore implements AutoCloseable {
                     && status.get("leader").asText().equals(LEADER));
   }
 
+  /** The status and the last minute of the logs, for the message of a failed test. */
+  String describe() {
+    return toyctl.run("status").out()
+        + toyctl
+            .run("logs", "--since", "1m", "catalog", "order-1", "order-2", "order-3", "frontend")
+            .out();
+  }
+
   /** Fails unless all replicas have the same data, and the stock matches the order log exactly. */
   void assertExact() {
     JsonNode verified = verify().succeeded().json();
