@@ -32,9 +32,10 @@ compiler-nice: 10
 # The survivor spaces have room for the rows of one transaction. Otherwise, these rows would fill the
 # old generation, whose collection stops the node for 50 to 100 ms. Each collection of the young
 # generation copies about the same amount of data, so a larger young generation, which is collected
-# less often, saves time.
+# less often, saves time. But an order node needs this room in its old generation, for its
+# connections.
 catalog: -Xms44m -Xmx320m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
-order: -Xms44m -Xmx56m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
+order: -Xms36m -Xmx56m -Xmn16m -XX:SurvivorRatio=2 -XX:TargetSurvivorRatio=90
 
 # A front end needs more than 30 MB only while thousands of connections are busy. Large survivor
 # spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill
