@@ -21,7 +21,7 @@ record FollowerStatus(long matchIndex, long silentMs) {
     Map<String, FollowerStatus> followers = new HashMap<>();
     long[] match = info.getFollowerMatchIndices();
     if (info.isLeader() && match != null) {
-      List<ServerRpcProto> peers = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+      List<ServerRpcProto> peers = role(info).getLeaderInfo().getFollowerInfoList();
       for (int i = 0; i < Math.min(match.length, peers.size()); i++) {
         followers.put(
             peers.get(i).getId().getId().toStringUtf8(),
@@ -36,10 +36,23 @@ record FollowerStatus(long matchIndex, long silentMs) {
    * of a leader.
    */
   static @Nullable Long leaderSilentMs(DivisionInfo info) {
-    RoleInfoProto role = info.getRoleInfoProto();
+    RoleInfoProto role = role(info);
     return info.isFollower() && role.getFollowerInfo().hasLeaderInfo()
         ? Long.valueOf(role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs())
         : null;
+  }
+
+  /**
+   * Ratis 3.3.0 reads the role without a lock, and throws if a leader steps down at this moment.
+   * The second attempt then sees the new role. Without it, {@link RatisMonitor} would halt a member
+   * that is only transferring leadership.
+   */
+  private static RoleInfoProto role(DivisionInfo info) {
+    try {
+      return info.getRoleInfoProto();
+    } catch (IllegalStateException _) {
+      return info.getRoleInfoProto();
+    }
   }
 
   /** The number of committed entries that the follower lacks, or null if it is not known yet. */
