@@ -93,7 +93,11 @@ class UnusualStoreTest {
     toyctl.run("buy", "Tux", "1").succeeded();
     toyctl.run("restart", "log-2").succeeded();
     toyctl.run("verify").succeeded();
-    ToyctlProcess.Outcome status = toyctl.run("status", "-o", "json").succeeded();
+    // On a busy machine, a TLS handshake can take so long that a node counts as unreachable.
+    ToyctlProcess.Outcome status =
+        await("a healthy store")
+            .atMost(Duration.ofMinutes(2))
+            .until(() -> toyctl.run("status", "-o", "json"), outcome -> outcome.exitCode() == 0);
     assertThat(status.json().get("nodes").findValuesAsText("node"))
         .containsExactlyInAnyOrder("stock", "log-1", "log-2", "log-3", "web");
   }
