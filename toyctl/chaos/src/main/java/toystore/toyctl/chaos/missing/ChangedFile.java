@@ -1,17 +1,26 @@
 package toystore.toyctl.chaos.missing;
 
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_boolean;
+import static java.lang.constant.ConstantDescs.CD_void;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -26,13 +35,23 @@ sealed interface ChangedFile {
   /**
    * Applies the change.
    *
+   * @param signal a changed method still does its work while this file does not exist
    * @throws IllegalStateException if the file does not contain what the change replaces
    */
-  byte[] change(byte[] original);
+  byte[] change(byte[] original, Path signal);
+
+  /** From now on, the changed methods below this directory do no work, also in running nodes. */
+  static void disableMethodsIn(Path directory) throws IOException {
+    Files.createFile(signalIn(directory));
+  }
+
+  private static Path signalIn(Path directory) {
+    return directory.resolve("methods-are-disabled").toAbsolutePath();
+  }
 
   /** Writes the changed copy of the file below this directory. */
   default void writeTo(Path directory) throws IOException {
-    byte[] changed = change(original());
+    byte[] changed = change(original(), signalIn(directory));
     Path copy = directory.resolve(path());
     Files.createDirectories(Objects.requireNonNull(copy.getParent()));
     Files.write(copy, changed);
@@ -68,7 +87,7 @@ sealed interface ChangedFile {
   }
 
   /**
-   * A class in which one method does no work.
+   * A class in which one method does no work after {@link #disableMethodsIn} was called.
    *
    * @param type the full name of the class
    * @param method the name of the method, which must not be overloaded
@@ -80,25 +99,39 @@ sealed interface ChangedFile {
     }
 
     @Override
-    public byte[] change(byte[] original) {
+    public byte[] change(byte[] original, Path signal) {
       ClassFile classes = ClassFile.of();
       var model = classes.parse(original);
-      if (model.methods().stream().filter(this::isChanged).count() != 1) {
+      List<MethodModel> found = model.methods().stream().filter(this::isChanged).toList();
+      if (found.size() != 1) {
         throw new IllegalStateException(type + " does not have exactly one method " + method);
       }
+      TypeKind returned = TypeKind.from(found.getFirst().methodTypeSymbol().returnType());
       return classes.transformClass(
           model,
-          ClassTransform.transformingMethods(
-              this::isChanged,
-              (changed, element) -> {
-                if (element instanceof CodeModel code) {
-                  TypeKind returned =
-                      TypeKind.from(code.parent().orElseThrow().methodTypeSymbol().returnType());
-                  changed.withCode(body -> result.writeTo(body, returned));
-                } else {
-                  changed.with(element);
-                }
-              }));
+          ClassTransform.transformingMethodBodies(
+              this::isChanged, returnEarlyIfExists(signal, returned)));
+    }
+
+    /** Inserts {@code if (new File(signal).exists()) return result;} before the method's code. */
+    private CodeTransform returnEarlyIfExists(Path signal, TypeKind returned) {
+      ClassDesc file = ClassDesc.of(File.class.getName());
+      return new CodeTransform() {
+        @Override
+        public void atStart(CodeBuilder code) {
+          code.new_(file)
+              .dup()
+              .ldc(signal.toString())
+              .invokespecial(file, INIT_NAME, MethodTypeDesc.of(CD_void, CD_String))
+              .invokevirtual(file, "exists", MethodTypeDesc.of(CD_boolean))
+              .ifThen(disabled -> result.writeTo(disabled, returned));
+        }
+
+        @Override
+        public void accept(CodeBuilder code, CodeElement element) {
+          code.with(element);
+        }
+      };
     }
 
     private boolean isChanged(MethodModel candidate) {
@@ -109,7 +142,7 @@ sealed interface ChangedFile {
   /** A text file in which one text replaces another. */
   record Text(String path, String before, String after) implements ChangedFile {
     @Override
-    public byte[] change(byte[] original) {
+    public byte[] change(byte[] original, Path signal) {
       String text = new String(original, UTF_8);
       if (!text.contains(before)) {
         throw new IllegalStateException(path + " does not contain " + before);

@@ -88,12 +88,18 @@ public final class MissingPartDemo {
     Path changes = Files.createTempDirectory("toystore-changes");
     try {
       missing.writeChangesTo(changes);
+      // Without a quorum, any change of the leader can leave the old leader with committed entries
+      // that the others never accept. On a busy machine, this can happen while the store starts.
+      // Therefore the quorum stays until the fault.
+      if (missing != MissingPart.QUORUM) {
+        ChangedFile.disableMethodsIn(changes);
+      }
       return StoreExperiment.run(
           plan(changes).withConfigFile(configFile),
           distribution,
           ownerTime,
           store -> {
-            MissingPartReport report = run(store);
+            MissingPartReport report = run(store, changes);
             result.accept(report);
             return report.asExpected();
           });
@@ -115,7 +121,8 @@ public final class MissingPartDemo {
     };
   }
 
-  private MissingPartReport run(ThrowawayStore store) throws IOException, InterruptedException {
+  private MissingPartReport run(ThrowawayStore store, Path changes)
+      throws IOException, InterruptedException {
     try (ChaosExperiment experiment =
         ChaosExperiment.start(
             store,
@@ -132,7 +139,10 @@ public final class MissingPartDemo {
           losePower(experiment);
         }
         case FSYNC -> losePower(experiment);
-        case QUORUM -> cutOffOrderLeader(experiment);
+        case QUORUM -> {
+          ChangedFile.disableMethodsIn(changes);
+          cutOffOrderLeader(experiment);
+        }
         // The clients repeat purchases, and this store needs no other fault.
         case DUPLICATE_CHECK -> experiment.awaitPurchases(5);
         case LEASE -> cutOffFrontEnd(experiment);

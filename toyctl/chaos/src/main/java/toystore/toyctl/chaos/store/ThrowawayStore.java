@@ -24,6 +24,7 @@ import toystore.toyctl.chaos.faults.FaultyNetwork;
 import toystore.toyctl.chaos.faults.LoopDisk;
 import toystore.toyctl.chaos.faults.StoreProcesses;
 import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -114,7 +115,8 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   }
 
   /**
-   * Starts a store and waits until it accepts purchases.
+   * Starts a store and waits until it accepts purchases. If the store is not ready in time, this
+   * method stops the nodes, keeps their files and logs, and prints the path of these files.
    *
    * @param ownerTime how long the caller may take to close the store when this process ends. After
    *     this time, the store closes itself
@@ -149,7 +151,17 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     Path catalog = Files.writeString(directory.resolve("catalog.csv"), plan.catalog(), UTF_8);
     Deadline deadline = Deadline.in(START_TIMEOUT);
     List<NodeProcess> started = cluster.launch(config.nodes(), catalog, deadline);
-    var _ = cluster.awaitReady(config.nodes(), started, deadline);
+    try {
+      var _ = cluster.awaitReady(config.nodes(), started, deadline);
+    } catch (ToyctlException e) {
+      if (e.exitCode() != ExitCode.TIMED_OUT) {
+        throw e;
+      }
+      // The caller stops these nodes, so only their logs can show why they were not ready.
+      keepFiles = true;
+      String why = e.why().replace(Cluster.NODES_STILL_RUN, "");
+      throw new ToyctlException(e.exitCode(), e.what(), why, null, e);
+    }
   }
 
   public StoreConfig config() {

@@ -48,7 +48,7 @@ class ChangedFileTest {
   }
 
   @Test
-  @DisplayName("A changed method returns the fixed result, and all other methods are unchanged")
+  @DisplayName("A changed method works until it is disabled, and other methods are unchanged")
   void changesOnlyTheGivenMethod() throws Exception {
     new Method(Doubling.class.getName(), "applyAsLong", Result.FIRST_PARAMETER).writeTo(directory);
 
@@ -58,6 +58,8 @@ class ChangedFileTest {
             .getDeclaredConstructor()
             .newInstance();
 
+    assertThat(((LongUnaryOperator) changed).applyAsLong(21)).isEqualTo(42);
+    ChangedFile.disableMethodsIn(directory);
     assertThat(((LongUnaryOperator) changed).applyAsLong(21)).isEqualTo(21);
     assertThat(changed).hasToString("doubling");
   }

@@ -100,7 +100,7 @@ final class ReadinessWait {
       throw new ToyctlException(
           ExitCode.TIMED_OUT,
           "not ready after " + deadline.inWords(),
-          String.join(", ", late) + "; the started nodes continue to run",
+          String.join(", ", late) + Cluster.NODES_STILL_RUN,
           othersMissing ? "toyctl up" : "toyctl status");
     }
     return ready;
