@@ -8,10 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.db.storage.BulkInsert;
 
 /** The SQL of the holds that were settled or released. */
 final class EndedHoldTable {
-  private static final String FROM_TABLE = "hold_id, settled, log_index FROM ended_holds";
+  private static final String COLUMNS = "hold_id, settled, log_index";
+  private static final String FROM_TABLE = COLUMNS + " FROM ended_holds";
+  private static final BulkInsert<EndedHold> INSERT =
+      new BulkInsert<>("ended_holds", COLUMNS, EndedHoldTable::bind);
 
   private EndedHoldTable() {}
 
@@ -24,20 +28,27 @@ final class EndedHoldTable {
    */
   static void write(Connection transaction, List<EndedHold> ended) throws SQLException {
     long lastPresent = lastLogIndex(transaction);
-    try (PreparedStatement insert =
-            transaction.prepareStatement("INSERT INTO ended_holds VALUES (?, ?, ?)");
-        PreparedStatement merge =
-            transaction.prepareStatement("MERGE INTO ended_holds KEY(hold_id) VALUES (?, ?, ?)")) {
+    List<EndedHold> absent = new ArrayList<>(ended.size());
+    try (PreparedStatement merge =
+        transaction.prepareStatement("MERGE INTO ended_holds KEY(hold_id) VALUES (?, ?, ?)")) {
       for (EndedHold hold : ended) {
-        PreparedStatement statement = hold.logIndex() > lastPresent ? insert : merge;
-        statement.setObject(1, hold.holdId());
-        statement.setBoolean(2, hold.settled());
-        statement.setLong(3, hold.logIndex());
-        statement.addBatch();
+        if (hold.logIndex() > lastPresent) {
+          absent.add(hold);
+        } else {
+          bind(merge, 1, hold);
+          merge.addBatch();
+        }
       }
       merge.executeBatch();
-      insert.executeBatch();
     }
+    INSERT.write(transaction, absent);
+  }
+
+  private static void bind(PreparedStatement statement, int first, EndedHold hold)
+      throws SQLException {
+    statement.setObject(first, hold.holdId());
+    statement.setBoolean(first + 1, hold.settled());
+    statement.setLong(first + 2, hold.logIndex());
   }
 
   /** The index of the last entry that ended a hold in the table, or -1 if the table is empty. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.db.storage.BulkInsert;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Migrations;
 import toystore.order.archive.ArchiveTables;
@@ -39,24 +40,22 @@ public final class OrderTables {
   /** The number of rows that one query of a full scan reads. */
   private static final int SCAN_ROWS = 1_000;
 
+  private static final BulkInsert<OrderRow> INSERT_ORDERS =
+      new BulkInsert<>("orders", OrderRow.COLUMNS, OrderTables::bindOrder);
+
   private OrderTables() {}
 
-  /**
-   * Writes changes. All new orders form one JDBC batch, because inserting them takes most of the
-   * time.
-   */
+  /** Writes changes. Inserting the new orders takes most of the time. */
   static void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
     OrderRowChange.Time time = null;
+    List<OrderRow> orders = new ArrayList<>();
     List<ArchivedOrder> remains = new ArrayList<>();
     List<ArchivedRange> dropped = new ArrayList<>();
-    try (PreparedStatement order =
-            transaction.prepareStatement(
-                "INSERT INTO orders(" + OrderRow.COLUMNS + ") VALUES (?,?,?,?,?,?,?,?,?,?)");
-        PreparedStatement tombstone =
-            transaction.prepareStatement("MERGE INTO tombstones KEY(hold_id) VALUES (?, ?, ?)")) {
+    try (PreparedStatement tombstone =
+        transaction.prepareStatement("MERGE INTO tombstones KEY(hold_id) VALUES (?, ?, ?)")) {
       for (OrderRowChange change : changes) {
         switch (change) {
-          case OrderRowChange.Placed placed -> addOrder(order, placed.row());
+          case OrderRowChange.Placed placed -> orders.add(placed.row());
           case OrderRowChange.Tombstoned t -> {
             tombstone.setObject(1, t.holdId());
             tombstone.setLong(2, t.timeMs());
@@ -69,9 +68,9 @@ public final class OrderTables {
           case OrderRowChange.TermStarted term -> writeTerm(transaction, term);
         }
       }
-      order.executeBatch();
       tombstone.executeBatch();
     }
+    INSERT_ORDERS.write(transaction, orders);
     // The same transaction may have inserted the rows that are dropped, so this step comes later.
     if (!dropped.isEmpty()) {
       ArchiveTables.writeOrders(transaction, remains);
@@ -84,18 +83,18 @@ public final class OrderTables {
     }
   }
 
-  private static void addOrder(PreparedStatement insert, OrderRow row) throws SQLException {
-    insert.setLong(1, row.number());
-    insert.setObject(2, row.orderId());
-    insert.setObject(3, row.holdId());
-    insert.setString(4, row.name());
-    insert.setInt(5, row.quantity());
-    insert.setLong(6, row.unitPriceCents());
-    insert.setLong(7, row.productVersion());
-    insert.setLong(8, row.placedAtMs());
-    insert.setLong(9, row.logIndex());
-    insert.setBytes(10, row.hash().bytes());
-    insert.addBatch();
+  private static void bindOrder(PreparedStatement insert, int first, OrderRow row)
+      throws SQLException {
+    insert.setLong(first, row.number());
+    insert.setObject(first + 1, row.orderId());
+    insert.setObject(first + 2, row.holdId());
+    insert.setString(first + 3, row.name());
+    insert.setInt(first + 4, row.quantity());
+    insert.setLong(first + 5, row.unitPriceCents());
+    insert.setLong(first + 6, row.productVersion());
+    insert.setLong(first + 7, row.placedAtMs());
+    insert.setLong(first + 8, row.logIndex());
+    insert.setBytes(first + 9, row.hash().bytes());
   }
 
   private static void writeTime(Connection transaction, OrderRowChange.Time time)
