@@ -106,7 +106,8 @@ catalog:
 storage:
   # A replica first applies the entries of the Raft log to its state in memory. The replica then
   # writes all applied changes to H2 in one transaction, after each flush-interval, or earlier if
-  # flush-rows rows are pending.
+  # flush-rows rows are pending. Each replica lowers both limits by up to 30 % at random, so that the
+  # replicas do not write at the same time.
   flush-interval: 250ms
   flush-rows: 3000
   # The largest number of rows that are applied but not yet in H2. When this number is reached, the

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,7 +32,8 @@ public final class WriteBehind<C> {
   }
 
   /**
-   * When the writer thread writes pending changes.
+   * When the writer thread writes pending changes at the latest. It begins each transaction up to
+   * 30 % earlier, at random.
    *
    * @param interval the longest time that a change waits before it is written
    * @param batchSize the number of pending changes at which the writer thread no longer waits for
@@ -39,6 +41,8 @@ public final class WriteBehind<C> {
    * @param maxPending the number of pending changes at which {@link #append} blocks
    */
   public record FlushPolicy(Duration interval, int batchSize, int maxPending) {}
+
+  private static final double MIN_SHARE = 0.7;
 
   private final Database database;
   private final Sink<C> sink;
@@ -53,6 +57,16 @@ public final class WriteBehind<C> {
   private boolean flushScheduled;
   private boolean immediateFlushQueued;
   private @Nullable Throwable failure;
+
+  /** How many flushes have begun. Only the writer thread changes this number, with the lock. */
+  private long flushes;
+
+  /**
+   * The share of the policy's interval and batch size after which the next transaction begins. It
+   * is random, because replicas apply the same entries at the same time. If all of them also wrote
+   * and collected their garbage at the same time, no majority would be free to accept new entries.
+   */
+  private double share = 1;
 
   private volatile LogPosition persisted;
 
@@ -87,13 +101,15 @@ public final class WriteBehind<C> {
       throwIfFailed();
       pending.addAll(changes);
       last = position;
-      if (pending.size() >= policy.batchSize()) {
+      if (pending.size() >= policy.batchSize() * share) {
         flushNow();
       } else if (!flushScheduled) {
         flushScheduled = true;
+        long delayMs = (long) (policy.interval().toMillis() * share);
+        long flushesBefore = flushes;
         database
             .writer()
-            .schedule(policy.interval().toMillis(), TimeUnit.MILLISECONDS, this::flush);
+            .schedule(delayMs, TimeUnit.MILLISECONDS, () -> flushUnlessDone(flushesBefore));
       }
     } finally {
       lock.unlock();
@@ -118,6 +134,16 @@ public final class WriteBehind<C> {
     }
   }
 
+  /**
+   * Ends an interval, unless a flush has already taken the changes of this interval. Otherwise each
+   * full batch would leave a second timer behind, and transactions would become ever smaller.
+   */
+  private void flushUnlessDone(long flushesBefore) {
+    if (flushes == flushesBefore) {
+      flush();
+    }
+  }
+
   /** Writes all pending changes in one transaction. Must run on the writer thread. */
   private void flush() {
     List<C> changes;
@@ -125,8 +151,10 @@ public final class WriteBehind<C> {
     LogPosition installedPosition;
     lock.lock();
     try {
+      flushes++;
       flushScheduled = false;
       immediateFlushQueued = false;
+      share = ThreadLocalRandom.current().nextDouble(MIN_SHARE, 1);
       changes = pending;
       position = last;
       installedPosition = installed;

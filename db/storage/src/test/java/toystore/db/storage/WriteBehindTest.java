@@ -101,6 +101,30 @@ class WriteBehindTest {
   }
 
   @Test
+  @DisplayName("A full batch cancels its timer, so that this timer does not write the next batch")
+  void timerOfAFullBatchWritesNothing() {
+    Duration interval = Duration.ofMillis(800);
+    try (Database database = open()) {
+      WriteBehind<Row> writer = writer(database, interval, 10, new ArrayList<>());
+      writer.append(new LogPosition(1, 0), rows(0, 1, 0));
+      writer.append(new LogPosition(1, 1), rows(1, 9, 1));
+      await()
+          .pollDelay(interval.dividedBy(2))
+          .until(() -> writer.persisted().equals(new LogPosition(1, 1)));
+
+      long appended = System.nanoTime();
+      writer.append(new LogPosition(1, 2), rows(10, 1, 2));
+      await()
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> writer.persisted().equals(new LogPosition(1, 2)));
+
+      // A slow machine can only make this time longer.
+      assertThat(Duration.ofNanos(System.nanoTime() - appended))
+          .isGreaterThan(interval.multipliedBy(2).dividedBy(3));
+    }
+  }
+
+  @Test
   @DisplayName("The log position of an entry is written even if the entry changes no row")
   void positionOfAnEntryWithoutRowsIsWritten() {
     try (Database database = open()) {
