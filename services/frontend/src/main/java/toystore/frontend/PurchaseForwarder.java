@@ -51,7 +51,7 @@ final class PurchaseForwarder implements AutoCloseable {
             config.batch().maxQueued(),
             2,
             DeadlineItem::isWanted,
-            this::send);
+            new PurchaseBatches());
   }
 
   /**
@@ -103,7 +103,7 @@ final class PurchaseForwarder implements AutoCloseable {
     return deadline.passed() && !previous.equals(NO_ANSWER) ? previous : latest;
   }
 
-  private List<PurchaseRequest.Answer> send(List<DeadlineItem<PurchaseRequest>> batch)
+  private List<PurchaseRequest.Answer> sendToLeader(List<DeadlineItem<PurchaseRequest>> batch)
       throws IOException {
     batchSizes.record(batch.size());
     long begun = System.nanoTime();
@@ -119,6 +119,32 @@ final class PurchaseForwarder implements AutoCloseable {
       throw new IOException("the order leader answered " + reply.status());
     }
     return MessageCodec.fromCbor(reply.body(), PurchaseRequest.Answers.class).answers();
+  }
+
+  /**
+   * Large batches pay off, because each batch costs four calls and four syncs, whatever its size.
+   */
+  private final class PurchaseBatches
+      implements Batcher.Send<DeadlineItem<PurchaseRequest>, PurchaseRequest.Answer> {
+    @Override
+    public List<PurchaseRequest.Answer> send(List<DeadlineItem<PurchaseRequest>> batch)
+        throws IOException {
+      return sendToLeader(batch);
+    }
+
+    @Override
+    public boolean prefersLargeBatches() {
+      return true;
+    }
+
+    /**
+     * The answered clients may not buy again. A longer wait would then delay other purchases by
+     * more than the larger batch saves (decision 20).
+     */
+    @Override
+    public long waitNanosAfter(long batchNanos) {
+      return batchNanos / 2;
+    }
   }
 
   @Override

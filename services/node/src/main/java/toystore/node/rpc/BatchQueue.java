@@ -36,10 +36,10 @@ final class BatchQueue<I, O> {
   private int batchesInFlight;
   private int itemsInFlight;
 
-  /** The size for which the next batch waits, and the time at which this wait began. */
+  /** The size for which the next batch waits, and the time at which this wait ends. */
   private int expectedItems;
 
-  private long expectedSinceNanos;
+  private long expectedUntilNanos;
 
   BatchQueue(
       int maxBatch,
@@ -89,11 +89,11 @@ final class BatchQueue<I, O> {
   /**
    * Notes that the clients of a batch are about to get their answers. Most of them will soon submit
    * their next item. The next batch therefore waits until it has three quarters of the sum of the
-   * answered and the waiting items, but at most for the maximum delay.
+   * answered and the waiting items, but at most for {@code waitNanos} and for the maximum delay.
    */
-  void expectMore(int answered, long nowNanos) {
+  void expectMore(int answered, long nowNanos, long waitNanos) {
     expectedItems = answered >= BUSY_BATCH ? (answered + queue.size()) * 3 / 4 : 0;
-    expectedSinceNanos = nowNanos;
+    expectedUntilNanos = nowNanos + Math.min(waitNanos, maxDelayNanos);
   }
 
   /**
@@ -109,10 +109,10 @@ final class BatchQueue<I, O> {
    * System#nanoTime}.
    */
   long dueNanos() {
-    long since = queue.element().sinceNanos();
-    boolean expectedEarlier =
-        batchesInFlight == 0 && expectedItems > 0 && expectedSinceNanos - since < 0;
-    return (expectedEarlier ? expectedSinceNanos : since) + maxDelayNanos;
+    long latest = queue.element().sinceNanos() + maxDelayNanos;
+    boolean waitEndsEarlier =
+        batchesInFlight == 0 && expectedItems > 0 && expectedUntilNanos - latest < 0;
+    return waitEndsEarlier ? expectedUntilNanos : latest;
   }
 
   private boolean hasFreeLane() {

@@ -45,6 +45,17 @@ public final class Batcher<I, O> implements AutoCloseable {
     default boolean prefersLargeBatches() {
       return false;
     }
+
+    /**
+     * How long a busy batcher that prefers large batches waits for the clients that it has just
+     * answered. The batcher never waits longer than its maximum delay.
+     *
+     * @param batchNanos how long the answered batch took
+     * @return the time in nanoseconds
+     */
+    default long waitNanosAfter(long batchNanos) {
+      return Long.MAX_VALUE;
+    }
   }
 
   private static final System.Logger LOG = System.getLogger(Batcher.class.getName());
@@ -207,13 +218,14 @@ public final class Batcher<I, O> implements AutoCloseable {
 
   private void send(List<PendingItem<I, O>> batch) {
     try {
+      long begun = System.nanoTime();
       List<O> answers = send.send(batch.stream().map(PendingItem::item).toList());
       if (answers.size() != batch.size()) {
         throw new IllegalStateException(
             name + ": " + answers.size() + " answers to " + batch.size() + " requests");
       }
       if (send.prefersLargeBatches()) {
-        expectMore(batch.size());
+        expectMore(batch.size(), send.waitNanosAfter(System.nanoTime() - begun));
       }
       for (int i = 0; i < batch.size(); i++) {
         batch.get(i).answer().complete(answers.get(i));
@@ -225,10 +237,10 @@ public final class Batcher<I, O> implements AutoCloseable {
     }
   }
 
-  private void expectMore(int answered) {
+  private void expectMore(int answered, long waitNanos) {
     lock.lock();
     try {
-      queue.expectMore(answered, System.nanoTime());
+      queue.expectMore(answered, System.nanoTime(), waitNanos);
     } finally {
       lock.unlock();
     }

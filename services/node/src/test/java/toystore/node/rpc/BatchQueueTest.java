@@ -26,7 +26,7 @@ class BatchQueueTest {
   @DisplayName("The next batch waits for three quarters of the answered and the waiting items")
   void waitsForTheExpectedItems() {
     add(4, 0);
-    queue.expectMore(12, 10);
+    queue.expectMore(12, 10, Long.MAX_VALUE);
 
     add(7, 20);
     assertThat(queue.isDue(20)).isFalse();
@@ -37,7 +37,7 @@ class BatchQueueTest {
   @Test
   @DisplayName("The wait ends with the maximum delay, also for items that arrive during the wait")
   void waitEndsWithTheDelay() {
-    queue.expectMore(12, 10);
+    queue.expectMore(12, 10, Long.MAX_VALUE);
     add(1, 500);
 
     assertThat(queue.dueNanos()).isEqualTo(10 + DELAY);
@@ -46,10 +46,20 @@ class BatchQueueTest {
   }
 
   @Test
+  @DisplayName("A sender can end the wait before the maximum delay")
+  void waitEndsWhenTheSenderWants() {
+    add(1, 0);
+    queue.expectMore(12, 10, 100);
+
+    assertThat(queue.isDue(109)).isFalse();
+    assertThat(queue.isDue(110)).isTrue();
+  }
+
+  @Test
   @DisplayName("After a small batch, a single item is due at once")
   void smallBatchEndsTheWaiting() {
-    queue.expectMore(12, 10);
-    queue.expectMore(3, 20);
+    queue.expectMore(12, 10, Long.MAX_VALUE);
+    queue.expectMore(3, 20, Long.MAX_VALUE);
     add(1, 30);
 
     assertThat(queue.isDue(30)).isTrue();
@@ -59,7 +69,7 @@ class BatchQueueTest {
   @DisplayName("A full batch waits for no further items")
   void fullBatchIsDue() {
     add(MAX_BATCH, 0);
-    queue.expectMore(MAX_BATCH, 10);
+    queue.expectMore(MAX_BATCH, 10, Long.MAX_VALUE);
 
     assertThat(queue.isDue(10)).isTrue();
   }
