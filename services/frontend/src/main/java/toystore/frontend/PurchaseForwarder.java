@@ -122,7 +122,8 @@ final class PurchaseForwarder implements AutoCloseable {
   }
 
   /**
-   * Large batches pay off, because each batch costs four calls and four syncs, whatever its size.
+   * Large batches pay off, because a batch of any size costs a call and a sync at the catalog and
+   * at each order replica.
    */
   private final class PurchaseBatches
       implements Batcher.Send<DeadlineItem<PurchaseRequest>, PurchaseRequest.Answer> {

@@ -32,8 +32,8 @@ public final class WriteBehind<C> {
   }
 
   /**
-   * When the writer thread writes pending changes at the latest. It begins each transaction up to
-   * 30 % earlier, at random.
+   * When the writer thread writes pending changes at the latest. After the first transaction, it
+   * begins each one up to 30 % earlier, at random.
    *
    * @param interval the longest time that a change waits before it is written
    * @param batchSize the number of pending changes at which the writer thread no longer waits for

@@ -23,7 +23,8 @@ import toystore.node.failure.OverloadedException;
  * The lane waits until the queue contains as many items as the average batch in flight, but not
  * longer than {@link #MAX_DELAY}. Without this wait, many batches would contain only one item:
  * after a large batch, the next requests of its clients arrive one by one. {@link #sendAll} can
- * send several items without this wait.
+ * send several items without this wait. If the sender prefers large batches, the idle lane waits
+ * for a full batch instead, but also not longer than {@link #MAX_DELAY}.
  *
  * @param <I> the type of an item
  * @param <O> the type of the answer to an item
@@ -76,8 +77,10 @@ public final class Batcher<I, O> implements AutoCloseable {
   private int lanesStarted;
   private int lanesIdle;
 
-  /** Whether an idle lane waits for the time at which the next batch is due. */
+  /** Whether an idle lane waits with a timeout, and when this timeout ends. */
   private boolean timed;
+
+  private long timeoutEndNanos;
 
   private boolean closed;
 
@@ -90,7 +93,7 @@ public final class Batcher<I, O> implements AutoCloseable {
    * @param maxBatch maximum number of items in a batch
    * @param maxQueued maximum number of waiting items; further items are refused at once
    * @param lanes maximum number of batches in flight. With one lane, no batch overtakes another
-   *     one. With several lanes, a slow batch does not delay the batches after it
+   *     one. With several lanes, a slow batch delays the batches after it only briefly
    */
   public Batcher(String name, int maxBatch, int maxQueued, int lanes, Send<I, O> send) {
     this(name, maxBatch, maxQueued, lanes, item -> true, send);
@@ -185,12 +188,20 @@ public final class Batcher<I, O> implements AutoCloseable {
       return;
     }
     if (lanesIdle > 0) {
-      if (!timed || queue.isDue(System.nanoTime())) {
+      if (!laneWakesInTime() || queue.isDue(System.nanoTime())) {
         changed.signal();
       }
     } else if (lanesStarted < lanes) {
       startLane();
     }
+  }
+
+  /**
+   * Whether an idle lane wakes by itself when the next batch is due. The end of a batch can make
+   * the next batch due earlier than that lane has expected.
+   */
+  private boolean laneWakesInTime() {
+    return timed && (!queue.hasDueTime() || timeoutEndNanos - queue.dueNanos() <= 0);
   }
 
   private void startLane() {
@@ -296,12 +307,13 @@ public final class Batcher<I, O> implements AutoCloseable {
    */
   @SuppressWarnings("WaitNotInLoop") // the caller loops
   private void awaitChange() {
-    boolean waitForDueTime = !timed && queue.hasDueTime();
+    boolean waitForDueTime = queue.hasDueTime() && !laneWakesInTime();
     lanesIdle++;
     try {
       if (waitForDueTime) {
         timed = true;
-        var _ = changed.awaitNanos(queue.dueNanos() - System.nanoTime());
+        timeoutEndNanos = queue.dueNanos();
+        var _ = changed.awaitNanos(timeoutEndNanos - System.nanoTime());
       } else {
         changed.await();
       }

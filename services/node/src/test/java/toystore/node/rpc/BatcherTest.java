@@ -108,6 +108,48 @@ class BatcherTest {
   }
 
   @Test
+  @DisplayName("The sender's short wait also applies while another lane waits the maximum delay")
+  void shortWaitOvertakesTheMaximumDelay() throws Exception {
+    Batcher.Send<String, String> shortWait =
+        new Batcher.Send<>() {
+          @Override
+          public List<String> send(List<String> items) throws Exception {
+            Sent batch = new Sent(items, new CompletableFuture<>());
+            sent.add(batch);
+            return batch.end().get();
+          }
+
+          @Override
+          public boolean prefersLargeBatches() {
+            return true;
+          }
+
+          @Override
+          public long waitNanosAfter(long batchNanos) {
+            return Duration.ofMillis(100).toNanos();
+          }
+        };
+    try (Batcher<String, String> batcher =
+        new Batcher<>("short-wait", 10, 100, 2, Duration.ofHours(1), item -> true, shortWait)) {
+      var _ = batcher.submitAll(List.of("a", "b", "c", "d"));
+      Sent first = next();
+      var _ = batcher.submit("e");
+      await().until(() -> waitsWithTimeout("short-wait-2"));
+
+      first.answerAll();
+
+      Sent second = next();
+      assertThat(second.items()).containsExactly("e");
+      second.answerAll();
+    }
+  }
+
+  private static boolean waitsWithTimeout(String thread) {
+    return Thread.getAllStackTraces().keySet().stream()
+        .anyMatch(t -> t.getName().equals(thread) && t.getState() == Thread.State.TIMED_WAITING);
+  }
+
+  @Test
   @DisplayName("A single item is sent at once")
   void sendsSingleItemAtOnce() throws Exception {
     CompletableFuture<String> answer = batcher(10, 100, 1).submit("a");

@@ -157,7 +157,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       if (e.exitCode() != ExitCode.TIMED_OUT) {
         throw e;
       }
-      // The caller stops these nodes, so only their logs can show why they were not ready.
+      // A failed start stops the nodes, so only their logs can show why they were not ready.
       keepFiles = true;
       String why = e.why().replace(Cluster.NODES_STILL_RUN, "");
       throw new ToyctlException(e.exitCode(), e.what(), why, null, e);
