@@ -13,10 +13,12 @@ import java.util.List;
  * @param <R> the type of a row
  */
 public final class BulkInsert<R> {
-  /** Sets the parameters of one row. */
+  /** Copies the values of rows into a statement. */
   @FunctionalInterface
   public interface Binder<R> {
     /**
+     * Sets the parameters of one row.
+     *
      * @param first the index of the parameter for the row's first column
      */
     void bind(PreparedStatement insert, int first, R row) throws SQLException;
@@ -33,6 +35,8 @@ public final class BulkInsert<R> {
   private final String oneRow;
 
   /**
+   * Prepares the statements for a table.
+   *
    * @param columns the names of the columns, separated by commas, in the order in which the binder
    *     sets them
    */
