@@ -32,6 +32,7 @@ import toystore.toyctl.cluster.process.Distribution;
 public final class MissingPartDemo {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
   private static final int CLIENTS = 6;
+  private static final int ATTEMPTS = 8;
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
   /** Longer than an election. */
@@ -144,13 +145,29 @@ public final class MissingPartDemo {
           cutOffOrderLeader(experiment);
         }
         // The clients repeat purchases, and this store needs no other fault.
-        case DUPLICATE_CHECK -> experiment.awaitPurchases(5);
-        case LEASE -> cutOffFrontEnd(experiment);
+        case DUPLICATE_CHECK -> repeatUntilNoticed(experiment, () -> {});
+        case LEASE -> repeatUntilNoticed(experiment, () -> cutOffFrontEnd(experiment));
       }
       experiment.awaitPurchases(2);
       return MissingPartReport.of(
           missing,
           missing == MissingPart.NOTHING ? experiment.finish() : experiment.finish(CHECK_TIMEOUT));
+    }
+  }
+
+  /**
+   * Repeats a fault until a client has noticed the broken promise, but at most {@link #ATTEMPTS}
+   * times. One attempt can be harmless by chance. For example, if a cache lacks one product when
+   * its front end is cut off, all its clients soon wait for this product, and read no stale one.
+   */
+  private void repeatUntilNoticed(ChaosExperiment experiment, FaultAction fault)
+      throws IOException, InterruptedException {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      fault.run();
+      if (!missing.evidence(experiment.monitor().violations().first()).isEmpty()) {
+        return;
+      }
+      experiment.awaitPurchases(5);
     }
   }
 
