@@ -84,6 +84,9 @@ final class RatisProperties {
     RaftServerConfigKeys.Write.setElementLimit(p, QUEUE_ELEMENTS);
     RaftServerConfigKeys.Write.setByteLimit(p, QUEUE_BYTES);
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, MAX_APPEND);
+    // Each rejection makes the leader go back and send entries again. With several requests in
+    // flight, these duplicates are rejected in turn, and under load the follower never catches up.
+    GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, 1);
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "10ms,20,250ms,2000000000");
     // The leader only notifies a member that is behind the log. That member fetches the state.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, false);

@@ -6,6 +6,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -14,7 +15,7 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 import toystore.tls.ProcessCertificate;
 
-/** The gRPC transport of Ratis, with {@link EntryAppender} in place of its own appender. */
+/** The gRPC transport of Ratis, corrected by {@link EntryAppender} and {@link EntryReceiver}. */
 final class RatisTransport extends GrpcFactory {
   private final Set<EntryAppender> appenders = ConcurrentHashMap.newKeySet();
 
@@ -49,6 +50,11 @@ final class RatisTransport extends GrpcFactory {
               certificate.keyManager(), certificate.trustManager(certificate::hasSameRole), true));
     }
     return parameters;
+  }
+
+  @Override
+  public GrpcServices newRaftServerRpc(RaftServer server) {
+    return super.newRaftServerRpc(EntryReceiver.inFrontOf(server));
   }
 
   @Override

@@ -161,6 +161,32 @@ public abstract class LeaderLossSuite {
   }
 
   @Test
+  @DisplayName("A former leader leads again after its uncommitted entries have been replaced")
+  void highestIdRegainsLeadershipAfterItsEntriesAreReplaced() {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
+      group.awaitLeader(3);
+      try (Submitter submitter = new Submitter(group)) {
+        submitter.awaitMore(10);
+        group.stop(1);
+        group.stop(2);
+        group.stop(3);
+      }
+      group.start(1);
+      group.start(2);
+      group.awaitLeader(2);
+      // For this transfer, Ratis changes the configuration. Member 3 receives that change together
+      // with the entry that replaces its own.
+      group.member(2).log().setDeclinesLeadership(true);
+      group.awaitLeader(1);
+
+      group.start(3);
+
+      group.awaitLeader(3);
+      group.assertNoneFailed();
+    }
+  }
+
+  @Test
   @DisplayName("After changes of the leader, the first barrier of a follower succeeds")
   void firstBarrierAfterChangesOfTheLeaderSucceeds() {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {

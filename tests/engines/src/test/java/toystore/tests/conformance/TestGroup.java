@@ -26,9 +26,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.CheckedLogFiles;
 import toystore.db.log.LogEngine;
@@ -392,13 +394,23 @@ public final class TestGroup implements AutoCloseable {
   /** Waits until this member leads and all running members know that it leads. */
   public Running awaitLeader(int member) {
     String name = name(member);
-    await()
-        .until(
-            () ->
-                member(member).log().leads()
-                    && running.values().stream()
-                        .allMatch(m -> name.equals(m.log().status().leader())));
+    try {
+      await()
+          .until(
+              () ->
+                  member(member).log().leads()
+                      && running.values().stream()
+                          .allMatch(m -> name.equals(m.log().status().leader())));
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(name + " does not lead:\n" + describeMembers(), e);
+    }
     return member(member);
+  }
+
+  private String describeMembers() {
+    return running.values().stream()
+        .map(m -> name(m.id()) + ": " + m.log().status() + ", " + m.log().contact())
+        .collect(Collectors.joining("\n"));
   }
 
   /** How often the running members became the leader, in total. */

@@ -1,0 +1,125 @@
+package toystore.db.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.tests.conformance.TestGroup.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.tests.conformance.TestGroup;
+
+/** How a leader of Ratis recovers from failures while it sends entries to a follower. */
+@Timeout(90)
+class EntryAppenderTest {
+  /** The places at which Ratis runs the code of a test. */
+  private static final String SEND = GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST;
+
+  private static final String RECEIVE = "RaftServerImpl.appendEntries";
+
+  /** How much longer a slow follower needs for each request. */
+  private static final Duration DELAY = Duration.ofMillis(30);
+
+  /**
+   * The follower rejects the first request, because it lacks the entries before it. During this
+   * delay, it answers a heartbeat, which lets Ratis send further requests that will be rejected.
+   */
+  private static final Duration FIRST_DELAY = Duration.ofMillis(900);
+
+  private static final int REQUESTS = 100;
+
+  @TempDir Path directory;
+
+  @AfterEach
+  void removeActions() {
+    CodeInjectionForTesting.remove(SEND);
+    CodeInjectionForTesting.remove(RECEIVE);
+  }
+
+  @Test
+  void leaderCountsTheAnswersOfAFollowerAfterItsAppenderHasFailed() {
+    try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).startAll()) {
+      group.awaitLeader(3);
+      group.stop(1);
+      AtomicBoolean failed = new AtomicBoolean();
+      beforeRequestTo(
+          group,
+          2,
+          SEND,
+          request -> {
+            if (!failed.getAndSet(true)) {
+              throw new IllegalStateException("planted by the test");
+            }
+          });
+      await().untilTrue(failed);
+
+      group.submitMany(1, 1, 0);
+
+      group.assertNoneFailed();
+    }
+  }
+
+  @Test
+  void leaderDoesNotKeepRepeatingEntriesForASlowFollowerThatHasRestarted() {
+    try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).startAll()) {
+      group.awaitLeader(3);
+      group.stop(1);
+      group.submitMany(0, 50, 0);
+      Queue<Long> firstIndexes = new ConcurrentLinkedQueue<>();
+      beforeRequestTo(
+          group,
+          1,
+          RECEIVE,
+          request -> {
+            if (request.getEntriesCount() > 0) {
+              LockSupport.parkNanos((firstIndexes.isEmpty() ? FIRST_DELAY : DELAY).toNanos());
+              firstIndexes.add(request.getEntries(0).getIndex());
+            }
+          });
+
+      group.start(1);
+      for (long id = 1_000; firstIndexes.size() < REQUESTS; id++) {
+        group.submitMany(id, 1, 0);
+      }
+
+      List<Long> sent = List.copyOf(firstIndexes);
+      long stepsBack =
+          IntStream.range(1, REQUESTS).filter(i -> sent.get(i) <= sent.get(i - 1)).count();
+      assertThat(stepsBack).as("steps back in %s", sent).isLessThan(8);
+    }
+  }
+
+  /** Runs the action at this place, for each request to this member of the group. */
+  private static void beforeRequestTo(
+      TestGroup group, int member, String place, Consumer<AppendEntriesRequestProto> action) {
+    CodeInjectionForTesting.put(
+        place,
+        (_, _, arguments) -> {
+          // Other tests have groups in the same JVM.
+          if (arguments[arguments.length - 1] instanceof AppendEntriesRequestProto request
+              && isFor(request, group, member)) {
+            action.accept(request);
+          }
+          return true;
+        });
+  }
+
+  private static boolean isFor(AppendEntriesRequestProto request, TestGroup group, int member) {
+    var header = request.getServerRequest();
+    return header.getRaftGroupId().getId().equals(RaftGroupId.valueOf(group.id()).toByteString())
+        && header.getReplyId().toStringUtf8().equals(group.name(member));
+  }
+}
