@@ -114,6 +114,15 @@ public class ProductCache {
 
   /** Returns the product if it is cached under a valid lease, otherwise null. */
   public Product.@Nullable Versioned get(String name) {
+    Product.Versioned product = getIfHit(name);
+    if (product == null) {
+      misses.increment();
+    }
+    return product;
+  }
+
+  /** Does the same as {@link #get}, but counts no miss. For callers that try again with get. */
+  public Product.@Nullable Versioned getIfHit(String name) {
     CacheContents current = session;
     Product.Versioned product = current.entries.get(name);
     // This method reads the entry first and the clock second (read step 1). If the lease is valid
@@ -122,7 +131,6 @@ public class ProductCache {
       hits.increment();
       return product;
     }
-    misses.increment();
     return null;
   }
 

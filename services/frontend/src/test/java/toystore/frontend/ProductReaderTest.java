@@ -347,6 +347,21 @@ class ProductReaderTest {
   }
 
   @Test
+  @DisplayName("The shortcut gets a product only from a cache with a lease, and counts no miss")
+  void shortcutNeedsAValidLease() throws Exception {
+    ProductReader reader = reader(config(LONG_DEADLINE, true));
+    answer = before -> found(7, true);
+
+    assertThat(reader.ifCached("Tux")).isNull();
+    assertFresh(reader.product("Tux"), 7);
+    assertThat(reader.ifCached("Tux")).isEqualTo(product("Tux", 7));
+    stopCatalogFor(LEASE.multipliedBy(2));
+    assertThat(reader.ifCached("Tux")).isNull();
+
+    assertThat(metrics.get("toystore.cache.misses").counter().count()).isEqualTo(1);
+  }
+
+  @Test
   @DisplayName("Only an old answer has an Age header, in whole seconds")
   void onlyAnOldAnswerHasAnAgeHeader() throws Exception {
     StoreConfig config = config(LONG_DEADLINE, true).withPortBase(TestPorts.storeBase());

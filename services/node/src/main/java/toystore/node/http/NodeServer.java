@@ -24,6 +24,7 @@ import toystore.node.access.AccessControl;
 import toystore.node.access.ListenerEncryption;
 import toystore.node.failure.StartRefusedException;
 import toystore.node.http.request.CheckedHttpSelector;
+import toystore.node.http.request.Shortcut;
 import toystore.node.limit.ClientConnections;
 import toystore.node.limit.LimitedConnections;
 import toystore.node.rpc.MessageConnectionSelector;
@@ -91,6 +92,8 @@ public final class NodeServer implements AutoCloseable {
     AccessControl access = new AccessControl(security);
     boolean openToClients = node.role() == Role.FRONTEND;
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());
+    HttpMetrics httpMetrics = new HttpMetrics(metrics);
+    Shortcut shortcut = routes.shortcut(security, httpMetrics);
     WebServer server =
         builder(config, node, openToClients)
             .addConnectionSelector(
@@ -99,7 +102,8 @@ public final class NodeServer implements AutoCloseable {
                     new MessageConnectionSelector(
                         new CheckedHttpSelector(
                             new ClientConnections(
-                                openToClients ? security.connectionsPerClient() : 0)),
+                                openToClients ? security.connectionsPerClient() : 0),
+                            shortcut),
                         routes.messages())))
             .backlog(1024)
             .maxTcpConnections(maxConnections + LimitedConnections.MARGIN)
@@ -110,7 +114,7 @@ public final class NodeServer implements AutoCloseable {
                   if (openToClients && security.requestsPerClient() > 0) {
                     routing.addFilter(new RateFilter(security.requestsPerClient()));
                   }
-                  routes.addTo(routing, access, new HttpMetrics(metrics));
+                  routes.addTo(routing, access, httpMetrics);
                 })
             .putSocket(
                 OBSERVE,
@@ -165,7 +169,8 @@ public final class NodeServer implements AutoCloseable {
   /** Serves HTTP at a listener that has few clients. Idle connections make room for new ones. */
   private static LimitedConnections fewConnections() {
     return new LimitedConnections(
-        ConnectionLimit.OF_OBSERVE_LISTENER, new CheckedHttpSelector(new ClientConnections(0)));
+        ConnectionLimit.OF_OBSERVE_LISTENER,
+        new CheckedHttpSelector(new ClientConnections(0), Shortcut.NONE));
   }
 
   /** Begins to build a server with the API listener of a node. */
