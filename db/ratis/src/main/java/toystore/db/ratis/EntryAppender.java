@@ -2,12 +2,15 @@ package toystore.db.ratis;
 
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 
-/** Sends entries from the leader to one follower. Corrects three decisions of Ratis 3.3.0. */
+/** Sends entries from the leader to one follower. Corrects four decisions of Ratis 3.3.0. */
 final class EntryAppender extends GrpcLogAppender {
   private volatile boolean stopped;
 
@@ -47,6 +50,18 @@ final class EntryAppender extends GrpcLogAppender {
     return replyNextIndex <= getFollower().getMatchIndex()
         ? replyNextIndex
         : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+  }
+
+  /**
+   * While entries are in flight, a heartbeat cannot tell the follower which entries are committed.
+   * Ratis would nevertheless send one heartbeat after the other until the follower knows it. This
+   * method allows only the heartbeats that are due.
+   */
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    boolean useless = heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0;
+    return useless ? null : super.newAppendEntriesRequest(callId, heartbeat);
   }
 
   boolean isStopped() {

@@ -56,8 +56,8 @@ final class EntryReceiver implements InvocationHandler {
     if (request.getEntriesList().stream().noneMatch(LogEntryProto::hasConfigurationEntry)) {
       return server.appendEntriesAsync(request);
     }
-    // The follower would reject the second delivery if the first one had committed its entries. It
-    // learns of the commit with the next request.
+    // The follower would reject the second delivery if the first one had committed its entries.
+    // Therefore both lack the commit index, which the follower learns from the next request.
     AppendEntriesRequestProto uncommitted =
         request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
     CompletableFuture<AppendEntriesReplyProto> first = server.appendEntriesAsync(uncommitted);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -37,7 +38,7 @@ class EntryAppenderTest {
    * The follower rejects the first request, because it lacks the entries before it. During this
    * delay, it answers a heartbeat, which lets Ratis send further requests that will be rejected.
    */
-  private static final Duration FIRST_DELAY = Duration.ofMillis(900);
+  private static final Duration FIRST_DELAY = Duration.ofMillis(700);
 
   private static final int REQUESTS = 100;
 
@@ -99,6 +100,33 @@ class EntryAppenderTest {
       long stepsBack =
           IntStream.range(1, REQUESTS).filter(i -> sent.get(i) <= sent.get(i - 1)).count();
       assertThat(stepsBack).as("steps back in %s", sent).isLessThan(8);
+    }
+  }
+
+  @Test
+  void leaderSendsFewHeartbeatsWhileASlowFollowerWritesEntries() {
+    try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).startAll()) {
+      group.awaitLeader(3);
+      AtomicInteger appends = new AtomicInteger();
+      AtomicInteger heartbeats = new AtomicInteger();
+      beforeRequestTo(
+          group,
+          1,
+          RECEIVE,
+          request -> {
+            if (request.getEntriesCount() == 0) {
+              heartbeats.incrementAndGet();
+            } else {
+              appends.incrementAndGet();
+              LockSupport.parkNanos(DELAY.toNanos());
+            }
+          });
+
+      for (long id = 0; appends.get() < REQUESTS; id++) {
+        group.submitMany(id, 1, 0);
+      }
+
+      assertThat(heartbeats).hasValueLessThan(3 * REQUESTS);
     }
   }
 
