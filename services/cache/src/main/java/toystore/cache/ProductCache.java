@@ -121,7 +121,7 @@ public class ProductCache {
     return product;
   }
 
-  /** Does the same as {@link #get}, but counts no miss. For callers that try again with get. */
+  /** Does the same as {@link #get}, but counts only hits. After a miss, the caller calls get. */
   public Product.@Nullable Versioned getIfHit(String name) {
     CacheContents current = session;
     Product.Versioned product = current.entries.get(name);

@@ -50,7 +50,10 @@ public final class PreparedResponse {
     ApiResponses.sendEncoded(request, response, json);
   }
 
-  /** Returns the bytes that Helidon would send for a plain query now. */
+  /**
+   * Returns the whole response to a plain query. Unlike {@link RequestFilter}, it does not confirm
+   * {@code Connection: keep-alive}, which only a client of HTTP/1.0 needs.
+   */
   BufferData encode() {
     byte[] date = DateTime.http1Bytes();
     BufferData response =

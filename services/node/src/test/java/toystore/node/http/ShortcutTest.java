@@ -22,7 +22,7 @@ import toystore.node.FreePorts;
 import toystore.node.http.request.Shortcut;
 import toystore.tests.http.RawHttp;
 
-/** Which requests get a prepared response without Helidon, and that no client can tell. */
+/** Which requests get a prepared response without Helidon. */
 class ShortcutTest {
   private static final PreparedResponse TOY = new PreparedResponse(7, "\"Bär\"".getBytes(UTF_8));
   private static final String PLAIN = "GET /toy/Tux HTTP/1.1\r\nHost: x\r\n\r\n";
@@ -69,17 +69,20 @@ class ShortcutTest {
       strings = {
         "",
         "User-Agent: curl\r\nACCEPT: */*\r\n",
-        "Accept-Encoding: gzip\r\nAccept-Language: de\r\nConnection: Keep-Alive\r\n"
+        "Accept-Encoding: gzip\r\nAccept-Language: de\r\nConnection: keep-alive\r\n"
       })
   @DisplayName("A plain query gets the same response as from the handler")
   void sameResponseAsFromTheHandler(String fields) throws IOException {
+    String rest = " HTTP/1.1\r\nHost: x\r\n" + fields + "\r\n";
+
     List<RawHttp.Response> responses =
-        RawHttp.exchange(
-            PORT, "GET /toy/Tux HTTP/1.1\r\nHost: x\r\n" + fields + "\r\n" + UNPREPARED);
+        RawHttp.exchange(PORT, "GET /toy/Tux" + rest + "GET /toy/unprepared" + rest);
 
     assertThat(PREPARED).hasValue(1);
     for (RawHttp.Response response : responses) {
       assertThat(response.headers().remove("Date")).endsWith(" GMT");
+      // In HTTP/1.1, this confirmation has no meaning.
+      response.headers().remove("Connection", "keep-alive");
     }
     assertThat(responses).hasSize(2).containsOnly(responses.getLast());
   }

@@ -85,7 +85,11 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
     return wait.duration();
   }
 
-  /** Ends the connection after the current request, or at once if the client is too slow. */
+  /**
+   * Ends the connection after the current request, or at once if the client is too slow. A
+   * connection in the {@link Shortcut} counts as idle and ends at once; its client can safely
+   * repeat the query.
+   */
   @Override
   public void close(boolean interrupt) {
     helidon.close(interrupt);
