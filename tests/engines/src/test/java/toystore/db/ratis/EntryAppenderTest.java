@@ -18,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,8 @@ class EntryAppenderTest {
   }
 
   @Test
-  void leaderCountsTheAnswersOfAFollowerAfterItsAppenderHasFailed() {
+  @DisplayName("The leader counts the answers of a follower after its appender has failed")
+  void failedAppenderIsHarmless() {
     try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).startAll()) {
       group.awaitLeader(3);
       group.stop(1);
@@ -74,7 +76,8 @@ class EntryAppenderTest {
   }
 
   @Test
-  void leaderDoesNotKeepRepeatingEntriesForASlowFollowerThatHasRestarted() {
+  @DisplayName("The leader does not keep repeating entries for a slow follower that has restarted")
+  void entriesAreRarelyRepeated() {
     try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).startAll()) {
       group.awaitLeader(3);
       group.stop(1);
@@ -104,7 +107,8 @@ class EntryAppenderTest {
   }
 
   @Test
-  void leaderSendsFewHeartbeatsWhileASlowFollowerWritesEntries() {
+  @DisplayName("The leader sends few heartbeats while a slow follower writes entries")
+  void heartbeatsAreRare() {
     try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).startAll()) {
       group.awaitLeader(3);
       AtomicInteger appends = new AtomicInteger();
