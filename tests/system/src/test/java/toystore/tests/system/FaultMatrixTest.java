@@ -106,6 +106,11 @@ class FaultMatrixTest {
   /** After each fault, the store serves clients again, and all promises hold. */
   @AfterEach
   void allPromisesHold() throws InterruptedException {
+    assertThat(store.names())
+        .filteredOn(node -> !store.isRunning(node))
+        .map(node -> node + ": " + store.exitReason(node))
+        .as("nodes that ended, and why")
+        .isEmpty();
     experiment.awaitPurchases(2);
     assertHolds(experiment.verify());
   }

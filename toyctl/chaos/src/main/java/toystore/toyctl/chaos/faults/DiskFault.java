@@ -61,7 +61,10 @@ public record DiskFault(StoreProcesses processes, String node, DiskFaultShim lib
   @Override
   public void heal() throws IOException, InterruptedException {
     library.disarm();
-    processes.start(List.of(node));
+    switch (kind) {
+      case NoSpace _, FailedWrites _, FailedSyncs _, KilledAtWrite _ -> processes.recover(node);
+      case SkippedSyncs _, SlowWrites _, SlowSyncs _ -> processes.start(List.of(node));
+    }
   }
 
   @Override

@@ -1,7 +1,6 @@
 package toystore.toyctl.chaos.faults;
 
 import java.io.IOException;
-import java.util.List;
 
 /** Fills the file system of a node, so that the node can write no more data. */
 public record FullDiskFault(StoreProcesses processes, String node, LoopDisk disk) implements Fault {
@@ -13,7 +12,7 @@ public record FullDiskFault(StoreProcesses processes, String node, LoopDisk disk
   @Override
   public void heal() throws IOException, InterruptedException {
     disk.free();
-    processes.start(List.of(node));
+    processes.recover(node);
   }
 
   @Override

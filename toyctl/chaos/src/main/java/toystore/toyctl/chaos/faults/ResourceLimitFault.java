@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -128,11 +127,21 @@ public final class ResourceLimitFault implements Fault {
   @Override
   public void heal() throws IOException, InterruptedException {
     // If the process ended because of the limit, the new process starts with the usual limits.
-    if (!softLimitBefore.isEmpty()
-        && ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)) {
-      setSoftLimit(softLimitBefore);
+    if (!softLimitBefore.isEmpty() && limitedProcessRuns()) {
+      try {
+        setSoftLimit(softLimitBefore);
+      } catch (IOException e) {
+        // The process can end while prlimit starts.
+        if (limitedProcessRuns()) {
+          throw e;
+        }
+      }
     }
-    processes.start(List.of(node));
+    processes.recover(node);
+  }
+
+  private boolean limitedProcessRuns() {
+    return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
   }
 
   @Override

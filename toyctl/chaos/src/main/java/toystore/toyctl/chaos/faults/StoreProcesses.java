@@ -1,6 +1,7 @@
 package toystore.toyctl.chaos.faults;
 
 import java.io.IOException;
+import java.util.List;
 
 /** The operations that faults perform on the processes of a store. */
 public interface StoreProcesses {
@@ -11,6 +12,9 @@ public interface StoreProcesses {
    */
   ProcessHandle process(String node) throws IOException;
 
+  /** Whether the process of the node is alive. */
+  boolean isRunning(String node);
+
   /** Sends SIGKILL to the nodes and waits until their processes have ended. */
   void kill(Iterable<String> nodes) throws IOException, InterruptedException;
 
@@ -18,4 +22,21 @@ public interface StoreProcesses {
    * Starts the nodes, except those that already run, and waits until all the nodes have caught up.
    */
   void start(Iterable<String> nodes) throws IOException, InterruptedException;
+
+  /**
+   * Brings a node back after a fault that can end its process. If the process still runs, it must
+   * first catch up, and is then replaced by a new process.
+   *
+   * <p>A process that is about to end still answers while it writes its log or its crash report. No
+   * request can tell it from a healthy process, and its end would look like an effect of the next
+   * fault.
+   */
+  default void recover(String node) throws IOException, InterruptedException {
+    List<String> nodes = List.of(node);
+    if (isRunning(node)) {
+      start(nodes);
+      kill(nodes);
+    }
+    start(nodes);
+  }
 }

@@ -32,7 +32,8 @@ final class LocalNodes implements StoreProcesses {
         .orElseThrow(() -> new IOException(node + " is not running"));
   }
 
-  boolean isRunning(String node) {
+  @Override
+  public boolean isRunning(String node) {
     return cluster.process(config.node(node)).isPresent();
   }
 

@@ -216,7 +216,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
     return nodes.process(node);
   }
 
-  /** Whether the process of the node is alive. */
+  @Override
   public boolean isRunning(String node) {
     return nodes.isRunning(node);
   }

@@ -56,6 +56,11 @@ class DemoServerTest {
     }
 
     @Override
+    public synchronized boolean isRunning(String node) {
+      return running.containsKey(node);
+    }
+
+    @Override
     public synchronized void kill(Iterable<String> names) throws InterruptedException {
       for (String name : names) {
         Process process = running.remove(name);
@@ -190,6 +195,11 @@ class DemoServerTest {
           @Override
           public ProcessHandle process(String node) throws IOException {
             throw new IOException(node + " is not running");
+          }
+
+          @Override
+          public boolean isRunning(String node) {
+            return false;
           }
 
           @Override
