@@ -9,9 +9,6 @@
 # classes. Each JVM maps its ahead-of-time cache at the same address, so that the order nodes share
 # this memory. The JVM writes no file of performance counters, which could delay a garbage
 # collection while the disk is busy.
-#
-# A start calls the classes in the last options a few hundred times, and requests hardly use them.
-# Their methods need 16 times as many calls before the JVM compiles them (decision 21).
 common: >-
   -XX:+UseSerialGC -Xss512k -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions
   -XX:TrimNativeHeapInterval=5000 -XX:ArchiveRelocationMode=0
@@ -20,19 +17,6 @@ common: >-
   -XX:LoopUnrollLimit=10 -XX:LoopOptsCount=8
   -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=17
   -Djdk.reflect.useNativeAccessorOnly=true
-  -XX:CompileCommand=quiet
-  -XX:CompileCommand=CompileThresholdScaling,jdk/internal/classfile/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,sun/invoke/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,java/lang/invoke/MethodType*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,java/util/regex/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,java/util/zip/Zip*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,java/util/jar/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,jdk/internal/jimage/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,jdk/internal/loader/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,java/util/Properties*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,sun/nio/fs/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,sun/net/*.*,16.0
-  -XX:CompileCommand=CompileThresholdScaling,org/yaml/*.*,16.0
 
 # Options for Linux only, because other systems do not support them. The heap and the compiled code
 # use pages of 2 MB if the kernel allows them. The compiled code has one area instead of three,
