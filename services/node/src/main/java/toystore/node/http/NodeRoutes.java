@@ -84,8 +84,12 @@ public final class NodeRoutes {
    * @param path the path of the route, which ends with its parameter
    * @param responses returns the response that the handler would send for a value of the parameter,
    *     or null to leave the request to the handler; it must not wait
+   * @throws IllegalStateException if another route already has prepared responses
    */
   public NodeRoutes prepared(String path, Function<String, @Nullable PreparedResponse> responses) {
+    if (prepared != null) {
+      throw new IllegalStateException("only one route can have prepared responses");
+    }
     prepared = new Prepared(path, responses);
     return this;
   }
