@@ -9,8 +9,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -45,7 +46,9 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
   /** The path with which each other member announces that it has no files. */
   private final Map<String, String> membersByPath;
 
-  private final Set<String> received = ConcurrentHashMap.newKeySet();
+  /** For each other member, a future that completes when that member has announced itself. */
+  private final Map<String, CompletableFuture<Boolean>> announced;
+
   private final NodeServer server;
 
   private AnnouncementServer(
@@ -58,6 +61,9 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
         config.nodes(self.role()).stream()
             .filter(node -> !node.name().equals(self.name()))
             .collect(Collectors.toMap(node -> path(config, node), Topology.Node::name));
+    this.announced =
+        membersByPath.values().stream()
+            .collect(Collectors.toMap(member -> member, _ -> new CompletableFuture<>()));
     this.server = NodeServer.startTemporary(config, self, this::answer);
   }
 
@@ -96,7 +102,7 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
       response.send();
       // This server closes as soon as all other members are known. A member that had not received
       // its answer by then would later find that the group has voted.
-      received.add(member);
+      announcementOf(member).complete(true);
     } else if (path.equals(ApiPaths.STATUS)) {
       ApiResponses.sendJson(request, response, status.get());
     } else {
@@ -106,13 +112,17 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
 
   @Override
   public boolean announceTo(String member) throws IOException {
+    // A member that has files does not know this path.
+    CompletableFuture<Boolean> answer =
+        caller
+            .call(config.url(config.node(member)) + ownPath, null, TIMEOUT)
+            .thenApply(NodeReply::ok);
     try {
-      NodeReply reply =
-          caller
-              .call(config.url(config.node(member)) + ownPath, null, TIMEOUT)
-              .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      // A member that has files does not know this path.
-      return reply.ok();
+      // The member can announce itself and close its server while this call connects. Helidon may
+      // then neither answer nor close the connection, so the announcement must also end this wait.
+      return announcementOf(member)
+          .applyToEither(answer, isNew -> isNew)
+          .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException(member + " does not answer", e);
     } catch (InterruptedException e) {
@@ -121,9 +131,15 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
     }
   }
 
+  private CompletableFuture<Boolean> announcementOf(String member) {
+    return Objects.requireNonNull(announced.get(member), member);
+  }
+
   @Override
   public Set<String> received() {
-    return Set.copyOf(received);
+    return announced.keySet().stream()
+        .filter(member -> announcementOf(member).isDone())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,27 @@ class AnnouncementServerTest {
     } finally {
       for (Socket socket : silent) {
         socket.close();
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("A member needs no answer from another member that has announced itself")
+  void announcementReplacesTheAnswer() throws Exception {
+    try (SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
+        AnnouncementServer first = start("order-1", caller)) {
+      try (AnnouncementServer second = start("order-2", caller)) {
+        await()
+            .atMost(Duration.ofSeconds(40))
+            .ignoreExceptions()
+            .until(() -> second.announceTo("order-1"));
+        await().until(() -> first.received().contains("order-2"));
+      }
+
+      // Connections to this socket succeed, but nobody answers.
+      int port = CONFIG.httpPort(CONFIG.node("order-2"));
+      try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        assertThat(first.announceTo("order-2")).isTrue();
       }
     }
   }
