@@ -35,6 +35,7 @@ import toystore.toyctl.cluster.monitoring.Monitoring;
 import toystore.toyctl.cluster.monitoring.MonitoringService;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodeProcess;
+import toystore.toyctl.cluster.process.SharedSession;
 
 /** {@code toyctl up} */
 @Command(
@@ -113,8 +114,8 @@ final class UpCommand implements Callable<Integer> {
       Deadline deadline = Deadline.in(waitTimeout);
       long begin = System.nanoTime();
       context.interruption().interruptThisThread();
-      try {
-        List<NodeProcess> started = cluster.launch(local, catalog, deadline);
+      try (SharedSession session = new SharedSession()) {
+        List<NodeProcess> started = cluster.launch(local, catalog, session, deadline);
         Map<Node, NodeStatus> ready = cluster.awaitReady(awaited(config, local), started, deadline);
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         // The supervisor starts last. If it started earlier, it would restart nodes that fail to

@@ -77,7 +77,14 @@ public final class Cluster {
    */
   public List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, Deadline deadline)
       throws InterruptedException {
-    return launcher.launch(nodes, catalog, false, deadline);
+    return launch(nodes, catalog, DetachedProcess::start, deadline);
+  }
+
+  /** Does the same as {@link #launch(List, Path, Deadline)}, but with the given starter. */
+  public List<NodeProcess> launch(
+      List<Node> nodes, @Nullable Path catalog, ProcessStarter starter, Deadline deadline)
+      throws InterruptedException {
+    return launcher.launch(nodes, catalog, false, starter, deadline);
   }
 
   /**
@@ -89,7 +96,8 @@ public final class Cluster {
       throw running(node);
     }
     HealPrecondition.requireOtherReplicas(config, node, client, this::exitReason, deadline);
-    List<NodeProcess> started = launcher.launch(List.of(node), null, true, deadline);
+    List<NodeProcess> started =
+        launcher.launch(List.of(node), null, true, DetachedProcess::start, deadline);
     if (started.isEmpty()) {
       throw running(node);
     }

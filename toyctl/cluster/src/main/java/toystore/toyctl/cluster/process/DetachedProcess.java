@@ -42,12 +42,17 @@ public final class DetachedProcess {
             .redirectInput(NULL_DEVICE.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    // By default, the C library keeps several memory arenas for each core, which costs each JVM
-    // much memory.
-    builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
-    JVM_OPTION_VARIABLES.forEach(builder.environment()::remove);
+    prepare(builder.environment());
     environment.accept(builder.environment());
     return builder.start();
+  }
+
+  /** Makes the changes to the environment variables that every started process needs. */
+  static void prepare(Map<String, String> environment) {
+    // By default, the C library keeps several memory arenas for each core, which costs each JVM
+    // much memory.
+    environment.putIfAbsent("MALLOC_ARENA_MAX", "2");
+    JVM_OPTION_VARIABLES.forEach(environment::remove);
   }
 
   /**

@@ -51,7 +51,11 @@ final class LockedLauncher {
    * @return the processes that this method started
    */
   List<NodeProcess> launch(
-      List<Node> nodes, @Nullable Path catalog, boolean heal, Deadline deadline)
+      List<Node> nodes,
+      @Nullable Path catalog,
+      boolean heal,
+      ProcessStarter starter,
+      Deadline deadline)
       throws InterruptedException {
     stopper.awaitStopping(nodes.stream().map(Node::name).toList(), deadline);
     List<NodeProcess> started = new ArrayList<>();
@@ -62,7 +66,7 @@ final class LockedLauncher {
       NodeLauncher unlocked = launcher.get();
       ClusterFile.claim(data, config);
       for (Node node : missing) {
-        NodeProcess process = unlocked.launch(node, catalog, heal);
+        NodeProcess process = unlocked.launch(node, catalog, heal, starter);
         started.add(process);
         runs.write(runFile(process));
       }
@@ -104,7 +108,7 @@ final class LockedLauncher {
         return false;
       }
       NodePorts.requireFree(config, List.of(node));
-      NodeProcess process = launcher.get().launch(node, catalog, false);
+      NodeProcess process = launcher.get().launch(node, catalog, false, DetachedProcess::start);
       try {
         runs.write(runFile(process).withRestarts(ended.restarts() + 1));
       } catch (IOException e) {

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.config.EngineChange;
 import toystore.config.ReplicationSettings.Engine;
@@ -79,21 +78,28 @@ public final class NodeLauncher {
    * @param catalog the file with the products of a new catalog, or null for the shipped file
    * @param heal whether to heal the node, so that it rejoins its group and copies lost data
    */
-  NodeProcess launch(Node node, @Nullable Path catalog, boolean heal) throws IOException {
-    return launch(node, catalog, heal ? List.of("--heal", "yes") : List.of());
+  NodeProcess launch(Node node, @Nullable Path catalog, boolean heal, ProcessStarter starter)
+      throws IOException {
+    return launch(node, catalog, heal ? List.of("--heal", "yes") : List.of(), starter);
   }
 
   /** Starts a process that moves the log of a stopped node to another engine and then ends. */
   public NodeProcess launchMove(Node node, Engine target) throws IOException {
-    return launch(node, null, List.of("--convert-to", EngineChange.name(target)));
+    return launch(
+        node, null, List.of("--convert-to", EngineChange.name(target)), DetachedProcess::start);
   }
 
   /** Starts a process that creates the files of a node from a backup and then ends. */
   public NodeProcess launchRestore(Node node, Path backup) throws IOException {
-    return launch(node, null, List.of("--restore", backup.toAbsolutePath().toString()));
+    return launch(
+        node,
+        null,
+        List.of("--restore", backup.toAbsolutePath().toString()),
+        DetachedProcess::start);
   }
 
-  private NodeProcess launch(Node node, @Nullable Path catalog, List<String> arguments)
+  private NodeProcess launch(
+      Node node, @Nullable Path catalog, List<String> arguments, ProcessStarter starter)
       throws IOException {
     Path log = NodeLog.path(data, node.name()).toAbsolutePath();
     List<String> command = command(node, catalog);
@@ -104,7 +110,7 @@ public final class NodeLauncher {
     long logStart = output.end();
     NodeLog.reserve(log);
     Process process =
-        start(
+        starter.start(
             command,
             log,
             environment -> {
@@ -127,16 +133,11 @@ public final class NodeLauncher {
   /** Starts the process of the supervisor, which restarts nodes that crash. */
   Process launchSupervisor(@Nullable Path catalog) throws IOException {
     Path log = NodeLog.path(data, RunFiles.SUPERVISOR).toAbsolutePath();
-    return start(
+    Files.createDirectories(NodeLog.directory(data));
+    return DetachedProcess.start(
         commands.supervisor(catalog),
         log,
         environment -> environment.put(OutputRotation.LOG_FILE, log.toString()));
-  }
-
-  private Process start(List<String> command, Path log, Consumer<Map<String, String>> environment)
-      throws IOException {
-    Files.createDirectories(NodeLog.directory(data));
-    return DetachedProcess.start(command, log, environment);
   }
 
   /**
