@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -137,7 +138,11 @@ public final class ResourceLimitFault implements Fault {
         }
       }
     }
-    processes.recover(node);
+    switch (resource) {
+      case MEMORY -> processes.recover(node);
+      // A node must outlive a lack of file descriptors, so later checks must see the same process.
+      case FILES -> processes.start(List.of(node));
+    }
   }
 
   private boolean limitedProcessRuns() {

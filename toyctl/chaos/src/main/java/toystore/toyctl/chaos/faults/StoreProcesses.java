@@ -24,8 +24,8 @@ public interface StoreProcesses {
   void start(Iterable<String> nodes) throws IOException, InterruptedException;
 
   /**
-   * Brings a node back after a fault that can end its process. If the process still runs, it must
-   * first catch up, and is then replaced by a new process.
+   * Brings a node back after a fault that can end its process. If the process still runs, this
+   * method waits until it has caught up, kills it, and starts a new process.
    *
    * <p>A process that is about to end still answers while it writes its log or its crash report. No
    * request can tell it from a healthy process, and its end would look like an effect of the next

@@ -73,7 +73,7 @@ class ResourceLimitFaultTest {
   }
 
   @Test
-  @DisplayName("A process that outlives the limit catches up without it, and is then replaced")
+  @DisplayName("A process that outlives a memory limit catches up without it, and is then replaced")
   void survivorIsReplaced() throws Exception {
     ProcessHandle limited = node.process(NODE);
     String usualLimits = node.limits();
@@ -86,6 +86,20 @@ class ResourceLimitFaultTest {
     assertThat(node.limitsWhenAwaited).containsExactly(usualLimits);
     assertThat(limited.isAlive()).as("the process may be writing its crash report").isFalse();
     assertThat(node.isRunning(NODE)).isTrue();
+  }
+
+  @Test
+  @DisplayName("A process that outlives a lack of file descriptors is not replaced")
+  void survivorOfFileLimitStays() throws Exception {
+    ProcessHandle limited = node.process(NODE);
+    String usualLimits = node.limits();
+    Fault fault = ResourceLimitFault.ofFiles(node, NODE, 20);
+    fault.inject();
+
+    fault.heal();
+
+    assertThat(limited.isAlive()).isTrue();
+    assertThat(node.limits()).isEqualTo(usualLimits);
   }
 
   @Test

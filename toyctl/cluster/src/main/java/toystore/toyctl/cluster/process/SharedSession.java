@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
 /**
@@ -26,10 +28,10 @@ import toystore.toyctl.cluster.datadir.ProcessLiveness;
  * (autogroups; see sched(7)). If each node had its own session, the compiler of one node would
  * delay the requests of another node, however low its priority was (decision 22).
  *
- * <p>A process can only inherit a session. This class therefore starts a shell in a new session,
- * and lets the shell start the processes. The shell ends when this object is closed or this process
- * ends; the other processes continue to run. On a system without the program {@code setsid}, this
- * class does the same as {@link DetachedProcess}.
+ * <p>A process cannot join an existing session; it can only inherit one. This class therefore
+ * starts a shell in a new session, and lets the shell start the processes. The shell ends when this
+ * object is closed or this process ends; the other processes continue to run. On a system without
+ * the program {@code setsid}, this class does the same as {@link DetachedProcess}.
  */
 public final class SharedSession implements ProcessStarter, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(SharedSession.class.getName());
@@ -37,6 +39,7 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
   /** The charset of file names and arguments. */
   private static final Charset CHARSET = Charset.forName(System.getProperty("native.encoding"));
 
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(10);
 
   private final Optional<Path> setsid = DetachedProcess.find("setsid", System.getenv("PATH"));
@@ -55,13 +58,30 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
 
     /** Runs commands that print one number, and returns this number. */
     synchronized int ask(String commands) throws IOException {
-      process.getOutputStream().write((commands + "\n").getBytes(CHARSET));
-      process.getOutputStream().flush();
-      String line = output.readLine();
-      if (line == null) {
-        throw new IOException("the shell that starts the nodes has ended");
+      Thread watchdog = Thread.ofVirtual().start(this::killAfterTimeout);
+      try {
+        process.getOutputStream().write((commands + "\n").getBytes(CHARSET));
+        process.getOutputStream().flush();
+        String line = output.readLine();
+        if (line == null) {
+          throw new IOException("the shell has ended");
+        }
+        return Integer.parseInt(line);
+      } catch (NumberFormatException e) {
+        throw new IOException("the shell has not printed a number", e);
+      } finally {
+        watchdog.interrupt();
       }
-      return Integer.parseInt(line);
+    }
+
+    /** A read from a pipe has no time limit, but it ends when the writer ends. */
+    private void killAfterTimeout() {
+      try {
+        Thread.sleep(TIMEOUT);
+        process.destroyForcibly();
+      } catch (InterruptedException _) {
+        // The shell has answered.
+      }
     }
 
     /** Waits until a child of the shell has ended, and returns its exit code. */
@@ -73,7 +93,11 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
   /**
    * {@inheritDoc}
    *
-   * <p>The exit code of the process is known only until this object is closed.
+   * <p>The exit code of the process is known only until this object is closed. The shell may drop
+   * environment variables whose names contain other characters than letters, digits and "_".
+   *
+   * @throws IOException if the log cannot be opened
+   * @throws ToyctlException if the shell does not start the process
    */
   @Override
   public synchronized Process start(
@@ -89,13 +113,17 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
     }
     Map<String, String> wanted = new HashMap<>(shell.environment());
     environment.accept(wanted);
-    int pid = shell.ask(script(command, log, shell.environment(), wanted));
-    Optional<ProcessHandle> handle = ProcessHandle.of(pid);
-    if (handle.isEmpty()) {
-      throw new IOException(
-          "a process ended at once with exit code " + shell.exitCode(pid) + " (log: " + log + ")");
+    try {
+      int pid = shell.ask(script(command, log, shell.environment(), wanted));
+      Optional<ProcessHandle> handle = ProcessHandle.of(pid);
+      if (handle.isEmpty()) {
+        throw new IOException("the process ended at once with exit code " + shell.exitCode(pid));
+      }
+      return new Child(shell, handle.get());
+    } catch (IOException e) {
+      throw new ToyctlException(
+          ExitCode.FAILED, "/bin/sh could not start a node", ErrorText.reason(e), "tail " + log, e);
     }
-    return new Child(shell, handle.get());
   }
 
   /** The shell commands that start a process in the background, and print its pid. */
@@ -138,6 +166,7 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
   private static final class Child extends Process {
     private final Shell parent;
     private final ProcessHandle handle;
+    private boolean ended;
     private @Nullable Integer exitCode;
 
     Child(Shell parent, ProcessHandle handle) {
@@ -151,8 +180,10 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
     }
 
     @Override
-    public boolean isAlive() {
-      return ProcessLiveness.isAlive(handle);
+    public synchronized boolean isAlive() {
+      // While the shell removes an ended process, the process looks alive again for a moment.
+      ended = ended || !ProcessLiveness.isAlive(handle);
+      return !ended;
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
 @EnabledOnOs(OS.LINUX)
@@ -137,7 +138,7 @@ class SharedSessionTest {
 
     await().atMost(DEADLINE).until(() -> !ProcessLiveness.isAlive(shell));
     assertThat(process.isAlive()).isTrue();
-    assertThatThrownBy(() -> start(SLEEP)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> start(SLEEP)).isInstanceOf(ToyctlException.class);
     assertThat(process.destroyForcibly().waitFor()).isEqualTo(ExitCode.FAILED);
   }
 
