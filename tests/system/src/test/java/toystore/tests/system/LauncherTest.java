@@ -207,6 +207,7 @@ class LauncherTest {
         jar, FileTime.from(Instant.now().minusSeconds(1_000).getEpochSecond(), TimeUnit.SECONDS));
     Path caches = Files.createDirectories(home.resolve(CACHES));
     Files.writeString(caches.resolve("toyctl.aot"), "");
+    Files.copy(HOME.resolve(CACHES).resolve("merged.jar"), caches.resolve("merged.jar"));
     String stat =
         "cd '" + home.resolve(LIB) + "' && LC_ALL=C stat -c '%n %s %Y' -- * > ../aot/jars";
     assertThat(run(temp, Map.of(), "/bin/sh", "-c", stat).exitCode()).isZero();
@@ -225,6 +226,9 @@ class LauncherTest {
     Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
     assertThat(warning(home)).isEmpty();
     assertThat(Files.getLastModifiedTime(jar, LinkOption.NOFOLLOW_LINKS)).isEqualTo(made);
+    Path merged = CACHES.resolve("merged.jar");
+    assertThat(Files.getLastModifiedTime(home.resolve(merged)))
+        .isEqualTo(Files.getLastModifiedTime(HOME.resolve(merged)));
 
     Path jdk = Files.writeString(home.resolve(CACHES).resolve("release"), "JAVA_VERSION=\"25\"\n");
     assertThat(warning(home)).contains("start-up caches").contains("toyctl build");
@@ -286,7 +290,7 @@ class LauncherTest {
         """
         case "$*" in
           *train) cd toyctl/cli/target/dist/lib && mkdir ../aot && : >../aot/toyctl.aot &&
-            LC_ALL=C stat -c '%n %s %Y' -- * >../aot/jars ;;
+            : >../aot/merged.jar && LC_ALL=C stat -c '%n %s %Y' -- * >../aot/jars ;;
           *) echo "$@" ;;
         esac
         """);
@@ -300,7 +304,9 @@ class LauncherTest {
     assertThat(built.exitCode()).as(built.err()).isZero();
     assertThat(built.err()).contains(" 2 of 9: toystore-config", "start-up caches", "built in ");
     assertThat(used.err()).isEmpty();
-    assertThat(used.out()).contains("-XX:AOTCache=" + home).contains("ToyctlMain version");
+    assertThat(used.out())
+        .contains("-XX:AOTCache=" + home)
+        .contains("/aot/merged.jar toystore.toyctl.cli.ToyctlMain version");
   }
 
   @Test

@@ -109,9 +109,12 @@ class NodeLauncherTest {
     Path lib = Files.createDirectories(home.resolve("toyctl/cli/target/dist/lib"));
     Path caches = Files.createDirectories(home.resolve("toyctl/cli/target/dist/aot"));
     Path cache = Files.writeString(caches.resolve("order.aot"), "");
+    Path merged = Files.writeString(caches.resolve("merged.jar"), "");
     Files.writeString(caches.resolve("jars"), AotCaches.stamp(lib));
 
-    assertThat(launcher().command(config.node("order-2"), null)).contains("-XX:AOTCache=" + cache);
+    assertThat(launcher().command(config.node("order-2"), null))
+        .contains("-XX:AOTCache=" + cache)
+        .containsSequence("-cp", merged.toString());
     assertThat(launcher().command(config.node("catalog"), null))
         .noneMatch(word -> word.startsWith("-XX:AOT"));
   }

@@ -119,9 +119,6 @@ public final class AotCacheTraining {
    */
   public static void run(Distribution distribution, String commandsMain)
       throws IOException, InterruptedException {
-    for (Path jars : distribution.aotCaches().jars()) {
-      OldClassFiles.convertIn(jars);
-    }
     run(distribution, Engine.BUILTIN, commandsMain);
   }
 
@@ -138,6 +135,12 @@ public final class AotCacheTraining {
   private void createCaches() throws IOException, InterruptedException {
     String stamp = caches.stamp();
     Files.createDirectories(caches.directory());
+    if (commandsMain != null && !caches.areCurrent()) {
+      // If this training fails and the earlier jars return, the new merged jar must not count as
+      // theirs.
+      caches.deleteStamp();
+      MergedJar.create(distribution.lib(), caches.mergedJar());
+    }
     List<String> names = new ArrayList<>();
     for (Role role : Role.values()) {
       // The front end and toyctl do not contain an engine, so they have only one cache.
@@ -249,7 +252,7 @@ public final class AotCacheTraining {
     command.addAll(Distribution.JVM);
     command.addAll(caches.training().options(CLI_CACHE));
     command.addAll(List.of("-D" + Distribution.HOME + "=" + distribution.home()));
-    command.addAll(List.of("-cp", distribution.classPath(), commandsMain));
+    command.addAll(List.of("-cp", caches.mergedJar().toString(), commandsMain));
     command.addAll(List.of("--config", settings.toString(), "--data", data.toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
     command.addAll(List.of("up", "--catalog", products.toString()));

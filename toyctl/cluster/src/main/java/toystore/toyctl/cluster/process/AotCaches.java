@@ -20,11 +20,15 @@ import toystore.toyctl.cluster.AtomicFile;
  * (names, sizes and times of the jars) is stored next to the caches, and nodes start without caches
  * if the stamp differs from the present jars.
  *
+ * <p>A process that uses or writes a cache has the merged jar on its class path instead of the
+ * single jars. The training creates this jar, and the stamp also shows whether it is current.
+ *
  * @param directory the directory of the caches
+ * @param mergedJar the jar with the contents of all jars except those of the engine Ratis
  * @param jars the directories of the jars from which the caches are made
  * @param use whether processes start from the cache of their role, write it, or do neither
  */
-public record AotCaches(Path directory, List<Path> jars, Use use) {
+public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use) {
   private static final String NEW = ".new";
 
   public AotCaches {
@@ -41,12 +45,12 @@ public record AotCaches(Path directory, List<Path> jars, Use use) {
 
   /** Returns a copy of this object for processes that write new caches when they end. */
   public AotCaches training() {
-    return new AotCaches(directory, jars, Use.WRITE);
+    return new AotCaches(directory, mergedJar, jars, Use.WRITE);
   }
 
   /** Returns a copy of this object for processes that neither use nor write caches. */
   public AotCaches none() {
-    return new AotCaches(directory, jars, Use.NEITHER);
+    return new AotCaches(directory, mergedJar, jars, Use.NEITHER);
   }
 
   /** Returns these caches, or {@link #none} if the jars have changed since the caches were made. */
@@ -64,10 +68,10 @@ public record AotCaches(Path directory, List<Path> jars, Use use) {
     };
   }
 
-  /** Whether the caches were made from the current jars. */
-  boolean areCurrent() {
+  /** Whether the caches and the merged jar were made from the current jars. */
+  public boolean areCurrent() {
     try {
-      return Files.readString(stampFile(), UTF_8).equals(stamp());
+      return Files.isReadable(mergedJar) && Files.readString(stampFile(), UTF_8).equals(stamp());
     } catch (IOException _) {
       // A build might be replacing the jars at this moment. The process starts without a cache.
       return false;
@@ -119,6 +123,11 @@ public record AotCaches(Path directory, List<Path> jars, Use use) {
       Files.copy(jdk, directory.resolve("release"), StandardCopyOption.REPLACE_EXISTING);
     }
     Files.writeString(stampFile(), stamp, UTF_8);
+  }
+
+  /** Deletes the stamp, so that no process starts from these caches or from the merged jar. */
+  public void deleteStamp() throws IOException {
+    Files.deleteIfExists(stampFile());
   }
 
   // The JVM ignores a cache that it cannot use, so these options switch off its warnings.

@@ -65,19 +65,30 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return new Distribution(Path.of(home), allIn(lib), MAINS);
   }
 
+  /** The class path of a process that has no engine, and starts with these caches. */
+  String classPathWith(AotCaches caches) {
+    return caches.use() == AotCaches.Use.NEITHER ? classPath : caches.mergedJar().toString();
+  }
+
   /**
-   * The class path of a node that uses this engine. Only the Ratis engine needs libraries of its
-   * own. They are at the end, so that the AOT cache of the other libraries stays valid.
+   * The class path of a node that uses these caches and this engine. Only the Ratis engine needs
+   * libraries of its own. They are at the end, so that the AOT cache of the other libraries stays
+   * valid.
    */
-  String classPathWith(ReplicationSettings.Engine engine) {
+  String classPathWith(AotCaches caches, ReplicationSettings.Engine engine) {
     return switch (engine) {
-      case BUILTIN -> classPath;
-      case RATIS -> classPath + File.pathSeparator + allIn(ratisLib());
+      case BUILTIN -> classPathWith(caches);
+      case RATIS -> classPathWith(caches) + File.pathSeparator + allIn(ratisLib());
     };
   }
 
   private Path ratisLib() {
     return directory(home).resolve("ratis");
+  }
+
+  /** The directory with all jars except those of the engine Ratis. */
+  public Path lib() {
+    return lib(home);
   }
 
   private static Path lib(Path home) {
@@ -98,9 +109,11 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
    * class path, because a cache is valid only for the class path with which the cache was made.
    */
   public AotCaches aotCaches() {
-    Path lib = lib(home);
+    Path lib = lib();
+    Path caches = directory(home).resolve("aot");
     return new AotCaches(
-        directory(home).resolve("aot"),
+        caches,
+        caches.resolve("merged.jar"),
         List.of(lib),
         classPath.equals(allIn(lib)) ? AotCaches.Use.START_FROM : AotCaches.Use.NEITHER);
   }
@@ -116,7 +129,10 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
       case BUILTIN -> common;
       case RATIS ->
           new AotCaches(
-              common.directory().resolve("ratis"), List.of(lib(home), ratisLib()), common.use());
+              common.directory().resolve("ratis"),
+              common.mergedJar(),
+              List.of(lib(), ratisLib()),
+              common.use());
     };
   }
 

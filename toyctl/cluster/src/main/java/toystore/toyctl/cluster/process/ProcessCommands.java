@@ -103,8 +103,8 @@ final class ProcessCommands {
     overrides.classes(node).forEach(classes -> path.append(classes).append(File.pathSeparator));
     return path.append(
             node.role() == Role.FRONTEND
-                ? distribution.classPath()
-                : distribution.classPathWith(config.replication().engine()))
+                ? distribution.classPathWith(caches)
+                : distribution.classPathWith(caches, config.replication().engine()))
         .toString();
   }
 
@@ -129,7 +129,7 @@ final class ProcessCommands {
     command.addAll(caches.options("toyctl"));
     command.addAll(List.of("-Xlog:disable", "-D" + Distribution.HOME + "=" + distribution.home()));
     command.addAll(settingsProperties());
-    command.addAll(List.of("-cp", distribution.classPath(), Distribution.TOYCTL_MAIN));
+    command.addAll(List.of("-cp", distribution.classPathWith(caches), Distribution.TOYCTL_MAIN));
     command.addAll(List.of("--data", data.toAbsolutePath().toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
     // If a store has a supervisor, all its nodes have the same settings file.

@@ -30,6 +30,7 @@ class AotCachesTest {
     jar = Files.createFile(lib.resolve("store.jar"));
     changed(jar, 0);
     Files.createFile(aot.resolve("order.aot"));
+    Files.createFile(aot.resolve("merged.jar"));
     distribution("").aotCaches().writeStamp(AotCaches.stamp(lib));
   }
 
@@ -68,6 +69,24 @@ class AotCachesTest {
   void cacheWithoutStampIsNotUsed() throws IOException {
     Files.delete(home.resolve("toyctl/cli/target/dist/aot/jars"));
     assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A cache is not used if the merged jar is missing")
+  void cacheWithoutMergedJarIsNotUsed() throws IOException {
+    Files.delete(home.resolve("toyctl/cli/target/dist/aot/merged.jar"));
+    assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A process uses the merged jar only while it was made from the present jars")
+  void outdatedMergedJarIsNotUsed() throws IOException {
+    Distribution distribution = distribution("");
+    assertThat(distribution.classPathWith(distribution.aotCaches().ifCurrent()))
+        .endsWith("/aot/merged.jar");
+
+    changed(jar, 1);
+    assertThat(distribution.classPathWith(distribution.aotCaches().ifCurrent())).endsWith("/lib/*");
   }
 
   @Test

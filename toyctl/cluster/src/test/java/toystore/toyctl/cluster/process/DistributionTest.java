@@ -13,9 +13,10 @@ class DistributionTest {
   @DisplayName("Only nodes that use the Ratis engine have its libraries on their class path")
   void onlyTheRatisEngineNeedsItsLibraries() {
     Distribution distribution = new Distribution(Path.of("/home"), "/home/lib/*", Map.of());
+    AotCaches none = distribution.aotCaches().none();
 
-    assertThat(distribution.classPathWith(Engine.BUILTIN)).isEqualTo("/home/lib/*");
-    assertThat(distribution.classPathWith(Engine.RATIS))
+    assertThat(distribution.classPathWith(none, Engine.BUILTIN)).isEqualTo("/home/lib/*");
+    assertThat(distribution.classPathWith(none, Engine.RATIS))
         .startsWith("/home/lib/*:")
         .endsWith("/dist/ratis/*");
   }
