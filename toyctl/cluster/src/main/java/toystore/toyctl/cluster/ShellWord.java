@@ -10,6 +10,13 @@ public final class ShellWord {
 
   /** Puts a word in quotation marks if a shell would otherwise change it. */
   public static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    return PLAIN.matcher(word).matches() ? word : alwaysQuoted(word);
+  }
+
+  /**
+   * Puts a word in single quotes. Between them, only the single quote has a meaning for a shell.
+   */
+  public static String alwaysQuoted(String word) {
+    return "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
 /**
  * Limits a resource of a running process to little more than the process uses now. The fault
@@ -146,7 +147,7 @@ public final class ResourceLimitFault implements Fault {
   }
 
   private boolean limitedProcessRuns() {
-    return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
+    return ProcessHandle.of(pid).map(ProcessLiveness::isAlive).orElse(false);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package toystore.toyctl.cluster.process;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
@@ -46,14 +46,14 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
   private @Nullable Shell shell;
 
   /** The running shell, which reads commands from its standard input. */
-  private record Shell(Process process, BufferedReader output, Map<String, String> environment) {
+  private record Shell(Process process, Map<String, String> environment) {
     static Shell start(Path setsid) throws IOException {
       ProcessBuilder builder =
           new ProcessBuilder(setsid.toString(), "/bin/sh", "-s")
               .redirectError(ProcessBuilder.Redirect.DISCARD);
       DetachedProcess.prepare(builder.environment());
       Process process = builder.start();
-      return new Shell(process, process.inputReader(CHARSET), builder.environment());
+      return new Shell(process, builder.environment());
     }
 
     /** Runs commands that print one number, and returns this number. */
@@ -62,7 +62,7 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
       try {
         process.getOutputStream().write((commands + "\n").getBytes(CHARSET));
         process.getOutputStream().flush();
-        String line = output.readLine();
+        String line = process.inputReader(CHARSET).readLine();
         if (line == null) {
           throw new IOException("the shell has ended");
         }
@@ -132,26 +132,21 @@ public final class SharedSession implements ProcessStarter, AutoCloseable {
     StringBuilder script = new StringBuilder("(");
     for (String name : inherited.keySet()) {
       if (!wanted.containsKey(name)) {
-        script.append("unset ").append(quote(name)).append("; ");
+        script.append("unset ").append(ShellWord.alwaysQuoted(name)).append("; ");
       }
     }
     for (Map.Entry<String, String> variable : wanted.entrySet()) {
       if (!variable.getValue().equals(inherited.get(variable.getKey()))) {
-        script.append("export ").append(quote(variable.getKey()));
-        script.append('=').append(quote(variable.getValue())).append("; ");
+        script.append("export ").append(ShellWord.alwaysQuoted(variable.getKey()));
+        script.append('=').append(ShellWord.alwaysQuoted(variable.getValue())).append("; ");
       }
     }
     script.append("exec");
     for (String word : command) {
-      script.append(' ').append(quote(word));
+      script.append(' ').append(ShellWord.alwaysQuoted(word));
     }
-    script.append(") </dev/null >>").append(quote(log.toString()));
+    script.append(") </dev/null >>").append(ShellWord.alwaysQuoted(log.toString()));
     return script.append(" 2>&1 & echo $!").toString();
-  }
-
-  /** Between single quotes, no character except the single quote has a meaning for the shell. */
-  private static String quote(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Ends the shell. The processes that it has started continue to run. */
