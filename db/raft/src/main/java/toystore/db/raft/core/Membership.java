@@ -54,7 +54,7 @@ final class Membership {
     }
     this.current = withKnownAddresses(history.latest());
     this.includesSelf = current.contains(self.name());
-    if (!history.equals(recorded)) {
+    if (!history.lists().equals(recorded.lists())) {
       log.recordMembers(history);
     }
   }

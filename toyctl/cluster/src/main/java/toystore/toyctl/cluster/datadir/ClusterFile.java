@@ -263,7 +263,7 @@ public final class ClusterFile {
       checkMembers(data, found, config);
       settings = settings.withChangedMembers();
     }
-    if (!settings.equals(found)) {
+    if (found == null || !settings.equals(found)) {
       AtomicFile.replace(RecordedSettings.file(data), Json.toJson(settings));
     }
   }
