@@ -32,9 +32,11 @@ final class CommittedLog {
     return member.read(
         () -> {
           long last = lastIndex();
-          return index > last || index <= log.base().index()
-              ? List.of()
-              : log.entries(index, BATCH_BYTES).stream().filter(e -> e.index() <= last).toList();
+          if (index > last || index <= log.base().index()) {
+            return List.of();
+          }
+          List<LogEntry> entries = log.entries(index, BATCH_BYTES);
+          return entries.subList(0, (int) Math.min(entries.size(), last - index + 1));
         });
   }
 

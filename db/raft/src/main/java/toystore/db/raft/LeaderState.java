@@ -17,6 +17,7 @@ import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.Raft;
 import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.replication.FollowerReplicator;
+import toystore.db.raft.replication.Followers;
 import toystore.db.raft.replication.ReplicationRequestBuilder;
 import toystore.db.raft.replication.ReplicationSource;
 import toystore.db.raft.transport.RaftClient;
@@ -37,8 +38,8 @@ final class LeaderState implements ReplicationSource {
   private final ReadIndex readIndex;
   private final Function<Member, FollowerReplicator> newReplicator;
 
-  /** One for each follower. The list is replaced while the lock of the member is held. */
-  private volatile List<FollowerReplicator> replicators;
+  /** This object is replaced while the lock of the member is held. */
+  private volatile Followers followers;
 
   // The fields below change only while the lock of the member is held.
 
@@ -68,10 +69,16 @@ final class LeaderState implements ReplicationSource {
         follower ->
             new FollowerReplicator(this, follower, client, heartbeatNanos, log.lastIndex() + 1);
     long nextIndex = raft.firstIndexOfTerm();
-    this.replicators =
-        raft.followers().stream()
-            .map(other -> new FollowerReplicator(this, other, client, heartbeatNanos, nextIndex))
-            .toList();
+    this.followers =
+        followersWith(
+            raft.followers().stream()
+                .map(
+                    other -> new FollowerReplicator(this, other, client, heartbeatNanos, nextIndex))
+                .toList());
+  }
+
+  private Followers followersWith(List<FollowerReplicator> replicators) {
+    return new Followers(replicators, Followers.needed(raft.members().members(), raft.followers()));
   }
 
   /**
@@ -80,7 +87,7 @@ final class LeaderState implements ReplicationSource {
    */
   void followersChanged() {
     Map<String, FollowerReplicator> previous = new HashMap<>();
-    replicators.forEach(replicator -> previous.put(replicator.follower(), replicator));
+    followers.replicators().forEach(replicator -> previous.put(replicator.follower(), replicator));
     List<FollowerReplicator> changed = new ArrayList<>();
     for (Member follower : raft.followers()) {
       FollowerReplicator replicator = previous.remove(follower.name());
@@ -91,7 +98,7 @@ final class LeaderState implements ReplicationSource {
       changed.add(replicator);
     }
     previous.values().forEach(FollowerReplicator::stop);
-    replicators = List.copyOf(changed);
+    followers = followersWith(changed);
     readIndex.membersChanged(member.name());
   }
 
@@ -101,7 +108,7 @@ final class LeaderState implements ReplicationSource {
   }
 
   void start() {
-    replicators.forEach(FollowerReplicator::start);
+    followers.replicators().forEach(FollowerReplicator::start);
   }
 
   long term() {
@@ -135,7 +142,7 @@ final class LeaderState implements ReplicationSource {
     boolean wasReady = ready;
     ready = false;
     ended = true;
-    replicators.forEach(FollowerReplicator::stop);
+    followers.replicators().forEach(FollowerReplicator::stop);
     failPending();
     if (wasReady) {
       notifier.leadershipEnded();
@@ -184,12 +191,9 @@ final class LeaderState implements ReplicationSource {
     submissionsPaused = paused;
   }
 
-  /**
-   * Sends entries that were appended to the log, and heartbeats if a read has started. Does not
-   * block.
-   */
-  void sendToFollowers() {
-    replicators.forEach(FollowerReplicator::trySend);
+  /** Sends entries that were appended to the log. Does not block. */
+  void sendEntries() {
+    followers.sendEntries();
   }
 
   /**
@@ -204,7 +208,7 @@ final class LeaderState implements ReplicationSource {
     if (confirmed == null) {
       return CompletableFuture.failedFuture(new NotLeaderException(null));
     }
-    sendToFollowers();
+    followers.sendToAll();
     readIndex.completeConfirmed();
     return confirmed;
   }
@@ -223,13 +227,13 @@ final class LeaderState implements ReplicationSource {
     if (commitIndex == null) {
       return confirmCommitIndex();
     }
-    sendToFollowers();
+    followers.sendToAll();
     return CompletableFuture.completedFuture(commitIndex);
   }
 
   /** Closes connections over which a response is overdue. */
   void closeOverdueConnections() {
-    replicators.forEach(FollowerReplicator::closeIfOverdue);
+    followers.replicators().forEach(FollowerReplicator::closeIfOverdue);
   }
 
   @Override
@@ -301,19 +305,19 @@ final class LeaderState implements ReplicationSource {
    */
   Map<String, GroupView.Follower> followers() {
     long now = System.nanoTime();
-    Map<String, GroupView.Follower> followers = new HashMap<>();
-    for (FollowerReplicator replicator : replicators) {
+    Map<String, GroupView.Follower> states = new HashMap<>();
+    for (FollowerReplicator replicator : followers.replicators()) {
       String name = replicator.follower();
       if (!raft.members().contains(name)) {
         continue;
       }
       long silentMs =
           TimeUnit.NANOSECONDS.toMillis(raft.followerProgress().nanosSinceResponse(name, now));
-      followers.put(
+      states.put(
           name,
           new GroupView.Follower(
               raft.followerProgress().matchIndex(name), silentMs, replicator.roundTripNanos()));
     }
-    return followers;
+    return states;
   }
 }

@@ -198,7 +198,10 @@ public final class Segment {
    */
   void append(List<LogEntry> entries, long syncedIndex) throws IOException {
     int markBytes = syncedIndex > markedIndex ? SyncMark.BYTES : 0;
-    int length = markBytes + entries.stream().mapToInt(LogEntry::size).sum();
+    int length = markBytes;
+    for (LogEntry entry : entries) {
+      length += entry.size();
+    }
     file.reserve(index.end(), index.end() + (long) length);
     ByteBuffer bytes = ByteBuffer.allocate(length);
     if (markBytes > 0) {

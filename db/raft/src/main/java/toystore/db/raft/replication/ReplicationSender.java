@@ -3,6 +3,7 @@ package toystore.db.raft.replication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ final class ReplicationSender {
   /** The maximum size of all entries in one request, in bytes. A single entry may be larger. */
   private static final int MAX_REQUEST_BYTES = 1 << 20;
 
+  /** The longest time for which {@link #sendLater} keeps an entry back. */
+  private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private final ReplicationSource source;
   private final String follower;
   private final long heartbeatNanos;
@@ -37,6 +41,16 @@ final class ReplicationSender {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicBoolean sendRequested = new AtomicBoolean();
+
+  /** Whether a thread has called {@link #sendLater} since the last call of {@link #sendAll}. */
+  private final AtomicBoolean delayAllowed = new AtomicBoolean();
+
+  /** Whether the replicator thread calls {@link #sendAll} within the maximum delay. */
+  private volatile boolean sendScheduled;
+
+  /** Whether the follower accepts entries, and the last attempt to send them left none behind. */
+  private volatile boolean allSent;
+
   private final ReplicationPipeline pipeline;
   private long lastSent;
   private volatile @Nullable RaftConnection connection;
@@ -86,6 +100,7 @@ final class ReplicationSender {
     try {
       long now = System.nanoTime();
       pipeline.restart(now);
+      allSent = false;
       lastReceived = now;
       lastSent = now - heartbeatNanos;
       connection = newConnection;
@@ -165,6 +180,27 @@ final class ReplicationSender {
   }
 
   /**
+   * Sends new entries within the maximum delay, together with the entries that follow until then.
+   * The first entry after a pause is sent at once. Does not block.
+   */
+  void sendLater() {
+    delayAllowed.set(true);
+    if (!sendScheduled) {
+      trySend();
+      wakeThread.run();
+    }
+  }
+
+  /** See {@link FollowerReplicator#keepsUp}. */
+  boolean keepsUp() {
+    long oldestSent = pipeline.oldestSent();
+    return connection != null
+        && allSent
+        && (oldestSent == ReplicationPipeline.NONE
+            || System.nanoTime() - oldestSent < MAX_DELAY_NANOS);
+  }
+
+  /**
    * Whether another thread could not take the lock, and has left its entries to the replicator
    * thread.
    */
@@ -181,6 +217,9 @@ final class ReplicationSender {
     lock.lock();
     try {
       sendRequested.set(false);
+      // This must precede the sending. Otherwise, sendLater could rely on a call that has just
+      // missed its entry.
+      sendScheduled = delayAllowed.getAndSet(false);
       var _ = sendEntries(true);
       long now = System.nanoTime();
       if (isReadRoundDue() || now - lastSent >= heartbeatNanos) {
@@ -189,13 +228,18 @@ final class ReplicationSender {
         }
         lastSent = now;
       }
-      long untilHeartbeat = lastSent + heartbeatNanos - now;
-      return source.lastIndex() >= pipeline.nextIndex() && pipeline.pausedUntil() > now
-          ? Math.min(untilHeartbeat, pipeline.pausedUntil() - now)
-          : untilHeartbeat;
+      return nanosUntilNextSending(now);
     } finally {
       lock.unlock();
     }
+  }
+
+  private long nanosUntilNextSending(long now) {
+    long nanos = lastSent + heartbeatNanos - now;
+    if (source.lastIndex() >= pipeline.nextIndex() && pipeline.pausedUntil() > now) {
+      nanos = Math.min(nanos, pipeline.pausedUntil() - now);
+    }
+    return sendScheduled ? Math.min(nanos, MAX_DELAY_NANOS) : nanos;
   }
 
   /**
@@ -218,6 +262,13 @@ final class ReplicationSender {
    * @return false if entries remain that this thread cannot send without blocking
    */
   private boolean sendEntries(boolean mayBlock) {
+    long lastIndex = source.lastIndex();
+    boolean complete = sendWhilePossible(mayBlock);
+    allSent = !pipeline.isProbing() && pipeline.nextIndex() > lastIndex;
+    return complete;
+  }
+
+  private boolean sendWhilePossible(boolean mayBlock) {
     while (connection != null
         && source.lastIndex() >= pipeline.nextIndex()
         && pipeline.maySendEntries()) {
@@ -265,8 +316,21 @@ final class ReplicationSender {
       AppendEntriesResponse response = RaftMessageCodec.decodeAppendEntriesResponse(frame.body());
       handleResponse(from, response, frame.kind());
       source.applyCommitted();
-      trySend();
+      if (!mayWaitForScheduledSending()) {
+        trySend();
+      }
     }
+  }
+
+  /**
+   * Whether nothing is due except entries that {@link #sendLater} keeps back. If each response made
+   * this member send them, most requests would contain only one entry.
+   */
+  private boolean mayWaitForScheduledSending() {
+    return sendScheduled
+        && allSent
+        && !sendRequested.get()
+        && source.readRound() <= pipeline.readRound();
   }
 
   private void handleResponse(RaftConnection from, AppendEntriesResponse response, Kind kind)
@@ -282,6 +346,7 @@ final class ReplicationSender {
           || !source.handleResponse(follower, response, request.readRound())) {
         throw new IOException(follower + " has sent an impossible response: " + response);
       }
+      allSent = allSent && response.success();
       if (response.success()) {
         pipeline.succeeded(response);
       } else if (pipeline.rejected(response, source.lastIndex())

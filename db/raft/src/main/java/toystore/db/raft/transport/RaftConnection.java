@@ -47,6 +47,9 @@ public final class RaftConnection implements Closeable {
     /** Asks for the members of the group as of an index. */
     MEMBERS(8);
 
+    /** Each call of values() would copy the array. */
+    private static final Kind[] ALL = values();
+
     private final int code;
 
     Kind(int code) {
@@ -54,7 +57,7 @@ public final class RaftConnection implements Closeable {
     }
 
     static @Nullable Kind of(int code) {
-      for (Kind kind : values()) {
+      for (Kind kind : ALL) {
         if (kind.code == code) {
           return kind;
         }

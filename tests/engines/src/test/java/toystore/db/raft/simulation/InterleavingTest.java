@@ -1,6 +1,8 @@
 package toystore.db.raft.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.LONG;
 
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import toystore.tests.simulation.SimulationLoader;
 @DisplayName("Unchanged members whose threads switch at each access to shared data")
 class InterleavingTest {
   private static final String RAFT = "toystore.db.raft.";
+  private static final List<String> PACKAGES =
+      List.of("toystore.db.", "toystore.tests.conformance.");
 
   /** The planted fault is found in a much earlier world. */
   private static final int MAX_WORLDS = 200;
@@ -39,6 +43,27 @@ class InterleavingTest {
       run(loader, seed);
     }
     System.out.printf("%d worlds in %d ms%n", worlds, (System.nanoTime() - start) / 1_000_000);
+  }
+
+  @Test
+  @DisplayName("On one host, the follower that is not needed gets all entries in time")
+  void spareFollowerGetsEntriesInTime() {
+    SimulationLoader loader = loader(Map.of());
+    for (long seed = 1; seed <= Integer.getInteger("interleavings.worlds", 20); seed++) {
+      run(loader, SharedHostWorld.class, seed);
+    }
+  }
+
+  @Test
+  @DisplayName("On one host, the follower that is not needed gets several entries together")
+  void spareFollowerGetsEntriesTogether() {
+    // A switch at an access also wakes the thread, which would then send its entries early.
+    SimulationLoader loader = new SimulationLoader(PACKAGES, Map.of(), false);
+    for (long seed = 1; seed <= 3; seed++) {
+      assertThat(run(loader, SharedHostWorld.class, seed).totals())
+          .extractingByKey(SharedHostWorld.KEPT_BACK, LONG)
+          .isGreaterThan(SharedHostWorld.COMMANDS / 2);
+    }
   }
 
   @Test
@@ -65,8 +90,7 @@ class InterleavingTest {
   }
 
   private static SimulationLoader loader(Map<String, String> planted) {
-    return new SimulationLoader(
-        List.of("toystore.db.", "toystore.tests.conformance."), planted, true);
+    return new SimulationLoader(PACKAGES, planted, true);
   }
 
   private static void run(SimulationLoader loader, long seed) {
@@ -74,12 +98,12 @@ class InterleavingTest {
   }
 
   @SuppressWarnings("unchecked")
-  private static void run(SimulationLoader loader, Class<?> type, long seed) {
+  private static Simulation run(SimulationLoader loader, Class<?> type, long seed) {
     try {
       LongFunction<Simulation> world =
           (LongFunction<Simulation>)
               loader.loadClass(type.getName()).getConstructor().newInstance();
-      var _ = world.apply(seed);
+      return world.apply(seed);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     } catch (AssertionError e) {
