@@ -43,8 +43,11 @@ final class ElectionCampaign {
   /**
    * Requests pre-votes, and runs an election only if a majority grants them. A hopeless election
    * would raise the term unnecessarily.
+   *
+   * @param othersMayBeStarting whether the caller repeats the call soon if no member responds
+   * @return false if the caller must repeat the call; the election timeout has then not restarted
    */
-  synchronized void runWithPreVote() {
+  synchronized boolean runWithPreVote(boolean othersMayBeStarting) {
     RequestVote preVote =
         member.read(
             () -> {
@@ -53,14 +56,17 @@ final class ElectionCampaign {
             });
     if (!member.read(raft::mayLead)) {
       finish(preVote, List.of(), false);
-      return;
+      return true;
     }
     List<RequestVoteResponse> responses = requestVotes(preVote);
     if (isMajority(responses)) {
       run(preVote.term() - 1, false);
+    } else if (othersMayBeStarting && responses.isEmpty()) {
+      return false;
     } else {
       finish(preVote, responses, false);
     }
+    return true;
   }
 
   /**

@@ -2,6 +2,7 @@ package toystore.db.raft;
 
 import java.io.Closeable;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import toystore.db.log.LogSettings;
 import toystore.db.raft.core.Raft;
@@ -12,6 +13,9 @@ import toystore.db.raft.core.Raft;
  */
 final class ElectionTimer implements Closeable {
   private static final System.Logger LOG = System.getLogger(ElectionTimer.class.getName());
+
+  /** The time between two pre-votes while the other members may still be starting. */
+  private static final long START_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final MemberState member;
   private final Raft raft;
@@ -53,11 +57,15 @@ final class ElectionTimer implements Closeable {
   private void run() {
     try {
       long expected = System.nanoTime();
+      // Members that start together do not begin to listen at the same moment.
+      long othersStartedBy = expected + 2 * leaderTimeoutNanos;
       while (!closed) {
         boolean processStoodStill = System.nanoTime() - expected > stepDownNanos;
         long waitNanos = check(processStoodStill);
         if (waitNanos <= 0) {
-          campaign.runWithPreVote();
+          if (!campaign.runWithPreVote(System.nanoTime() - othersStartedBy < 0)) {
+            LockSupport.parkNanos(START_RETRY_NANOS);
+          }
           expected = System.nanoTime();
         } else {
           expected = System.nanoTime() + waitNanos;

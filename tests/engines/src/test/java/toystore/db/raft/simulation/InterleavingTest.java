@@ -67,6 +67,12 @@ class InterleavingTest {
   }
 
   @Test
+  @DisplayName("A group has a leader soon after its late members have started")
+  void lateMembersElectALeaderSoon() {
+    run(loader(Map.of()), LateMembersWorld.class, 1);
+  }
+
+  @Test
   @DisplayName("A planted race is found")
   void plantedRaceIsFound() {
     SimulationLoader loader =

@@ -29,7 +29,7 @@ public final class PromptWorld implements LongFunction<Simulation> {
     Simulation simulation = new Simulation(seed);
     simulation.preempt(1 + simulation.random().nextInt(1000));
     simulation.network().setLatency(10_000L << simulation.random().nextInt(7), 0);
-    group.start(simulation);
+    group.start(simulation, 0);
     simulation.start(simulation.newProcess(0), "world", this::run);
     simulation.run();
     return simulation;

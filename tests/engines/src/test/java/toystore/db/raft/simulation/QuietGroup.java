@@ -63,12 +63,18 @@ final class QuietGroup {
             .toList();
   }
 
-  /** Starts a process for each member. */
-  void start(Simulation simulation) {
+  /** Starts a process for each member. The followers wait for this time before they start. */
+  void start(Simulation simulation, int followerDelayMs) {
     for (Member member : members) {
       SimulatedProcess process = simulation.newProcess(member.id());
       processes.add(process);
-      simulation.start(process, "main", () -> start(member));
+      simulation.start(
+          process,
+          "main",
+          () -> {
+            sleep(member.id() == LEADER ? 0 : followerDelayMs);
+            start(member);
+          });
     }
   }
 

@@ -34,7 +34,7 @@ public final class SharedHostWorld implements LongFunction<Simulation> {
     for (int id = 1; id <= QuietGroup.LEADER; id++) {
       simulation.disks().setMaxSyncNanos(id, 200_000);
     }
-    group.start(simulation);
+    group.start(simulation, 0);
     simulation.start(group.process(QuietGroup.LEADER), "client", this::run);
     simulation.run();
     return simulation;
