@@ -36,6 +36,15 @@ final class YamlFile {
 
   private YamlFile() {}
 
+  /** Recognizes only null. The patterns for numbers and times would delay each start. */
+  private static final class NullResolver extends Resolver {
+    @Override
+    protected void addImplicitResolvers() {
+      addImplicitResolver(Tag.NULL, NULL, "~nN\0");
+      addImplicitResolver(Tag.NULL, EMPTY, null);
+    }
+  }
+
   /**
    * Reads a file of keys and values.
    *
@@ -49,7 +58,7 @@ final class YamlFile {
       // The class Yaml would also prepare the creation of Java objects, which delays each start.
       LoaderOptions options = new LoaderOptions();
       Node root =
-          new Composer(new ParserImpl(new StreamReader(in), options), new Resolver(), options)
+          new Composer(new ParserImpl(new StreamReader(in), options), new NullResolver(), options)
               .getSingleNode();
       if (root instanceof MappingNode mapping) {
         return map(mapping, 0);

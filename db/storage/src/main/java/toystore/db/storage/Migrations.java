@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SQL scripts that create and migrate the schema of a node's H2 file. The script with number n
@@ -21,8 +22,11 @@ import java.util.List;
  * @param required the version that each file gets when it is opened. Later scripts run only when a
  *     node first needs their tables ({@link #applyAll}). Until then, a program that does not know
  *     these scripts can still open the file
+ * @param headStart a script that runs on a new file before the others, or null. It may only do a
+ *     part of their work in a faster way, and must be safe to repeat
  */
-public record Migrations(Class<?> owner, List<String> scripts, int required) {
+public record Migrations(
+    Class<?> owner, List<String> scripts, int required, @Nullable String headStart) {
   public Migrations {
     scripts = List.copyOf(scripts);
   }
@@ -30,6 +34,16 @@ public record Migrations(Class<?> owner, List<String> scripts, int required) {
   /** Migrations whose scripts all run when a file is opened. */
   public Migrations(Class<?> owner, List<String> scripts) {
     this(owner, scripts, scripts.size());
+  }
+
+  /** Migrations without a head start. */
+  public Migrations(Class<?> owner, List<String> scripts, int required) {
+    this(owner, scripts, required, null);
+  }
+
+  /** Returns these migrations with a {@linkplain #headStart head start}. */
+  public Migrations withHeadStart(String script) {
+    return new Migrations(owner, scripts, required, script);
   }
 
   /**
@@ -68,6 +82,11 @@ public record Migrations(Class<?> owner, List<String> scripts, int required) {
               + current
               + ", but this program knows only versions up to "
               + scripts.size());
+    }
+    if (current == 0 && headStart != null) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(read(headStart));
+      }
     }
     for (int version = current + 1; version <= wanted; version++) {
       apply(connection, version, scripts.get(version - 1));

@@ -17,13 +17,14 @@ import toystore.protocol.api.Uuids;
 public final class CatalogTables {
   public static final Migrations MIGRATIONS =
       new Migrations(
-          CatalogTables.class,
-          List.of(
-              "V1__catalog.sql",
-              "V2__group.sql",
-              "V3__order_of_hold.sql",
-              "V4__orders_accounted.sql",
-              "V5__product_changes.sql"));
+              CatalogTables.class,
+              List.of(
+                  "V1__catalog.sql",
+                  "V2__group.sql",
+                  "V3__order_of_hold.sql",
+                  "V4__orders_accounted.sql",
+                  "V5__product_changes.sql"))
+          .withHeadStart("wide_tables.sql");
 
   private CatalogTables() {}
 

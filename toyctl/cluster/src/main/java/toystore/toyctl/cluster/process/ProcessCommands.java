@@ -18,6 +18,16 @@ import toystore.toyctl.cluster.datadir.NodeLog;
 
 /** Builds the command lines that start nodes and the supervisor. */
 final class ProcessCommands {
+  /**
+   * A node that finds its classes in its AOT cache needs these packages only at its start. It would
+   * take longer to compile their methods than to interpret them (decision 23).
+   */
+  private static final List<String> START_ONLY_CODE =
+      List.of(
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=exclude,jdk.internal.classfile.*::*",
+          "-XX:CompileCommand=exclude,org.yaml.*::*");
+
   private final Distribution distribution;
   private final StoreConfig config;
   private final NodeOverrides overrides;
@@ -79,6 +89,11 @@ final class ProcessCommands {
     // An AOT cache is valid only for the class path of the distribution.
     if (overrides.classes(node).isEmpty()) {
       command.addAll(cacheOptions(node.role()));
+      // Ratis may start from a cache that lacks its classes, and then generates hundreds of them.
+      if (caches.use() == AotCaches.Use.START_FROM
+          && config.replication().engine() == ReplicationSettings.Engine.BUILTIN) {
+        command.addAll(START_ONLY_CODE);
+      }
     }
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
