@@ -36,8 +36,8 @@ final class YamlFile {
 
   private YamlFile() {}
 
-  /** Recognizes only null. The patterns for numbers and times would delay each start. */
-  private static final class NullResolver extends Resolver {
+  /** Recognizes only null. Matching the patterns for numbers would delay each start. */
+  private static final class OnlyNullResolver extends Resolver {
     @Override
     protected void addImplicitResolvers() {
       addImplicitResolver(Tag.NULL, NULL, "~nN\0");
@@ -58,7 +58,8 @@ final class YamlFile {
       // The class Yaml would also prepare the creation of Java objects, which delays each start.
       LoaderOptions options = new LoaderOptions();
       Node root =
-          new Composer(new ParserImpl(new StreamReader(in), options), new NullResolver(), options)
+          new Composer(
+                  new ParserImpl(new StreamReader(in), options), new OnlyNullResolver(), options)
               .getSingleNode();
       if (root instanceof MappingNode mapping) {
         return map(mapping, 0);

@@ -44,8 +44,9 @@ final class ElectionCampaign {
    * Requests pre-votes, and runs an election only if a majority grants them. A hopeless election
    * would raise the term unnecessarily.
    *
-   * @param othersMayBeStarting whether the caller repeats the call soon if no member responds
-   * @return false if the caller must repeat the call; the election timeout has then not restarted
+   * @param othersMayBeStarting whether the other members may not listen yet. If none of them
+   *     responds, the election timeout then does not restart
+   * @return whether the election timeout has not restarted for this reason
    */
   synchronized boolean runWithPreVote(boolean othersMayBeStarting) {
     RequestVote preVote =
@@ -56,17 +57,17 @@ final class ElectionCampaign {
             });
     if (!member.read(raft::mayLead)) {
       finish(preVote, List.of(), false);
-      return true;
+      return false;
     }
     List<RequestVoteResponse> responses = requestVotes(preVote);
     if (isMajority(responses)) {
       run(preVote.term() - 1, false);
     } else if (othersMayBeStarting && responses.isEmpty()) {
-      return false;
+      return true;
     } else {
       finish(preVote, responses, false);
     }
-    return true;
+    return false;
   }
 
   /**

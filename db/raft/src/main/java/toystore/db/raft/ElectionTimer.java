@@ -14,6 +14,9 @@ import toystore.db.raft.core.Raft;
 final class ElectionTimer implements Closeable {
   private static final System.Logger LOG = System.getLogger(ElectionTimer.class.getName());
 
+  /** Members that start together usually begin to listen within this time of each other. */
+  private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   /** The time between two pre-votes while the other members may still be starting. */
   private static final long START_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -57,13 +60,14 @@ final class ElectionTimer implements Closeable {
   private void run() {
     try {
       long expected = System.nanoTime();
-      // Members that start together do not begin to listen at the same moment.
-      long othersStartedBy = expected + 2 * leaderTimeoutNanos;
+      long startNanos = expected;
       while (!closed) {
         boolean processStoodStill = System.nanoTime() - expected > stepDownNanos;
         long waitNanos = check(processStoodStill);
         if (waitNanos <= 0) {
-          if (!campaign.runWithPreVote(System.nanoTime() - othersStartedBy < 0)) {
+          boolean othersMayBeStarting = System.nanoTime() - startNanos < START_NANOS;
+          boolean mustRepeat = campaign.runWithPreVote(othersMayBeStarting);
+          if (mustRepeat) {
             LockSupport.parkNanos(START_RETRY_NANOS);
           }
           expected = System.nanoTime();

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param required the version that each file gets when it is opened. Later scripts run only when a
  *     node first needs their tables ({@link #applyAll}). Until then, a program that does not know
  *     these scripts can still open the file
- * @param headStart a script that runs on a new file before the others, or null. It may only do a
- *     part of their work in a faster way, and must be safe to repeat
+ * @param newFileScript a script that runs on a new file before the others, or null. It may only do
+ *     a part of their work in a faster way, and must be safe to repeat
  */
 public record Migrations(
-    Class<?> owner, List<String> scripts, int required, @Nullable String headStart) {
+    Class<?> owner, List<String> scripts, int required, @Nullable String newFileScript) {
   public Migrations {
     scripts = List.copyOf(scripts);
   }
@@ -36,13 +36,13 @@ public record Migrations(
     this(owner, scripts, scripts.size());
   }
 
-  /** Migrations without a head start. */
+  /** Migrations without a script for new files. */
   public Migrations(Class<?> owner, List<String> scripts, int required) {
     this(owner, scripts, required, null);
   }
 
-  /** Returns these migrations with a {@linkplain #headStart head start}. */
-  public Migrations withHeadStart(String script) {
+  /** Returns these migrations with a {@linkplain #newFileScript script for new files}. */
+  public Migrations withNewFileScript(String script) {
     return new Migrations(owner, scripts, required, script);
   }
 
@@ -83,9 +83,9 @@ public record Migrations(
               + ", but this program knows only versions up to "
               + scripts.size());
     }
-    if (current == 0 && headStart != null) {
+    if (current == 0 && newFileScript != null) {
       try (Statement statement = connection.createStatement()) {
-        statement.execute(read(headStart));
+        statement.execute(read(newFileScript));
       }
     }
     for (int version = current + 1; version <= wanted; version++) {

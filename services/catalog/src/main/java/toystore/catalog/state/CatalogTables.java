@@ -24,7 +24,7 @@ public final class CatalogTables {
                   "V3__order_of_hold.sql",
                   "V4__orders_accounted.sql",
                   "V5__product_changes.sql"))
-          .withHeadStart("wide_tables.sql");
+          .withNewFileScript("tables_with_all_columns.sql");
 
   private CatalogTables() {}
 

@@ -35,7 +35,7 @@ class CatalogTablesTest {
 
   @Test
   @DisplayName("A new file has the same schema as a file on which only the numbered scripts ran")
-  void headStartChangesNoSchema() {
+  void newFileScriptChangesNoSchema() {
     Migrations numbered = new Migrations(CatalogTables.class, CatalogTables.MIGRATIONS.scripts());
 
     assertThat(schema("new", CatalogTables.MIGRATIONS))

@@ -59,8 +59,9 @@ final class ScenarioMember implements ReplicatedState, LogListener {
     this.log = RaftLog.open(current, 4096, files.segments(), LogPosition.NONE);
   }
 
+  /** On one host, the delayed requests to a follower would hide some lost wake-ups. */
   private static Member member(int id) {
-    return new Member("member-" + id, id, "127.0.0.1", id);
+    return new Member("member-" + id, id, "127.0.0." + id, id);
   }
 
   static LogSettings settings(Duration firstElectionTimeout) {

@@ -108,6 +108,7 @@ public final class SimulatedSocket extends Socket {
     }
     SimulatedServerSocket listener = network.listener(port);
     if (listener == null) {
+      simulation.trace("refusal", port);
       throw new ConnectException("Connection refused");
     }
     SimulatedSocket other = new SimulatedSocket(listener.process);

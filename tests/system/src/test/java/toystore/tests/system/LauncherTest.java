@@ -15,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -199,6 +202,16 @@ class LauncherTest {
     }
   }
 
+  private static void writeJarThatRefersToAll(Path file) throws IOException {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    try (Stream<Path> jars = Files.list(HOME.resolve(LIB))) {
+      List<String> addresses = jars.map(jar -> jar.toUri().toString()).toList();
+      manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, String.join(" ", addresses));
+    }
+    new JarOutputStream(Files.newOutputStream(file), manifest).close();
+  }
+
   /** Adds a jar and empty start-up caches to a checkout, and returns the jar. */
   private Path addCaches(Path home) throws IOException, InterruptedException {
     Path jar = home.resolve(LIB).resolve("toyctl-extra.jar");
@@ -207,7 +220,7 @@ class LauncherTest {
         jar, FileTime.from(Instant.now().minusSeconds(1_000).getEpochSecond(), TimeUnit.SECONDS));
     Path caches = Files.createDirectories(home.resolve(CACHES));
     Files.writeString(caches.resolve("toyctl.aot"), "");
-    Files.copy(HOME.resolve(CACHES).resolve("merged.jar"), caches.resolve("merged.jar"));
+    writeJarThatRefersToAll(caches.resolve("merged.jar"));
     String stat =
         "cd '" + home.resolve(LIB) + "' && LC_ALL=C stat -c '%n %s %Y' -- * > ../aot/jars";
     assertThat(run(temp, Map.of(), "/bin/sh", "-c", stat).exitCode()).isZero();
@@ -226,9 +239,8 @@ class LauncherTest {
     Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
     assertThat(warning(home)).isEmpty();
     assertThat(Files.getLastModifiedTime(jar, LinkOption.NOFOLLOW_LINKS)).isEqualTo(made);
-    Path merged = CACHES.resolve("merged.jar");
-    assertThat(Files.getLastModifiedTime(home.resolve(merged)))
-        .isEqualTo(Files.getLastModifiedTime(HOME.resolve(merged)));
+    assertThat(Files.getLastModifiedTime(home.resolve(CACHES).resolve("merged.jar")))
+        .isEqualTo(FileTime.from(1_000_000_000, TimeUnit.SECONDS));
 
     Path jdk = Files.writeString(home.resolve(CACHES).resolve("release"), "JAVA_VERSION=\"25\"\n");
     assertThat(warning(home)).contains("start-up caches").contains("toyctl build");

@@ -35,8 +35,8 @@ public record Followers(List<FollowerReplicator> replicators, int needed) {
 
   /**
    * Sends new entries at once to as many followers that keep up as are needed, and later to the
-   * others. The highest ids come first, because the follower with the highest id should succeed a
-   * failed leader, and needs the longest log for that. Does not block.
+   * others. The highest ids come first, because the follower with the highest id should take over
+   * from a failed leader, and needs the longest log for that. Does not block.
    */
   public void sendEntries() {
     int missing = needed;

@@ -31,7 +31,7 @@ final class ReplicationSender {
   /** The maximum size of all entries in one request, in bytes. A single entry may be larger. */
   private static final int MAX_REQUEST_BYTES = 1 << 20;
 
-  /** The longest time for which {@link #sendLater} keeps an entry back. */
+  /** The longest time for which {@link #sendLater} delays an entry. */
   private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final ReplicationSource source;
@@ -43,7 +43,7 @@ final class ReplicationSender {
   private final AtomicBoolean sendRequested = new AtomicBoolean();
 
   /** Whether a thread has called {@link #sendLater} since the last call of {@link #sendAll}. */
-  private final AtomicBoolean delayAllowed = new AtomicBoolean();
+  private final AtomicBoolean sendLaterCalled = new AtomicBoolean();
 
   /** Whether the replicator thread calls {@link #sendAll} within the maximum delay. */
   private volatile boolean sendScheduled;
@@ -184,8 +184,9 @@ final class ReplicationSender {
    * The first entry after a pause is sent at once. Does not block.
    */
   void sendLater() {
-    delayAllowed.set(true);
-    if (!sendScheduled) {
+    sendLaterCalled.set(true);
+    // Without a connection, a wake-up would end the pause between two attempts to connect.
+    if (!sendScheduled && connection != null) {
       trySend();
       wakeThread.run();
     }
@@ -217,9 +218,9 @@ final class ReplicationSender {
     lock.lock();
     try {
       sendRequested.set(false);
-      // This must precede the sending. Otherwise, sendLater could rely on a call that has just
-      // missed its entry.
-      sendScheduled = delayAllowed.getAndSet(false);
+      // This must precede the sending. Otherwise, another thread could append an entry after the
+      // sending, see the old value of sendScheduled, and leave its entry to nobody.
+      sendScheduled = sendLaterCalled.getAndSet(false);
       var _ = sendEntries(true);
       long now = System.nanoTime();
       if (isReadRoundDue() || now - lastSent >= heartbeatNanos) {
@@ -316,17 +317,17 @@ final class ReplicationSender {
       AppendEntriesResponse response = RaftMessageCodec.decodeAppendEntriesResponse(frame.body());
       handleResponse(from, response, frame.kind());
       source.applyCommitted();
-      if (!mayWaitForScheduledSending()) {
+      if (!mayDelayEntries()) {
         trySend();
       }
     }
   }
 
   /**
-   * Whether nothing is due except entries that {@link #sendLater} keeps back. If each response made
+   * Whether nothing is due except entries that {@link #sendLater} delays. If each response made
    * this member send them, most requests would contain only one entry.
    */
-  private boolean mayWaitForScheduledSending() {
+  private boolean mayDelayEntries() {
     return sendScheduled
         && allSent
         && !sendRequested.get()

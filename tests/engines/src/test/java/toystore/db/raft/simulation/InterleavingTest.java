@@ -61,6 +61,7 @@ class InterleavingTest {
     SimulationLoader loader = new SimulationLoader(PACKAGES, Map.of(), false);
     for (long seed = 1; seed <= 3; seed++) {
       assertThat(run(loader, SharedHostWorld.class, seed).totals())
+          .containsKey(SharedHostWorld.PAUSE_KEPT)
           .extractingByKey(SharedHostWorld.KEPT_BACK, LONG)
           .isGreaterThan(SharedHostWorld.COMMANDS / 2);
     }

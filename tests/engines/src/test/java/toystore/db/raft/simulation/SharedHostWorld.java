@@ -13,9 +13,13 @@ public final class SharedHostWorld implements LongFunction<Simulation> {
   /** Counts the commands after which the spare follower lacked at least three entries. */
   static final String KEPT_BACK = "kept back";
 
+  /** Says that new entries have not made the leader connect to a dead follower more often. */
+  static final String PAUSE_KEPT = "pause kept";
+
   private static final int SPARE = 1;
   private static final int NEEDED = 2;
   static final int COMMANDS = 20;
+  private static final int STOP_MS = 1_000;
 
   /** The longest delay of an entry, 10 ms, and the time for a request and a sync. */
   private static final int LATE_MS = 14;
@@ -45,6 +49,7 @@ public final class SharedHostWorld implements LongFunction<Simulation> {
     QuietGroup.sleep(LATE_MS);
     spareFollowerGetsEntriesTogether();
     spareFollowerReplacesStoppedOne();
+    entriesCauseNoAttemptsToConnect();
     Simulation.current().end();
   }
 
@@ -61,7 +66,7 @@ public final class SharedHostWorld implements LongFunction<Simulation> {
 
   private void spareFollowerReplacesStoppedOne() {
     submit(PROMPT_MS);
-    Simulation.current().suspend(group.process(NEEDED), TimeUnit.SECONDS.toNanos(1));
+    Simulation.current().suspend(group.process(NEEDED), TimeUnit.MILLISECONDS.toNanos(STOP_MS));
     long slowUntil = Simulation.current().now() + TimeUnit.MILLISECONDS.toNanos(LATE_MS);
     while (Simulation.current().now() < slowUntil) {
       submit(LATE_MS);
@@ -69,6 +74,24 @@ public final class SharedHostWorld implements LongFunction<Simulation> {
     for (int i = 0; i < COMMANDS; i++) {
       submit(PROMPT_MS);
     }
+  }
+
+  private void entriesCauseNoAttemptsToConnect() {
+    QuietGroup.sleep(2 * STOP_MS);
+    Simulation.current().kill(group.process(SPARE));
+    // The leader has then reached its longest pause between two attempts.
+    QuietGroup.sleep(2 * STOP_MS);
+    long before = refusals();
+    for (int i = 0; i < COMMANDS; i++) {
+      submit(PROMPT_MS);
+    }
+    if (refusals() - before <= 1) {
+      Simulation.current().trace(PAUSE_KEPT, 0);
+    }
+  }
+
+  private static long refusals() {
+    return Objects.requireNonNull(Simulation.current().totals().get("refusal"));
   }
 
   private void submit(int limitMs) {

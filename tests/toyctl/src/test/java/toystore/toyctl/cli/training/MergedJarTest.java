@@ -90,6 +90,21 @@ class MergedJarTest {
   }
 
   @Test
+  @DisplayName("The same jars result in the same bytes, with the time that bin/toyctl restores")
+  void mergingIsRepeatable() throws Exception {
+    addJar("a.jar", false, Map.of("a", "a", "b", "b"));
+    Path first = directory.resolve("first.jar");
+    Path second = directory.resolve("second.jar");
+
+    MergedJar.create(lib, first);
+    MergedJar.create(lib, second);
+
+    assertThat(second).hasSameBinaryContentAs(first);
+    assertThat(Files.getLastModifiedTime(second).toInstant().getEpochSecond())
+        .isEqualTo(1_000_000_000);
+  }
+
+  @Test
   @DisplayName("A damaged jar is refused, and the earlier merged jar stays")
   void damagedJarChangesNothing() throws Exception {
     addJar("a.jar", false, Map.of("a", "a"));

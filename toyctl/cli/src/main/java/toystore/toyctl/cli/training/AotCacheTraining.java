@@ -135,10 +135,11 @@ public final class AotCacheTraining {
   private void createCaches() throws IOException, InterruptedException {
     String stamp = caches.stamp();
     Files.createDirectories(caches.directory());
-    if (commandsMain != null && !caches.areCurrent()) {
-      // If this training fails and the earlier jars return, the new merged jar must not count as
-      // theirs.
-      caches.deleteStamp();
+    if (commandsMain != null) {
+      // Delete an outdated stamp first, so that it never describes another merged jar.
+      if (!caches.areCurrent()) {
+        caches.deleteStamp();
+      }
       MergedJar.create(distribution.lib(), caches.mergedJar());
     }
     List<String> names = new ArrayList<>();
@@ -252,7 +253,7 @@ public final class AotCacheTraining {
     command.addAll(Distribution.JVM);
     command.addAll(caches.training().options(CLI_CACHE));
     command.addAll(List.of("-D" + Distribution.HOME + "=" + distribution.home()));
-    command.addAll(List.of("-cp", caches.mergedJar().toString(), commandsMain));
+    command.addAll(List.of("-cp", distribution.classPathWith(caches.training()), commandsMain));
     command.addAll(List.of("--config", settings.toString(), "--data", data.toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
     command.addAll(List.of("up", "--catalog", products.toString()));

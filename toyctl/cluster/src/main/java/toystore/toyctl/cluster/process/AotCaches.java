@@ -31,6 +31,9 @@ import toystore.toyctl.cluster.AtomicFile;
 public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use) {
   private static final String NEW = ".new";
 
+  /** The name of the file that describes a JDK. */
+  private static final String RELEASE = "release";
+
   public AotCaches {
     jars = List.copyOf(jars);
   }
@@ -68,14 +71,25 @@ public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use
     };
   }
 
-  /** Whether the caches and the merged jar were made from the current jars. */
+  /** Whether the caches and the merged jar were made from the current jars, by this JDK. */
   public boolean areCurrent() {
     try {
-      return Files.isReadable(mergedJar) && Files.readString(stampFile(), UTF_8).equals(stamp());
+      return Files.isReadable(mergedJar)
+          && isSameJdk()
+          && Files.readString(stampFile(), UTF_8).equals(stamp());
     } catch (IOException _) {
       // A build might be replacing the jars at this moment. The process starts without a cache.
       return false;
     }
+  }
+
+  private boolean isSameJdk() throws IOException {
+    Path recorded = directory.resolve(RELEASE);
+    return !Files.exists(recorded) || Files.mismatch(recorded, jdkRelease()) < 0;
+  }
+
+  private static Path jdkRelease() {
+    return Path.of(System.getProperty("java.home"), RELEASE);
   }
 
   private Path stampFile() {
@@ -118,15 +132,19 @@ public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use
    * bin/toyctl} detects caches that were made from other jars or with another JDK.
    */
   public void writeStamp(String stamp) throws IOException {
-    Path jdk = Path.of(System.getProperty("java.home"), "release");
+    Path jdk = jdkRelease();
     if (Files.exists(jdk)) {
-      Files.copy(jdk, directory.resolve("release"), StandardCopyOption.REPLACE_EXISTING);
+      Files.copy(jdk, directory.resolve(RELEASE), StandardCopyOption.REPLACE_EXISTING);
     }
     Files.writeString(stampFile(), stamp, UTF_8);
   }
 
-  /** Deletes the stamp, so that no process starts from these caches or from the merged jar. */
+  /**
+   * Deletes the stamp, and the checksums with which {@code bin/toyctl} recognizes copies of the
+   * same jars. No process then starts from these caches or from the merged jar.
+   */
   public void deleteStamp() throws IOException {
+    Files.deleteIfExists(directory.resolve("checksums"));
     Files.deleteIfExists(stampFile());
   }
 

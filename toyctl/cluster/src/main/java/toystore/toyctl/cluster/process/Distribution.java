@@ -66,8 +66,14 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /** The class path of a process that has no engine, and starts with these caches. */
-  String classPathWith(AotCaches caches) {
-    return caches.use() == AotCaches.Use.NEITHER ? classPath : caches.mergedJar().toString();
+  public String classPathWith(AotCaches caches) {
+    return caches.use() != AotCaches.Use.NEITHER && hasOnlyItsJars()
+        ? caches.mergedJar().toString()
+        : classPath;
+  }
+
+  private boolean hasOnlyItsJars() {
+    return classPath.equals(allIn(lib()));
   }
 
   /**
@@ -109,13 +115,12 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
    * class path, because a cache is valid only for the class path with which the cache was made.
    */
   public AotCaches aotCaches() {
-    Path lib = lib();
     Path caches = directory(home).resolve("aot");
     return new AotCaches(
         caches,
         caches.resolve("merged.jar"),
-        List.of(lib),
-        classPath.equals(allIn(lib)) ? AotCaches.Use.START_FROM : AotCaches.Use.NEITHER);
+        List.of(lib()),
+        hasOnlyItsJars() ? AotCaches.Use.START_FROM : AotCaches.Use.NEITHER);
   }
 
   /**

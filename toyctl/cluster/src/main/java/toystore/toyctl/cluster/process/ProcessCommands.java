@@ -89,7 +89,8 @@ final class ProcessCommands {
     // An AOT cache is valid only for the class path of the distribution.
     if (overrides.classes(node).isEmpty()) {
       command.addAll(cacheOptions(node.role()));
-      // Ratis may start from a cache that lacks its classes, and then generates hundreds of them.
+      // Ratis may start from a cache that lacks its classes. The JVM then needs its class file
+      // library for hundreds of lambdas.
       if (caches.use() == AotCaches.Use.START_FROM
           && config.replication().engine() == ReplicationSettings.Engine.BUILTIN) {
         command.addAll(START_ONLY_CODE);

@@ -72,6 +72,24 @@ class AotCachesTest {
   }
 
   @Test
+  @DisplayName("A cache is not used if another JDK has made it")
+  void cacheOfAnotherJdkIsNotUsed() throws IOException {
+    Files.writeString(home.resolve("toyctl/cli/target/dist/aot/release"), "JAVA_VERSION=24");
+    assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("The checksums of earlier jars are deleted together with their stamp")
+  void checksumsAreDeletedWithTheStamp() throws IOException {
+    Path checksums = Files.createFile(home.resolve("toyctl/cli/target/dist/aot/checksums"));
+
+    distribution("").aotCaches().deleteStamp();
+
+    assertThat(checksums).doesNotExist();
+    assertThat(distribution("").aotCaches().areCurrent()).isFalse();
+  }
+
+  @Test
   @DisplayName("A cache is not used if the merged jar is missing")
   void cacheWithoutMergedJarIsNotUsed() throws IOException {
     Files.delete(home.resolve("toyctl/cli/target/dist/aot/merged.jar"));
