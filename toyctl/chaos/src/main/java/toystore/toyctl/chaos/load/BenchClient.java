@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.http.HttpConnection;
@@ -17,26 +14,22 @@ import toystore.client.http.NodeAddress;
 import toystore.client.http.SilentNodePolicy;
 import toystore.protocol.message.NodeReply;
 
-/** One client of a benchmark, with its measurements. The client uses one connection at a time. */
-final class BenchClient implements Runnable {
+/** One client of a benchmark. The client uses one connection at a time. */
+final class BenchClient {
   private static final int CONNECT_MS = 1_000;
   private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** A client sleeps at most this long before it checks again whether it must end early. */
   private static final long LONGEST_SLEEP_NANOS = 100_000_000;
 
-  /** The largest latency, in microseconds, that the histograms can record. */
-  private static final long LONGEST_US = TimeUnit.HOURS.toMicros(1);
+  /** Before a longer pause, a client disconnects, because a front end closes idle connections. */
+  private static final long LONGEST_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final int index;
-  private final Schedule schedule;
   private final URI frontEnd;
   private final List<byte[]> requests;
   private final Duration timeout;
-
-  private final Histogram latency = newHistogram();
-  private final Histogram service = newHistogram();
-  private final Map<String, Long> answers = new TreeMap<>();
+  private final BenchMeasurements measurements;
 
   private @Nullable HttpConnection connection;
 
@@ -73,69 +66,65 @@ final class BenchClient implements Runnable {
    * @param requests the requests that the client sends one after the other, again and again
    * @param timeout the time limit of one request
    */
-  BenchClient(int index, Schedule schedule, URI frontEnd, List<byte[]> requests, Duration timeout) {
+  BenchClient(
+      int index,
+      URI frontEnd,
+      List<byte[]> requests,
+      Duration timeout,
+      BenchMeasurements measurements) {
     this.index = index;
-    this.schedule = schedule;
     this.frontEnd = frontEnd;
     this.requests = List.copyOf(requests);
     this.timeout = timeout;
+    this.measurements = measurements;
   }
 
-  static Histogram newHistogram() {
-    return new Histogram(LONGEST_US, 3);
+  /** Connects before the measurement begins. */
+  void prepare() {
+    try {
+      var _ = connect();
+    } catch (IOException _) {
+      // The first request tries again, and counts as unanswered if it cannot connect either.
+    }
   }
 
-  /** Adds the measurements of this client to the given totals. */
-  void addTo(Histogram allLatency, Histogram allService, Map<String, Long> allAnswers) {
-    allLatency.add(latency);
-    allService.add(service);
-    answers.forEach((answer, count) -> allAnswers.merge(answer, count, Long::sum));
-  }
-
-  @Override
-  public void run() {
+  /** Sends requests until the schedule is over, and then disconnects. */
+  void run(Schedule schedule) {
     try {
       for (long turn = 0; ; turn++) {
         long due = schedule.due(turn, index);
         if (schedule.isOver(due)) {
           return;
         }
-        sleepUntil(due);
+        sleepUntil(due, schedule.endsEarly);
         long sent = System.nanoTime();
         if (schedule.isOver(sent)) {
           return;
         }
         String answer = send(requests.get((int) ((turn + index) % requests.size())));
         long now = System.nanoTime();
-        answers.merge(answer, 1L, Long::sum);
-        latency.recordValue(micros(now - (schedule.rate == null ? sent : due)));
-        service.recordValue(micros(now - sent));
+        measurements.record(answer, now - (schedule.rate == null ? sent : due), now - sent);
       }
     } finally {
       disconnect();
     }
   }
 
-  private static long micros(long nanos) {
-    return Math.clamp(nanos / 1_000, 0, LONGEST_US);
-  }
-
-  private void sleepUntil(long nanoTime) {
-    for (long left = nanoTime - System.nanoTime();
-        left > 0 && !schedule.endsEarly.getAsBoolean();
-        left = nanoTime - System.nanoTime()) {
+  private void sleepUntil(long nanoTime, BooleanSupplier endsEarly) {
+    long left = nanoTime - System.nanoTime();
+    if (left > LONGEST_IDLE_NANOS) {
+      disconnect();
+    }
+    while (left > 0 && !endsEarly.getAsBoolean()) {
       LockSupport.parkNanos(Math.min(left, LONGEST_SLEEP_NANOS));
+      left = nanoTime - System.nanoTime();
     }
   }
 
   /** Sends a request and returns the status of the response, or "no answer". */
   private String send(byte[] request) {
     try {
-      HttpConnection open = connection;
-      if (open == null) {
-        open = new HttpConnection(NodeAddress.of(frontEnd.toString()), CONNECT_MS);
-        connection = open;
-      }
+      HttpConnection open = connect();
       NodeReply reply = open.exchange(request, Deadline.in(timeout), SilentNodePolicy.NONE);
       if (!open.reusable()) {
         disconnect();
@@ -146,6 +135,13 @@ final class BenchClient implements Runnable {
       LockSupport.parkNanos(RECONNECT_NANOS);
       return "no answer";
     }
+  }
+
+  private HttpConnection connect() throws IOException {
+    if (connection == null) {
+      connection = new HttpConnection(NodeAddress.of(frontEnd.toString()), CONNECT_MS);
+    }
+    return connection;
   }
 
   private void disconnect() {

@@ -5,10 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,48 +51,66 @@ public final class BenchRun {
   }
 
   /**
-   * Runs all clients for the given time, or until the condition is true, and combines their
-   * measurements.
+   * Runs all clients for the given time, or until the condition is true. The time begins when each
+   * client has tried to connect. Otherwise, the start of the clients would delay the first
+   * requests, and would count as latency of the store.
    */
   public BenchReport run(Duration duration, BooleanSupplier endsEarly) throws InterruptedException {
-    long begin = System.nanoTime();
-    BenchClient.Schedule schedule =
-        new BenchClient.Schedule(begin, begin + duration.toNanos(), clients, rate, endsEarly);
-    List<BenchClient> all = new ArrayList<>(clients);
+    BenchMeasurements measurements = new BenchMeasurements();
+    CountDownLatch prepared = new CountDownLatch(clients);
+    CompletableFuture<BenchClient.Schedule> schedule = new CompletableFuture<>();
     List<Thread> threads = new ArrayList<>(clients);
-    for (int i = 0; i < clients; i++) {
-      BenchClient client = client(i, schedule);
-      all.add(client);
-      threads.add(Thread.ofPlatform().daemon().name("bench-" + i).start(client));
+    long begin;
+    try {
+      for (int i = 0; i < clients; i++) {
+        threads.add(start(i, measurements, prepared, schedule));
+      }
+      prepared.await();
+    } finally {
+      // Even after an interrupt, the clients must not wait for their schedule forever.
+      begin = System.nanoTime();
+      schedule.complete(
+          new BenchClient.Schedule(begin, begin + duration.toNanos(), clients, rate, endsEarly));
     }
     for (Thread thread : threads) {
       thread.join();
     }
     double seconds = (System.nanoTime() - begin) / 1e9;
-    return report(all, Math.min(seconds, duration.toNanos() / 1e9), seconds);
+    return report(measurements, Math.min(seconds, duration.toNanos() / 1e9), seconds);
   }
 
-  private BenchClient client(int index, BenchClient.Schedule schedule) {
+  private Thread start(
+      int index,
+      BenchMeasurements measurements,
+      CountDownLatch prepared,
+      CompletableFuture<BenchClient.Schedule> schedule) {
     URI frontEnd = frontEnds.get(index % frontEnds.size());
     List<byte[]> requests =
         products.stream().map(product -> request.bytes(frontEnd, product)).toList();
-    return new BenchClient(index, schedule, frontEnd, requests, timeout);
+    BenchClient client = new BenchClient(index, frontEnd, requests, timeout, measurements);
+    Runnable work =
+        () -> {
+          try {
+            client.prepare();
+          } finally {
+            prepared.countDown();
+          }
+          client.run(schedule.join());
+        };
+    return Thread.ofPlatform().daemon().name("bench-" + index).start(work);
   }
 
-  private BenchReport report(List<BenchClient> all, double loadSeconds, double seconds) {
-    Histogram latency = BenchClient.newHistogram();
-    Histogram service = BenchClient.newHistogram();
-    Map<String, Long> answers = new TreeMap<>();
-    all.forEach(client -> client.addTo(latency, service, answers));
-    long due = rate == null ? latency.getTotalCount() : Math.round(rate * loadSeconds);
+  private BenchReport report(BenchMeasurements measurements, double loadSeconds, double seconds) {
+    BenchReport.Latency latency = measurements.latency();
+    long due = rate == null ? latency.count() : Math.round(rate * loadSeconds);
     return new BenchReport(
         request.name().toLowerCase(Locale.ROOT),
         clients,
         rate,
         seconds,
-        answers,
-        Math.max(0, due - latency.getTotalCount()),
-        BenchReport.Latency.of(latency),
-        BenchReport.Latency.of(service));
+        measurements.answers(),
+        Math.max(0, due - latency.count()),
+        latency,
+        measurements.service());
   }
 }
