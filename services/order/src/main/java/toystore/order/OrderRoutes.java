@@ -97,10 +97,6 @@ final class OrderRoutes {
   private OrdersSince.Page ordersSince(OrdersSince since) throws Exception {
     replica.readGuard().awaitAllCommitted(timeout);
     long count = log.head().orders();
-    if (since.from() >= count) {
-      // A catalog asks this at each start. The first read from H2 would delay its first purchase.
-      return new OrdersSince.Page(List.of(), count);
-    }
     List<OrdersSince.Sale> sales =
         listings.run(
             () ->

@@ -120,6 +120,10 @@ public final class OrderLookup {
    * orders can be missing at the beginning; {@link #requireKept} tells this afterwards.
    */
   public List<OrderRow> after(long number, int limit) {
+    if (number >= orders.getAsLong() - 1) {
+      // A catalog asks this at each start. The first read from H2 would delay its first purchase.
+      return List.of();
+    }
     List<OrderRow> newest = unwritten.after(number);
     return merged(database.read(c -> OrderTables.after(c, number, limit)), newest, number, limit);
   }

@@ -210,6 +210,19 @@ class OrderLogTest {
         .containsExactly(0L, 1L, 2L, 3L);
   }
 
+  @Test
+  @DisplayName("A search for orders after the newest one does not read the file")
+  void searchAfterNewestOrderReadsNoFile() {
+    var _ = orders().place(fresh(), fresh());
+    orders().write();
+    orders().execute("DROP TABLE orders");
+    OrderLookup lookup = orders().log.lookup();
+
+    assertThat(lookup.after(1, 100)).isEmpty();
+    assertThat(lookup.after(Long.MAX_VALUE, 100)).isEmpty();
+    assertThatThrownBy(() -> lookup.after(0, 100)).isInstanceOf(StorageException.class);
+  }
+
   @ParameterizedTest(name = "written first: {0}")
   @ValueSource(booleans = {false, true})
   @DisplayName("An order id becomes only one order, even if its entries refer to different holds")
