@@ -161,15 +161,6 @@ class CatalogServiceTest {
 
   private final class Events implements LogListener {
     @Override
-    public void leadershipStarted(long term) {}
-
-    @Override
-    public void leadershipEnded() {}
-
-    @Override
-    public void leaderChanged(String leader, long term) {}
-
-    @Override
     public void fatal(String what, @Nullable Throwable cause) {
       fatal.add(what + ": " + cause);
     }

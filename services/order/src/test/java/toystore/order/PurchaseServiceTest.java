@@ -113,15 +113,6 @@ class PurchaseServiceTest {
     final List<String> fatal = new CopyOnWriteArrayList<>();
 
     @Override
-    public void leadershipStarted(long term) {}
-
-    @Override
-    public void leadershipEnded() {}
-
-    @Override
-    public void leaderChanged(String leader, long term) {}
-
-    @Override
     public void fatal(String what, @Nullable Throwable cause) {
       fatal.add(what + ": " + cause);
     }

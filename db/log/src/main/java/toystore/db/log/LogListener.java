@@ -4,24 +4,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the events of one member of a replicated log. The log calls these methods on its own
- * threads, so an implementation must not block.
+ * threads, so an implementation must not block. Only {@link #fatal} needs an implementation.
  */
 public interface LogListener {
   /**
    * This member has become the leader in a term, and has applied every entry that earlier leaders
    * committed.
    */
-  void leadershipStarted(long term);
+  default void leadershipStarted(long term) {}
 
   /** This member is no longer the leader. */
-  void leadershipEnded();
+  default void leadershipEnded() {}
 
   /**
    * This member has learned which member is the leader in a term.
    *
    * @param leader the name of the leader, which can be this member itself
    */
-  void leaderChanged(String leader, long term);
+  default void leaderChanged(String leader, long term) {}
 
   /**
    * The log has synced its file.

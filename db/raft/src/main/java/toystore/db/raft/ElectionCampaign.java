@@ -18,6 +18,14 @@ import toystore.db.raft.transport.RaftClient;
 
 /** Runs the elections in which this member is the candidate, one at a time. */
 final class ElectionCampaign {
+  /** When the member may request pre-votes again. */
+  enum NextAttempt {
+    /** Soon, because the other members did not listen yet. */
+    SOON,
+
+    AFTER_ELECTION_TIMEOUT
+  }
+
   private final MemberState member;
   private final Raft raft;
   private final RaftClient client;
@@ -44,11 +52,10 @@ final class ElectionCampaign {
    * Requests pre-votes, and runs an election only if a majority grants them. A hopeless election
    * would raise the term unnecessarily.
    *
-   * @param othersMayBeStarting whether the other members may not listen yet. If none of them
-   *     responds, the election timeout then does not restart
-   * @return whether the election timeout has not restarted for this reason
+   * @param othersMayBeStarting whether the other members may not listen yet
+   * @return {@link NextAttempt#SOON} if the others may be starting and none of them has responded
    */
-  synchronized boolean runWithPreVote(boolean othersMayBeStarting) {
+  synchronized NextAttempt runWithPreVote(boolean othersMayBeStarting) {
     RequestVote preVote =
         member.read(
             () -> {
@@ -57,17 +64,17 @@ final class ElectionCampaign {
             });
     if (!member.read(raft::mayLead)) {
       finish(preVote, List.of(), false);
-      return false;
+      return NextAttempt.AFTER_ELECTION_TIMEOUT;
     }
     List<RequestVoteResponse> responses = requestVotes(preVote);
     if (isMajority(responses)) {
       run(preVote.term() - 1, false);
     } else if (othersMayBeStarting && responses.isEmpty()) {
-      return true;
+      return NextAttempt.SOON;
     } else {
       finish(preVote, responses, false);
     }
-    return false;
+    return NextAttempt.AFTER_ELECTION_TIMEOUT;
   }
 
   /**

@@ -66,8 +66,7 @@ final class ElectionTimer implements Closeable {
         long waitNanos = check(processStoodStill);
         if (waitNanos <= 0) {
           boolean othersMayBeStarting = System.nanoTime() - startNanos < START_NANOS;
-          boolean mustRepeat = campaign.runWithPreVote(othersMayBeStarting);
-          if (mustRepeat) {
+          if (campaign.runWithPreVote(othersMayBeStarting) == ElectionCampaign.NextAttempt.SOON) {
             LockSupport.parkNanos(START_RETRY_NANOS);
           }
           expected = System.nanoTime();

@@ -156,15 +156,6 @@ public class ReplicatedLogBenchmark extends BenchmarkSettings {
 
   private static final class NoListener implements LogListener {
     @Override
-    public void leadershipStarted(long term) {}
-
-    @Override
-    public void leadershipEnded() {}
-
-    @Override
-    public void leaderChanged(String leader, long term) {}
-
-    @Override
     public void fatal(String message, @Nullable Throwable cause) {
       throw new UncheckedIOException(new IOException(message, cause));
     }

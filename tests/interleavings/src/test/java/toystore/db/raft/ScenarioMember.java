@@ -128,12 +128,6 @@ final class ScenarioMember implements ReplicatedState, LogListener {
   }
 
   @Override
-  public void leadershipEnded() {}
-
-  @Override
-  public void leaderChanged(String leader, long term) {}
-
-  @Override
   public void fatal(String message, @Nullable Throwable cause) {
     throw new AssertionError(message + ": " + cause, cause);
   }

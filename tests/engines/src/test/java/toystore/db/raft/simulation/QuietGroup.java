@@ -40,15 +40,6 @@ final class QuietGroup {
 
   private static final class Listener implements LogListener {
     @Override
-    public void leadershipStarted(long term) {}
-
-    @Override
-    public void leadershipEnded() {}
-
-    @Override
-    public void leaderChanged(String leader, long term) {}
-
-    @Override
     public void fatal(String message, @Nullable Throwable cause) {
       Simulation.current().fail(new AssertionError(message, cause));
     }

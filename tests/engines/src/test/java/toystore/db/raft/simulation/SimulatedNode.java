@@ -142,12 +142,6 @@ final class SimulatedNode {
     }
 
     @Override
-    public void leadershipEnded() {}
-
-    @Override
-    public void leaderChanged(String leader, long term) {}
-
-    @Override
     public void fatal(String message, @Nullable Throwable cause) {
       halt(listening, message, cause);
     }
