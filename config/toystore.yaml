@@ -113,8 +113,9 @@ storage:
   # The largest number of rows that are applied but not yet in H2. When this number is reached, the
   # replica applies no further log entries until H2 has written some rows.
   max-pending-rows: 20000
-  # The size of the H2 page cache, which is part of the heap.
-  cache-kb: 2048
+  # The size of the H2 page cache, which is part of the heap. Under load, it contains the pages that
+  # H2 has just written, so a larger cache makes garbage collections longer.
+  cache-kb: 1024
   # The number of connections with which a node reads from H2.
   read-connections: 4
   # When an order replica starts, it verifies only the newest rows against the running hash. After
