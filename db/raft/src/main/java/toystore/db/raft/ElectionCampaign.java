@@ -20,7 +20,7 @@ import toystore.db.raft.transport.RaftClient;
 final class ElectionCampaign {
   /** When the member may request pre-votes again. */
   enum NextAttempt {
-    /** Soon, because the other members did not listen yet. */
+    /** The other members may not be listening yet, so the election timeout has not restarted. */
     SOON,
 
     AFTER_ELECTION_TIMEOUT

@@ -121,7 +121,7 @@ public final class OrderLookup {
    */
   public List<OrderRow> after(long number, int limit) {
     if (number >= orders.getAsLong() - 1) {
-      // A catalog asks this at each start. The first read from H2 would delay its first purchase.
+      // No newer order exists. A starting catalog waits for this answer, and a first read is slow.
       return List.of();
     }
     List<OrderRow> newest = unwritten.after(number);

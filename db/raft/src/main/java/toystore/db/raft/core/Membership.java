@@ -54,7 +54,7 @@ final class Membership {
     }
     this.current = withKnownAddresses(history.latest());
     this.includesSelf = current.contains(self.name());
-    // This compares the lists because the first call of a record's equals would slow down a start.
+    // Compares the lists, not the histories, whose generated equals is slow at its first call.
     if (!history.lists().equals(recorded.lists())) {
       log.recordMembers(history);
     }

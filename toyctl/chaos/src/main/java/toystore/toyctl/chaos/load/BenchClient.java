@@ -22,8 +22,8 @@ final class BenchClient {
   /** A client sleeps at most this long before it checks again whether it must end early. */
   private static final long LONGEST_SLEEP_NANOS = 100_000_000;
 
-  /** Before a longer pause, a client disconnects, because a front end closes idle connections. */
-  private static final long LONGEST_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  /** A client disconnects if it must pause longer than this. Front ends close idle connections. */
+  private static final long LONGEST_IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final int index;
   private final URI frontEnd;

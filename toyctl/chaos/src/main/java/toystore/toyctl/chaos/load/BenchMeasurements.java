@@ -25,7 +25,7 @@ final class BenchMeasurements {
    * Records one request.
    *
    * @param answer the status of the response, or "no answer"
-   * @param latencyNanos the time since the request was due
+   * @param latencyNanos the time since the request was due; in a closed loop, since it was sent
    * @param serviceNanos the time since the request was sent
    */
   void record(String answer, long latencyNanos, long serviceNanos) {

@@ -25,11 +25,13 @@ import org.junit.jupiter.api.Timeout;
 /** Tests that a benchmark does not blame the store for what its own clients do. */
 @Timeout(60)
 class BenchRunTest {
+  private static final int BACKLOG = 10;
   private static final int LIMIT_MS = 20_000;
   private static final byte[] OK =
       "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(ISO_8859_1);
 
-  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final ServerSocket server =
+      new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
 
   BenchRunTest() throws IOException {
     server.setSoTimeout(LIMIT_MS);
@@ -70,6 +72,24 @@ class BenchRunTest {
     }
 
     assertThat(report.get().answers()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("The schedule begins only when the slowest client has tried to connect")
+  void scheduleWaitsForAllClients() throws Exception {
+    // Nobody accepts connections. Those that exceed the backlog therefore time out after a second.
+    long before = System.nanoTime();
+    CompletableFuture<Long> firstLookAtSchedule = new CompletableFuture<>();
+    BooleanSupplier endsAtOnce =
+        () -> {
+          firstLookAtSchedule.complete(System.nanoTime());
+          return true;
+        };
+
+    var _ = start(4 * BACKLOG, 100, Duration.ofHours(1), endsAtOnce).get();
+
+    assertThat(Duration.ofNanos(firstLookAtSchedule.get() - before))
+        .isGreaterThan(Duration.ofMillis(900));
   }
 
   @Test

@@ -263,7 +263,7 @@ public final class ClusterFile {
       checkMembers(data, found, config);
       settings = settings.withChangedMembers();
     }
-    // The check for null spares a new store the first call of a record's equals, which is slow.
+    // A new store skips equals, because the generated equals of a record is slow at its first call.
     if (found == null || !settings.equals(found)) {
       AtomicFile.replace(RecordedSettings.file(data), Json.toJson(settings));
     }
