@@ -74,7 +74,8 @@ final class LeaderMetrics implements LeaderObserver {
       failoverGap.record(waited.toNanos());
     }
     reachedBefore = true;
-    LOG.log(
-        Level.INFO, "the first purchase that {0} answered took {1} ms", leader, waited.toMillis());
+    // A number as a parameter would delay this purchase, because the JDK would load the locale.
+    String millis = Long.toString(waited.toMillis());
+    LOG.log(Level.INFO, "the first purchase that {0} answered took {1} ms", leader, millis);
   }
 }

@@ -1,18 +1,43 @@
 package toystore.node;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
-import java.util.logging.SimpleFormatter;
 
 /**
- * Formats log entries so that no text in a message looks like an entry of its own. Only the first
- * line of an entry begins at the left margin. Characters that control a terminal are replaced.
+ * Formats a log entry as its local time, level, logger and message, for example {@code 2026-12-24
+ * 10:00:00.000 INFO toystore.node.Node order-1 started}. The stack trace of an exception follows.
+ *
+ * <p>No text in a message looks like an entry of its own: only the first line of an entry begins at
+ * the left margin. Characters that control a terminal are replaced.
  */
-public final class LogEntryFormatter extends SimpleFormatter {
+final class LogEntryFormatter extends Formatter {
+  /** {@code toyctl logs} reads the time in this form. */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
+
   private static final String CONTINUATION = "  ";
 
   @Override
   public String format(LogRecord entry) {
-    return withoutForgedLines(super.format(entry));
+    StringWriter text = new StringWriter();
+    text.write(
+        String.join(
+            " ",
+            TIME.format(LocalDateTime.ofInstant(entry.getInstant(), ZoneId.systemDefault())),
+            entry.getLevel().getName(),
+            entry.getLoggerName(),
+            formatMessage(entry)));
+    text.write('\n');
+    if (entry.getThrown() != null) {
+      entry.getThrown().printStackTrace(new PrintWriter(text));
+    }
+    return withoutForgedLines(text.toString());
   }
 
   private static String withoutForgedLines(String entry) {

@@ -18,7 +18,7 @@ import toystore.protocol.codec.JsonWritable;
  * @param text the whole line
  */
 public record LogLine(String node, LocalDateTime time, String text) implements JsonWritable {
-  /** The time at the beginning of a line, as config/logging.properties defines it. */
+  /** The time at the beginning of a line, as nodes write it. */
   public static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 

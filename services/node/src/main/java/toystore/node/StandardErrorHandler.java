@@ -1,0 +1,40 @@
+package toystore.node;
+
+import java.nio.charset.StandardCharsets;
+import java.util.logging.ErrorManager;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+
+/**
+ * Writes the log of a node to standard error. {@code config/logging.properties} names this class.
+ * The handlers of the JDK would delay each start, because they load the data of the locale.
+ */
+public final class StandardErrorHandler extends Handler {
+  private final LogEntryFormatter formatter = new LogEntryFormatter();
+
+  @Override
+  public void publish(LogRecord entry) {
+    if (!isLoggable(entry)) {
+      return;
+    }
+    try {
+      // toyctl reads logs as UTF-8, whatever the locale of the node is.
+      System.err.writeBytes(formatter.format(entry).getBytes(StandardCharsets.UTF_8));
+      flush();
+    } catch (RuntimeException e) {
+      // The code that logs must continue, for example if the text of an exception cannot be read.
+      reportError(null, e, ErrorManager.FORMAT_FAILURE);
+    }
+  }
+
+  @Override
+  public void flush() {
+    System.err.flush();
+  }
+
+  /** Leaves standard error open, because the JVM also writes to it. */
+  @Override
+  public void close() {
+    flush();
+  }
+}
