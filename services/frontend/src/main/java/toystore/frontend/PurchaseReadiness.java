@@ -40,13 +40,14 @@ final class PurchaseReadiness implements AutoCloseable {
       LOG.log(Level.WARNING, "could not search for the leaders", e);
     }
     if (found != ready) {
+      // toyctl requests the status when the log grows, so the status must change first.
+      ready = found;
       LOG.log(
           Level.INFO,
           found
               ? "ready: the catalog leader and the order leader answer"
               : "not ready: the catalog leader or the order leader does not answer");
     }
-    ready = found;
     if (!timer.isShutdown()) {
       timer.schedule(
           this::check, found ? INTERVAL_MS : INTERVAL_UNTIL_READY_MS, TimeUnit.MILLISECONDS);

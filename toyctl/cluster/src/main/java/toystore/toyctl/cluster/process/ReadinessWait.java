@@ -25,7 +25,7 @@ import toystore.toyctl.cluster.nodes.WaitReason;
 final class ReadinessWait {
   private static final Duration POLL = Duration.ofMillis(30);
 
-  /** The poll interval for nodes other than front ends, while some front end is not ready. */
+  /** The poll interval while nothing suggests that a node has become ready. */
   private static final Duration SLOW_POLL = Duration.ofMillis(300);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -54,7 +54,8 @@ final class ReadinessWait {
    * started processes. If the deadline passes, the started processes continue to run.
    *
    * <p>A front end becomes ready only after the other nodes are ready. Therefore this method polls
-   * the other nodes rarely until all front ends are ready. Frequent polls would take much of the
+   * the other nodes rarely until all front ends are ready. It also polls a started front end
+   * rarely, but at once when the log of this front end grows. Frequent polls would take much of the
    * CPU time that the nodes need to start.
    *
    * @param started the processes that this program has started; all other nodes were already
@@ -124,6 +125,7 @@ final class ReadinessWait {
     boolean frontEnd = node.role() == Role.FRONTEND;
     ProbeResult last = new ProbeResult.Refused();
     while (true) {
+      long logSize = process == null ? 0 : process.logSize();
       if (NodePorts.listens(config, node, deadline.atMost(PROBE_TIMEOUT))) {
         ProbeResult next = client.probe(node, deadline.atMost(PROBE_TIMEOUT));
         // If the deadline cuts a request short, the result says nothing about the node.
@@ -139,7 +141,9 @@ final class ReadinessWait {
       if (othersMayBeDown && last instanceof ProbeResult.Answered answer) {
         monitor.check(node, answer.status());
       }
-      if (frontEnd || frontEnds.getCount() == 0) {
+      if (frontEnd && process != null) {
+        process.awaitLogChange(logSize, Deadline.in(deadline.atMost(SLOW_POLL)));
+      } else if (frontEnd || frontEnds.getCount() == 0) {
         deadline.pause(POLL);
       } else {
         // This wait is short, so that the next poll soon notices if a process has ended.
