@@ -103,6 +103,8 @@ class NodeLauncherTest {
   @Test
   @DisplayName("The AOT cache of a role is used if it exists")
   void aotCacheIsUsedIfItExists() throws IOException {
+    Path commands = Files.createDirectories(home.resolve("config")).resolve("start-only-code.txt");
+    Files.writeString(commands, "");
     assertThat(launcher().command(config.node("order-2"), null))
         .noneMatch(word -> word.startsWith("-XX:AOT"));
 
@@ -114,7 +116,8 @@ class NodeLauncherTest {
 
     assertThat(launcher().command(config.node("order-2"), null))
         .contains("-XX:AOTCache=" + cache)
-        .containsSequence("-cp", merged.toString());
+        .containsSequence("-cp", merged.toString())
+        .contains("-XX:CompileCommandFile=" + commands);
     assertThat(launcher().command(config.node("catalog"), null))
         .noneMatch(word -> word.startsWith("-XX:AOT"));
   }

@@ -18,16 +18,6 @@ import toystore.toyctl.cluster.datadir.NodeLog;
 
 /** Builds the command lines that start nodes and the supervisor. */
 final class ProcessCommands {
-  /**
-   * A node that finds its classes in its AOT cache needs these packages only at its start. It would
-   * take longer to compile their methods than to interpret them (decision 23).
-   */
-  private static final List<String> START_ONLY_CODE =
-      List.of(
-          "-XX:CompileCommand=quiet",
-          "-XX:CompileCommand=exclude,jdk.internal.classfile.*::*",
-          "-XX:CompileCommand=exclude,org.yaml.*::*");
-
   private final Distribution distribution;
   private final StoreConfig config;
   private final NodeOverrides overrides;
@@ -92,8 +82,9 @@ final class ProcessCommands {
       // Ratis may start from a cache that lacks its classes. The JVM then needs its class file
       // library for hundreds of lambdas.
       if (caches.use() == AotCaches.Use.START_FROM
-          && config.replication().engine() == ReplicationSettings.Engine.BUILTIN) {
-        command.addAll(START_ONLY_CODE);
+          && config.replication().engine() == ReplicationSettings.Engine.BUILTIN
+          && Files.isRegularFile(distribution.startOnlyCode())) {
+        command.add("-XX:CompileCommandFile=" + distribution.startOnlyCode());
       }
     }
     command.add("--enable-native-access=ALL-UNNAMED");
