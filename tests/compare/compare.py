@@ -58,9 +58,9 @@ class Plan:
 
     only: tuple = PHASES
     peers: tuple = ("etcd", "postgres", "nginx")
-    starts: int = 5
-    rounds: int = 3
-    seconds: int = 8
+    starts: int = 10
+    rounds: int = 10
+    seconds: int = 5
     warm_up: int = 20
     kills: int = 10
     purchases: int = 0
@@ -97,9 +97,9 @@ def parse_arguments():
                              "installed; this only shows that the script works")
     parser.add_argument("--only", type=names(PHASES), metavar="PHASES", help=f"default {','.join(PHASES)}")
     parser.add_argument("--peers", type=names(PEERS), help="default etcd,postgres,nginx; also ratis and standard")
-    parser.add_argument("--starts", type=positive, help="cold starts of each system; default 5")
-    parser.add_argument("--rounds", type=positive, help="rounds of warm measurements; default 3")
-    parser.add_argument("--seconds", type=positive, help="length of one warm measurement; default 8")
+    parser.add_argument("--starts", type=positive, help="cold starts of each system; default 10")
+    parser.add_argument("--rounds", type=positive, help="rounds of warm measurements; default 10")
+    parser.add_argument("--seconds", type=positive, help="length of one warm measurement; default 5")
     parser.add_argument("--warm-up", type=positive, metavar="SECONDS",
                         help="length of the purchases before the warm measurements; reads follow for half of this "
                              "time; default 20")
