@@ -121,7 +121,7 @@ public final class OrderLookup {
    */
   public List<OrderRow> after(long number, int limit) {
     if (number >= orders.getAsLong() - 1) {
-      // No newer order exists. A starting catalog waits for this answer, and a first read is slow.
+      // No newer order exists. A starting catalog waits for this, and H2's first query is slow.
       return List.of();
     }
     List<OrderRow> newest = unwritten.after(number);

@@ -96,6 +96,9 @@ final class BenchClient {
         if (schedule.isOver(due)) {
           return;
         }
+        if (due - System.nanoTime() > LONGEST_IDLE_NANOS) {
+          disconnect();
+        }
         sleepUntil(due, schedule.endsEarly);
         long sent = System.nanoTime();
         if (schedule.isOver(sent)) {
@@ -110,11 +113,8 @@ final class BenchClient {
     }
   }
 
-  private void sleepUntil(long nanoTime, BooleanSupplier endsEarly) {
+  private static void sleepUntil(long nanoTime, BooleanSupplier endsEarly) {
     long left = nanoTime - System.nanoTime();
-    if (left > LONGEST_IDLE_NANOS) {
-      disconnect();
-    }
     while (left > 0 && !endsEarly.getAsBoolean()) {
       LockSupport.parkNanos(Math.min(left, LONGEST_SLEEP_NANOS));
       left = nanoTime - System.nanoTime();
