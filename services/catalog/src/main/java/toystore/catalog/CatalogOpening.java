@@ -216,7 +216,8 @@ final class CatalogOpening implements LeadershipListener {
       end = position;
     }
     if (end == 0) {
-      LOG.log(Level.INFO, "imported {0} products", products.size());
+      // The JDK would load locale data to format a number, which would delay the start.
+      LOG.log(Level.INFO, "imported {0} products", Integer.toString(products.size()));
     }
   }
 

@@ -74,7 +74,7 @@ final class LeaderMetrics implements LeaderObserver {
       failoverGap.record(waited.toNanos());
     }
     reachedBefore = true;
-    // A number as a parameter would delay this purchase, because the JDK would load the locale.
+    // The JDK would load locale data to format a number, which would delay this purchase.
     String millis = Long.toString(waited.toMillis());
     LOG.log(Level.INFO, "the first purchase that {0} answered took {1} ms", leader, millis);
   }

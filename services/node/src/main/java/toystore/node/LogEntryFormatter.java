@@ -16,7 +16,7 @@ import java.util.logging.LogRecord;
  * <p>No text in a message looks like an entry of its own: only the first line of an entry begins at
  * the left margin. Characters that control a terminal are replaced.
  */
-final class LogEntryFormatter extends Formatter {
+public final class LogEntryFormatter extends Formatter {
   /** {@code toyctl logs} reads the time in this form. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);

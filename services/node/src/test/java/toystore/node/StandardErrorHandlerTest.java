@@ -33,7 +33,7 @@ class StandardErrorHandlerTest {
   }
 
   @Test
-  @DisplayName("An entry has its time, level, logger and message, in UTF-8 in every locale")
+  @DisplayName("An entry is UTF-8 text with its time, level, logger and message")
   void entryIsOneLineOfUtf8() {
     LogRecord entry = new LogRecord(Level.INFO, "{0} is sold out");
     entry.setParameters(new Object[] {"Bär"});

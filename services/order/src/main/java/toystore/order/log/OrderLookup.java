@@ -121,7 +121,8 @@ public final class OrderLookup {
    */
   public List<OrderRow> after(long number, int limit) {
     if (number >= orders.getAsLong() - 1) {
-      // No newer order exists. A starting catalog waits for this, and H2's first query is slow.
+      // No newer order exists. A starting catalog waits for this answer, and the first query of H2
+      // would be slow.
       return List.of();
     }
     List<OrderRow> newest = unwritten.after(number);

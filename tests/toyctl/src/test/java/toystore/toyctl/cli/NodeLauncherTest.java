@@ -106,7 +106,7 @@ class NodeLauncherTest {
     Path commands = Files.createDirectories(home.resolve("config")).resolve("start-only-code.txt");
     Files.writeString(commands, "");
     assertThat(launcher().command(config.node("order-2"), null))
-        .noneMatch(word -> word.startsWith("-XX:AOT"));
+        .noneMatch(word -> word.startsWith("-XX:AOT") || word.startsWith("-XX:CompileCommand"));
 
     Path lib = Files.createDirectories(home.resolve("toyctl/cli/target/dist/lib"));
     Path caches = Files.createDirectories(home.resolve("toyctl/cli/target/dist/aot"));
@@ -120,6 +120,11 @@ class NodeLauncherTest {
         .contains("-XX:CompileCommandFile=" + commands);
     assertThat(launcher().command(config.node("catalog"), null))
         .noneMatch(word -> word.startsWith("-XX:AOT"));
+
+    Files.delete(commands);
+
+    assertThat(launcher().command(config.node("order-2"), null))
+        .noneMatch(word -> word.startsWith("-XX:CompileCommand"));
   }
 
   @Test

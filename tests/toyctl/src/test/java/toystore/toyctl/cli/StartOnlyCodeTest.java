@@ -10,7 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Checks the compiler commands of nodes. A wrong command would only make each start slower. */
+/**
+ * Checks the compiler commands of nodes. A malformed command stops the JVM, and the JVM ignores a
+ * command for a class that does not exist.
+ */
 class StartOnlyCodeTest {
   private static final Path FILE = Path.of("..", "..", "config", "start-only-code.txt");
 

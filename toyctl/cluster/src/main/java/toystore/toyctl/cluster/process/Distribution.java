@@ -154,7 +154,7 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return home.resolve("config").resolve("catalog.csv");
   }
 
-  /** The file that tells a JVM not to compile code that a node needs only at its start. */
+  /** The file that tells a JVM to compile less of the code that a node needs only at its start. */
   Path startOnlyCode() {
     return home.resolve("config").resolve("start-only-code.txt");
   }

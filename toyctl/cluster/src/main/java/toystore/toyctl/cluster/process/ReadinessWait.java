@@ -54,9 +54,9 @@ final class ReadinessWait {
    * started processes. If the deadline passes, the started processes continue to run.
    *
    * <p>A front end becomes ready only after the other nodes are ready. Therefore this method polls
-   * the other nodes rarely until all front ends are ready. It also polls a started front end
-   * rarely, but at once when the log of this front end grows. Frequent polls would take much of the
-   * CPU time that the nodes need to start.
+   * the other nodes rarely until all front ends are ready. If this program has started a front end,
+   * it polls this front end whenever its log grows, and otherwise rarely. Frequent polls would take
+   * much of the CPU time that the nodes need to start.
    *
    * @param started the processes that this program has started; all other nodes were already
    *     running
