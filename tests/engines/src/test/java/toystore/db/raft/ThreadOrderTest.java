@@ -56,6 +56,7 @@ class ThreadOrderTest {
   private static final class Commands implements ReplicatedState {
     private final List<Byte> applied = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch mayApply = new CountDownLatch(0);
+    private volatile boolean applyWasCalled;
 
     @Override
     public LogPosition recoveredPosition() {
@@ -69,6 +70,7 @@ class ThreadOrderTest {
 
     @Override
     public Object apply(LogPosition position, byte[] command) {
+      applyWasCalled = true;
       awaitLatch(mayApply);
       applied.add(command[0]);
       return position;
@@ -172,18 +174,32 @@ class ThreadOrderTest {
     CountDownLatch mayApply = new CountDownLatch(1);
     CountDownLatch closed = new CountDownLatch(1);
     commands.mayApply = mayApply;
-    var _ = leader.submit(new byte[] {1});
-    // The thread that applies the first command runs this action, and so cannot apply the second.
-    var _ = leader.barrier().thenRun(() -> awaitLatch(closed));
-    var _ = leader.submit(new byte[] {2});
-    Thread closer = Thread.ofPlatform().start(() -> close(leader));
-    await().until(() -> waitsInApplier(closer));
+    Thread closer = Thread.ofPlatform().unstarted(() -> close(leader));
+    try {
+      var _ = leader.submit(new byte[] {1});
+      await().until(() -> commands.applyWasCalled);
+      // The thread that applies the first command stays in this action, and so cannot apply the
+      // second. The closer can reach the action first, and must then not wait for itself.
+      var _ = leader.barrier().thenRun(() -> awaitLatchUnlessIn(closer, closed));
+      var _ = leader.submit(new byte[] {2});
+      closer.start();
+      await().until(() -> waitsInApplier(closer));
 
-    mayApply.countDown();
-    closer.join();
+      mayApply.countDown();
+      closer.join();
 
-    assertThat(commands.applied).containsExactly((byte) 1, (byte) 2);
-    closed.countDown();
+      assertThat(commands.applied).containsExactly((byte) 1, (byte) 2);
+    } finally {
+      // Otherwise, the member could not be closed after a failure.
+      mayApply.countDown();
+      closed.countDown();
+    }
+  }
+
+  private static void awaitLatchUnlessIn(Thread thread, CountDownLatch latch) {
+    if (!Thread.currentThread().equals(thread)) {
+      awaitLatch(latch);
+    }
   }
 
   private static void close(RaftNode node) {
