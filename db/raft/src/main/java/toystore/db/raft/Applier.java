@@ -71,9 +71,11 @@ final class Applier {
 
   private void run() {
     try {
+      applyAll();
+      // A wait inside applyAll can use up the wake-up from close. So check right before parking.
       while (!closed) {
-        applyAll();
         LockSupport.park(this);
+        applyAll();
       }
     } catch (RuntimeException | Error e) {
       member.fail("the thread that applies entries has died", e);

@@ -56,7 +56,7 @@ class ThreadOrderTest {
   private static final class Commands implements ReplicatedState {
     private final List<Byte> applied = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch mayApply = new CountDownLatch(0);
-    private volatile boolean applyWasCalled;
+    private final CompletableFuture<Thread> firstApplyingThread = new CompletableFuture<>();
 
     @Override
     public LogPosition recoveredPosition() {
@@ -70,7 +70,7 @@ class ThreadOrderTest {
 
     @Override
     public Object apply(LogPosition position, byte[] command) {
-      applyWasCalled = true;
+      firstApplyingThread.complete(Thread.currentThread());
       awaitLatch(mayApply);
       applied.add(command[0]);
       return position;
@@ -177,7 +177,7 @@ class ThreadOrderTest {
     Thread closer = Thread.ofPlatform().unstarted(() -> close(leader));
     try {
       var _ = leader.submit(new byte[] {1});
-      await().until(() -> commands.applyWasCalled);
+      Thread applying = commands.firstApplyingThread.get();
       // The thread that applies the first command stays in this action, and so cannot apply the
       // second. The closer can reach the action first, and must then not wait for itself.
       var _ = leader.barrier().thenRun(() -> awaitLatchUnlessIn(closer, closed));
@@ -189,6 +189,8 @@ class ThreadOrderTest {
       closer.join();
 
       assertThat(commands.applied).containsExactly((byte) 1, (byte) 2);
+      closed.countDown();
+      await("the end of the applying thread").until(() -> !applying.isAlive());
     } finally {
       // Otherwise, the member could not be closed after a failure.
       mayApply.countDown();
