@@ -5,14 +5,17 @@ The script measures in phases, and ends with a table of all figures that have a 
   cold    starts one system at a time: the time to the first answer, and the throughput in the first
           5 s after this answer (cold 1) and in the next 5 s (cold 2)
   warm    runs all systems at the same time and measures them in turn, so that a slow minute of the
-          machine affects all of them
+          machine affects all of them; every second round reverses the order of the systems
   open    the latency of purchases that are due at fixed times, at half of the store's capacity
   cores   the throughput of the store and its load generator on one core, and on all cores
   status  the time of `toyctl status`, on an idle machine and while all cores are busy
   memory  the memory of all nodes of the store
   kills   the longest time without an answered purchase when the leader is killed
 
-Compare ratios within one run rather than numbers of different runs. The measurements of cold and warm:
+Compare ratios within one run rather than numbers of different runs. The column "steal %" shows how
+much CPU time the host of a virtual machine withheld; on a quiet machine, it is near 0.
+
+The measurements of cold and warm:
   store-purchase  POST /orders at the front end; a majority of three order replicas syncs before they answer
   store-read      GET /products/NAME at the front end, which answers from its cache
   etcd-put        PUT of a small value at the leader of three members, through the HTTP gateway

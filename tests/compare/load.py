@@ -23,6 +23,26 @@ class Measurement:
     p50: float | None
     p99: float | None
     failed: int
+    # The steal time during the run, as a percentage of the time of all cores.
+    steal: float | None = None
+
+
+def core_ticks():
+    """Returns the steal time and the total time of all cores since the machine started; see proc_stat(5).
+
+    Steal time is the time in which a core of a virtual machine had work, but its host did not run it.
+    """
+    with open("/proc/stat", encoding="ascii") as f:
+        ticks = [int(field) for field in f.readline().split()[1:9]]
+    return ticks[7], sum(ticks)
+
+
+def with_steal(measure, connections, seconds):
+    """Calls a function that returns a Measurement, and adds the steal time during the call."""
+    steal_before, total_before = core_ticks()
+    measurement = measure(connections, seconds)
+    steal, total = core_ticks()
+    return dataclasses.replace(measurement, steal=100 * (steal - steal_before) / (total - total_before))
 
 
 def answers(url, body=None):

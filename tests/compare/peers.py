@@ -66,9 +66,6 @@ class Etcd(System):
     def write(self, connections, seconds):
         return wrk(self.url, connections, seconds, self.script)
 
-    def measures(self):
-        return {self.write_name: self.write}
-
     def stop(self):
         end(self.processes)
 
@@ -165,9 +162,6 @@ class Postgres(System):
         return Measurement(float(rate[1]), percentile_of(latencies, 50), percentile_of(latencies, 99),
                            int(failed[1]) if failed else 0)
 
-    def measures(self):
-        return {self.write_name: self.write}
-
     def stop(self):
         if self.home is None:
             return
@@ -180,6 +174,7 @@ class Nginx(System):
     """An nginx with one worker that answers with a constant."""
 
     name = "nginx"
+    read_name = "nginx-static"
     programs = ("nginx",)
 
     def __init__(self, work):
@@ -207,9 +202,6 @@ class Nginx(System):
 
     def read(self, connections, seconds):
         return wrk(self.url, connections, seconds)
-
-    def measures(self):
-        return {"nginx-static": self.read}
 
     def stop(self):
         end(self.processes)

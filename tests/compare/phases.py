@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 
+from load import with_steal
 from processes import end, run, started
 from report import COLD_1, COLD_2, WARM
 from store import Store, gaps_at_kills
@@ -36,10 +37,22 @@ def measure_cold(plan, work, kinds, results):
                   started(kind(pathlib.Path(directory))) as system):
                 seconds.setdefault(kind.name, []).append(system.start_seconds)
                 for when in (COLD_1, COLD_2):
-                    results.add(kind.write_name, when, 16, system.write(16, plan.cold_seconds))
+                    results.add(kind.write_name, when, 16, with_steal(system.write, 16, plan.cold_seconds))
     for name, values in seconds.items():
         results.details[f"start to the first answer, {name}"] = spread(values, "s")
     results.set_figure("start", statistics.median(seconds["store"]))
+
+
+def turns(systems, round_number):
+    """Returns the names and functions of the warm measurements, in their order for one round.
+
+    The store and its peer follow each other directly, so that a slow minute of the machine affects
+    both. Every second round reverses their order, because a virtual machine is slower after heavy
+    load (decision 26).
+    """
+    reads = [(system.read_name, system.read) for system in systems if system.read_name]
+    writes = [(system.write_name, system.write) for system in systems if system.write_name]
+    return reads + writes if round_number % 2 == 0 else reads[::-1] + writes[::-1]
 
 
 def measure_warm(plan, work, store, kinds, results):
@@ -54,9 +67,8 @@ def measure_warm(plan, work, store, kinds, results):
         for number in range(plan.rounds):
             progress(f"warm: round {number + 1} of {plan.rounds}")
             for connections in plan.connections:
-                for system in systems:
-                    for name, measure in system.measures().items():
-                        results.add(name, WARM, connections, measure(connections, plan.seconds))
+                for name, measure in turns(systems, number):
+                    results.add(name, WARM, connections, with_steal(measure, connections, plan.seconds))
         for system in systems:
             if isinstance(system, Store):
                 results.details[f"memory after the warm measurements, {system.name}"] = f"{system.memory_mb():.0f} MB"

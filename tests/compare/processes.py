@@ -68,8 +68,10 @@ class System:
     """A system that can be measured. Its data are in the directory that its constructor receives."""
 
     name = ""
-    # The name of the measurement write(connections, seconds), if the system has one.
+    # The names of the measurements write(connections, seconds) and read(connections, seconds), if the
+    # system has them. Both methods return a Measurement.
     write_name = None
+    read_name = None
     # Programs, or directories of programs, without which the system cannot start.
     programs = ()
     # The time from the start of the first command to the first answer.
@@ -84,10 +86,6 @@ class System:
 
     def stop(self):
         """Stops whatever runs, also after a start that failed."""
-        raise NotImplementedError
-
-    def measures(self):
-        """Returns functions by name. Each takes connections and seconds, and returns a Measurement."""
         raise NotImplementedError
 
     def warm_up(self, seconds):

@@ -79,7 +79,7 @@ class Results:
         self.remarks[name] = remark
 
     def table(self):
-        """Returns the medians over all runs, and the lowest and highest throughput."""
+        """Returns the medians over all runs, the lowest and highest throughput, and each single run."""
         return {
             key: {
                 "per_second": middle([m.per_second for m in runs]),
@@ -88,6 +88,8 @@ class Results:
                 "p50_ms": middle([m.p50 for m in runs]),
                 "p99_ms": middle([m.p99 for m in runs]),
                 "failed": sum(m.failed for m in runs),
+                "steal_percent": middle([m.steal for m in runs]),
+                "runs": [dataclasses.asdict(m) for m in runs],
             }
             for key, runs in self.runs.items()
         }
@@ -134,12 +136,13 @@ class Results:
         return "\n\n".join("\n".join(lines) for lines in parts if len(lines) > 2)
 
     def _load_table(self):
-        lines = ["| | | connections | per second (lowest to highest) | p50 ms | p99 ms | failed |",
-                 "|---|---|---|---|---|---|---|"]
+        lines = ["| | | connections | per second (lowest to highest) | p50 ms | p99 ms | failed | steal % |",
+                 "|---|---|---|---|---|---|---|---|"]
         for (name, when, connections), row in sorted(self.table().items()):
             lines.append(
                 f"| {name} | {when} | {connections} | {number(row['per_second'], 0)} ({number(row['lowest'], 0)} to "
-                f"{number(row['highest'], 0)}) | {number(row['p50_ms'])} | {number(row['p99_ms'])} | {row['failed']} |")
+                f"{number(row['highest'], 0)}) | {number(row['p50_ms'])} | {number(row['p99_ms'])} | {row['failed']} "
+                f"| {number(row['steal_percent'], 0)} |")
         return lines
 
     def _ratio_table(self):

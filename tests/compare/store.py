@@ -23,6 +23,7 @@ class Store(System):
 
     name = "store"
     write_name = "store-purchase"
+    read_name = "store-read"
     programs = ("wrk",)
     environment = {}
 
@@ -62,9 +63,6 @@ class Store(System):
     def read(self, connections, seconds):
         return wrk(f"{self.front_end}/products/{PRODUCTS[0]}", connections, seconds)
 
-    def measures(self):
-        return {self.write_name: self.write, "store-read": self.read}
-
     def warm_up(self, seconds):
         """Lets the JVMs compile the code for purchases and reads."""
         self.write(16, seconds)
@@ -103,8 +101,7 @@ class Store(System):
 class OtherStore(Store):
     """A second store with other settings. The comparison measures only its purchases."""
 
-    def measures(self):
-        return {self.write_name: self.write}
+    read_name = None
 
 
 class RatisStore(OtherStore):
