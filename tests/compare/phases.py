@@ -46,9 +46,9 @@ def measure_cold(plan, work, kinds, results):
 def turns(systems, round_number):
     """Returns the names and functions of the warm measurements, in their order for one round.
 
-    The store and its peer follow each other directly, so that a slow minute of the machine affects
-    both. Every second round reverses their order, because a virtual machine is slower after heavy
-    load (decision 26).
+    The store is next to etcd and nginx, so that a slow minute of the machine affects both sides of a
+    ratio. Every second round reverses the order, because a measurement may slow down the next one
+    (decision 26).
     """
     reads = [(system.read_name, system.read) for system in systems if system.read_name]
     writes = [(system.write_name, system.write) for system in systems if system.write_name]
