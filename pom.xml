@@ -10,32 +10,19 @@
   <description>A replicated order store that loses nothing. Versions and checks, nothing else.</description>
 
   <modules>
-    <module>tests/lint</module>
-    <module>tests/models</module>
-    <module>db/framing</module>
-    <module>db/tls</module>
+    <module>tests/support</module>
     <module>db/log</module>
-    <module>db/raft</module>
-    <module>db/simulation</module>
     <module>db/storage</module>
+    <module>db/raft</module>
     <module>db/ratis</module>
-    <module>services/config</module>
     <module>services/protocol</module>
     <module>services/client</module>
-    <module>services/node-client</module>
     <module>services/node</module>
-    <module>services/cache</module>
     <module>services/catalog</module>
     <module>services/order</module>
-    <module>services/page</module>
     <module>services/frontend</module>
-    <module>toyctl/cluster</module>
-    <module>toyctl/chaos</module>
-    <module>toyctl/cli</module>
+    <module>toyctl</module>
     <module>tests/system</module>
-    <module>tests/engines</module>
-    <module>tests/toyctl</module>
-    <module>tests/benchmarks</module>
   </modules>
 
   <properties>
@@ -93,26 +80,17 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-test-models</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-framing</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-node-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-cache</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-page</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-cluster</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>toystore</groupId><artifactId>toystore-chaos</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -174,6 +152,7 @@
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.3</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
@@ -258,8 +237,40 @@
     <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests></properties></profile>
     <!-- All tests, also those that take too long for CI. -->
     <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>5400</test.limit.seconds></properties></profile>
-    <!-- Adds the searches for races with Fray; see docs/correctness.md. Other builds do not download Fray. -->
-    <profile><id>interleavings</id><modules><module>tests/interleavings</module></modules></profile>
+    <!-- Error Prone and NullAway check every build that runs tests. -P-lint leaves them out. -->
+    <profile>
+      <id>lint</id>
+      <activation><property><name>!skipTests</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=toystore -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StringConcatToTextBlock:OFF</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Tests are neither compiled nor run. -->
     <profile>
       <id>quick</id>

@@ -3,8 +3,5 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.0.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-log</artifactId>
-  <description>The interfaces through which services use a replicated log, without an engine or a database. Also the steps by which a member that lost its log rejoins its group.</description>
-  <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-tls</artifactId></dependency>
-  </dependencies>
+  <description>What a service sees of a replicated log, without an engine or a database. Also framing, certificates and encrypted connections.</description>
 </project>

@@ -5,16 +5,13 @@
   <artifactId>toystore-catalog</artifactId>
   <description>The catalog service: products, holds on stock, and restocking.</description>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-cache</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-config</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-tls</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-test-models</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <resources>

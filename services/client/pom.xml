@@ -10,11 +10,11 @@
       <artifactId>toystore-protocol</artifactId>
       <exclusions>
         <!-- Only messages between nodes and the files of backups need these libraries. -->
-        <exclusion><groupId>toystore</groupId><artifactId>toystore-framing</artifactId></exclusion>
+        <exclusion><groupId>toystore</groupId><artifactId>toystore-log</artifactId></exclusion>
         <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></exclusion>
         <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-test-models</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -3,16 +3,11 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.0.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-frontend</artifactId>
-  <description>The front end: the public API, cached product queries, and forwarding of purchases to the order leader.</description>
+  <description>The front end: the public API, cached product queries, forwarding of purchases to the order leader, and the pages for a browser.</description>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-cache</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-page</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-config</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-node-client</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-tls</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId></dependency>
     <dependency>
@@ -25,6 +20,9 @@
     </dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-test-models</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

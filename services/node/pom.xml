@@ -3,19 +3,20 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.0.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-node</artifactId>
-  <description>The code that all nodes share: the process, HTTP listeners, calls between nodes, and membership in a replicated group.</description>
+  <description>What all nodes share: settings, the process, HTTP, calls between nodes, membership in a replicated group, and both sides of the cache protocol.</description>
   <properties>
-    <!-- BatcherInterleavingTest runs virtual threads on a scheduler of its own. -->
-    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm>
+    <!-- CacheProtocolTest keeps a hundred thousand states of the protocol in memory.
+         BatcherInterleavingTest runs virtual threads on a scheduler of its own. -->
+    <test.jvm>-Xms1g -Xmx1g ${computing.jvm} --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm>
   </properties>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-config</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-node-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-tls</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
     <dependency>
       <groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId>
@@ -27,9 +28,16 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-test-models</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <!-- For the tests that move a log from one engine to the other. -->
     <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The settings files of the distribution also contain the default values, so the JAR includes these files. -->
+      <resource><directory>${project.basedir}/../../config</directory><includes><include>toystore.yaml</include><include>profiles/*.yaml</include></includes><targetPath>toystore/config</targetPath></resource>
+    </resources>
+  </build>
 </project>

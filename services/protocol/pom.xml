@@ -5,7 +5,7 @@
   <artifactId>toystore-protocol</artifactId>
   <description>The types of the public API, the messages between nodes, the files of backups, and their encodings.</description>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-framing</artifactId></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>

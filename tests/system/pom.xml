@@ -5,14 +5,11 @@
   <artifactId>toystore-system-tests</artifactId>
   <description>Tests with real processes that are killed, paused, restarted and compared. Also the rules that all modules must follow.</description>
   <dependencies>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-config</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-node-client</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-cluster</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-chaos</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-test-models</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
@@ -20,6 +17,7 @@
     <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties>
     <!-- -Dtrain.skip shortens the build; nodes then start more slowly. -->
@@ -29,6 +27,17 @@
   </properties>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jmh</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>src/jmh/java</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin><artifactId>maven-surefire-plugin</artifactId><configuration>
         <!-- The nodes live for seconds only. Without the slower one of the two compilers, they need a fifth less CPU time. -->
         <environmentVariables><TOYSTORE_JVM_COMMON>-XX:TieredStopAtLevel=1</TOYSTORE_JVM_COMMON></environmentVariables>
@@ -49,7 +58,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-Dtoyctl.home=${maven.multiModuleProjectDirectory}</argument>
                 <argument>-cp</argument>
-                <argument>${maven.multiModuleProjectDirectory}/toyctl/cli/target/dist/lib/*</argument>
+                <argument>${maven.multiModuleProjectDirectory}/toyctl/target/dist/lib/*</argument>
                 <argument>toystore.toyctl.cli.ToyctlMain</argument>
                 <argument>-q</argument>
                 <argument>train</argument>
@@ -70,4 +79,79 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- Searches for races with Fray; see docs/correctness.md. Other builds do not download Fray. -->
+    <profile>
+      <id>interleavings</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.pastalab.fray</groupId>
+          <artifactId>fray-core</artifactId>
+          <version>${fray.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <!-- The tests do not use the command line of Fray. -->
+            <exclusion><groupId>com.github.ajalt.clikt</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <!-- The plugin for jlink, the Java agent and the native agent; see the class FrayJdk. -->
+        <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-jdk</artifactId><version>${fray.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-agent</artifactId><version>${fray.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.pastalab.fray</groupId><artifactId>fray-jvmti-linux-x8664</artifactId><version>${fray.version}</version><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>interleavings</id>
+                <goals><goal>add-test-source</goal></goals>
+                <configuration><sources><source>src/interleavings/java</source></sources></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs the JMH benchmarks. Every build compiles them. Each benchmark is in the package of the
+         class that it measures, because most of these classes are not public. -->
+    <profile>
+      <id>jmh</id>
+      <properties><jmh.options>-rf text</jmh.options></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths combine.children="append">
+                <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
+              </annotationProcessorPaths>
+              <!-- The code that JMH generates violates these lint rules. -->
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:-rawtypes,-unchecked,-cast,-static,-this-escape</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>run</id>
+                <phase>verify</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>-XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow -cp %classpath org.openjdk.jmh.Main ${jmh.options}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

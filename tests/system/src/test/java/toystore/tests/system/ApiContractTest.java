@@ -244,7 +244,7 @@ class ApiContractTest {
     assertThat(documentation.replaceAll("(?m)^ \\* ?", "")).contains(example);
     Path source = Files.writeString(directory.resolve("Shop.java"), example);
     String classPath;
-    try (Stream<Path> jars = Files.list(HOME.resolve("toyctl/cli/target/dist/lib"))) {
+    try (Stream<Path> jars = Files.list(HOME.resolve("toyctl/target/dist/lib"))) {
       classPath =
           jars.map(Path::toString)
               .filter(jar -> NEEDED_BY_CLIENT.matcher(jar).find())

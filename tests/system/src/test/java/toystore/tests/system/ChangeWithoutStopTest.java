@@ -149,6 +149,6 @@ class ChangeWithoutStopTest {
             node ->
                 assertThat(Path.of("/proc", node.get("pid").asText(), "cmdline"))
                     .content(UTF_8)
-                    .contains(checkout.toRealPath().resolve("toyctl/cli/target/dist").toString()));
+                    .contains(checkout.toRealPath().resolve("toyctl/target/dist").toString()));
   }
 }

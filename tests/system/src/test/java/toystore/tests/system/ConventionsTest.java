@@ -19,10 +19,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the dependencies between the classes of the distribution. */
 class ConventionsTest {
@@ -31,21 +34,24 @@ class ConventionsTest {
       List.of("toystore.catalog..", "toystore.order..", "toystore.frontend..");
   private static final String TOYCTL = "toystore.toyctl..";
 
-  /** The classes of the module db/simulation. They are in the same package as the class Raft. */
+  private static final Pattern SIMULATION_NAME =
+      Pattern.compile(
+          ".*Simulat.*|.*World.*|ImpossibleMessages|InMemoryEntryLog|SafetyChecker|StepDescription");
+
+  /** The classes of the simulation. They are in the same package as the class Raft. */
   private static final DescribedPredicate<JavaClass> SIMULATION =
       DescribedPredicate.describe(
           "classes of the simulation",
           type ->
-              type.getSource()
-                  .map(source -> source.getUri().toString().contains("/toystore-simulation-"))
-                  .orElse(false));
+              type.getPackageName().equals("toystore.db.raft.core")
+                  && SIMULATION_NAME.matcher(topLevelName(type.getBaseComponentType())).matches());
 
   private static JavaClasses store;
 
   @BeforeAll
   static void readTheDistribution() throws IOException {
     List<JarFile> jars = new ArrayList<>();
-    try (Stream<Path> files = Files.list(HOME.resolve("toyctl/cli/target/dist/lib"))) {
+    try (Stream<Path> files = Files.list(HOME.resolve("toyctl/target/dist/lib"))) {
       for (Path file : files.toList()) {
         if (String.valueOf(file.getFileName()).matches("toy(store|ctl)-.*\\.jar")) {
           jars.add(new JarFile(file.toFile()));
@@ -338,7 +344,34 @@ class ConventionsTest {
                             "toystore.protocol..",
                             "toystore.tls..")))
                 .and(DescribedPredicate.not(SIMULATION)))
+        .orShould()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.helidon..", "io.micrometer..")
         .because("toyctl reaches nodes through their settings, messages and HTTP interfaces only")
+        .check(store);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tls, tls",
+    "db.framing, db.framing",
+    "page, page",
+    "protocol, protocol db.framing",
+    "config, config protocol",
+    "client, client config protocol tls"
+  })
+  @DisplayName("Packages that share a module with others depend only on the layers below them")
+  void lowerLayersKeepTheirDirection(String layer, String allowed) {
+    String[] below =
+        Stream.of(allowed.split(" ")).map(name -> "toystore." + name + "..").toArray(String[]::new);
+    noClasses()
+        .that()
+        .resideInAPackage("toystore." + layer + "..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("toystore..", "io.helidon..", "io.micrometer..")
+                .and(DescribedPredicate.not(resideInAnyPackage(below))))
+        .because("toyctl and the Java client use these packages without loading a server")
         .check(store);
   }
 

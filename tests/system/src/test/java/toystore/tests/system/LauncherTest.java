@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LauncherTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
-  private static final Path LIB = Path.of("toyctl", "cli", "target", "dist", "lib");
-  private static final Path CACHES = Path.of("toyctl", "cli", "target", "dist", "aot");
+  private static final Path LIB = Path.of("toyctl", "target", "dist", "lib");
+  private static final Path CACHES = Path.of("toyctl", "target", "dist", "aot");
   private static final String UNUSED_PORTS = "29300";
 
   @TempDir private Path temp = Path.of("");
@@ -145,7 +145,7 @@ class LauncherTest {
         Files.createSymbolicLink(home.resolve(LIB).resolve(jar.getFileName()), jar);
       }
     }
-    for (String module : List.of("db/a", "services/a", "toyctl/a")) {
+    for (String module : List.of("db/a", "services/a", "toyctl")) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
       Files.writeString(home.resolve(module).resolve("pom.xml"), "a");
       Files.writeString(home.resolve(module).resolve("src/main/A.java"), "a");
@@ -183,7 +183,7 @@ class LauncherTest {
       assertThat(run(temp, Map.of(), script, "record-sources").exitCode()).isZero();
       setTimes(home, Instant.now().plusSeconds(100));
       Files.setLastModifiedTime(
-          home.resolve("toyctl/cli/target/dist/sources"), FileTime.from(Instant.now()));
+          home.resolve("toyctl/target/dist/sources"), FileTime.from(Instant.now()));
       switch (change) {
         case "edit" -> Files.writeString(home.resolve("db/a/src/main/A.java"), "b");
         case "settings" -> Files.writeString(home.resolve("config/toystore.yaml"), "b");
@@ -301,7 +301,7 @@ class LauncherTest {
         tools.resolve("bin/java"),
         """
         case "$*" in
-          *train) cd toyctl/cli/target/dist/lib && mkdir ../aot && : >../aot/toyctl.aot &&
+          *train) cd toyctl/target/dist/lib && mkdir ../aot && : >../aot/toyctl.aot &&
             : >../aot/merged.jar && LC_ALL=C stat -c '%n %s %Y' -- * >../aot/jars ;;
           *) echo "$@" ;;
         esac

@@ -154,7 +154,7 @@ enum PlantedBug {
   }
 
   private static String distribution() throws IOException {
-    try (Stream<Path> jars = Files.list(HOME.resolve("toyctl/cli/target/dist/lib"))) {
+    try (Stream<Path> jars = Files.list(HOME.resolve("toyctl/target/dist/lib"))) {
       return jars.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
   }

@@ -18,7 +18,7 @@ import toystore.db.log.files.DurableFiles;
 @Tag("long")
 class RatisCacheTest {
   private static final Path CACHE =
-      Path.of(System.getProperty("toyctl.home"), "toyctl/cli/target/dist/aot/ratis");
+      Path.of(System.getProperty("toyctl.home"), "toyctl/target/dist/aot/ratis");
 
   @Test
   @DisplayName("The first start with Ratis creates its start-up cache, and later starts use it")

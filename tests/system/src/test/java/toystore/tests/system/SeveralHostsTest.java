@@ -87,7 +87,7 @@ class SeveralHostsTest {
       return "until " + line + "; do sleep 1; done";
     }
     return line.endsWith(" train")
-        ? "ln -s '" + SourceTree.HOME.resolve("toyctl/cli/target/dist/aot") + "' aot"
+        ? "ln -s '" + SourceTree.HOME.resolve("toyctl/target/dist/aot") + "' aot"
         : line.replaceFirst("^bin/toyctl ", "bin/toyctl --timeout 60 ")
             .replaceFirst(" up$", " up --skip-cache --wait-timeout 300");
   }

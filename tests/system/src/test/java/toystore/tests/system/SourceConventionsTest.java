@@ -21,14 +21,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Checks the layout, names, sizes and format of the source files. */
+/** Checks the layout, names and format of the source files. */
 class SourceConventionsTest {
-  private static final int MAX_LINES = 500;
-  private static final int USUAL_LINES = 220;
-  private static final double USUAL_FRACTION = 0.9;
-  private static final int MAX_FILES_IN_PACKAGE = 25;
-  private static final int MAX_TEST_NAME = 60;
-
   /** The visible entries of the repository's top-level directory. */
   private static final Set<String> TOP_LEVEL =
       Set.of(
@@ -46,46 +40,6 @@ class SourceConventionsTest {
           "toyctl");
 
   @Test
-  @DisplayName(
-      "No file of main code has more than 500 lines, and nine of ten files have fewer than 220")
-  void mainFilesAreShort() throws IOException {
-    List<String> tooLong = new ArrayList<>();
-    long usual = 0;
-    List<Path> files = SourceTree.mainFiles();
-    for (Path file : files) {
-      long lines = SourceTree.lines(file);
-      if (lines > MAX_LINES) {
-        tooLong.add(SourceTree.relative(file) + ": " + lines);
-      }
-      if (lines < USUAL_LINES) {
-        usual++;
-      }
-    }
-    assertThat(tooLong)
-        .as("a class with more than %d lines has more than one purpose", MAX_LINES)
-        .isEmpty();
-    assertThat((double) usual / files.size())
-        .as("the fraction of files with fewer than %d lines", USUAL_LINES)
-        .isGreaterThanOrEqualTo(USUAL_FRACTION);
-  }
-
-  @Test
-  @DisplayName("No package has more than 25 files of main code")
-  void packagesAreSmall() throws IOException {
-    Map<String, Long> sizes =
-        SourceTree.mainFiles().stream()
-            .collect(
-                Collectors.groupingBy(
-                    file -> String.valueOf(SourceTree.relative(file).getParent()),
-                    TreeMap::new,
-                    Collectors.counting()));
-
-    sizes.values().removeIf(size -> size <= MAX_FILES_IN_PACKAGE);
-
-    assertThat(sizes).as("a larger package has no single purpose").isEmpty();
-  }
-
-  @Test
   @DisplayName("No two top-level classes share a simple name")
   void topLevelClassNamesAreUnique() throws IOException {
     Set<String> seen = new TreeSet<>();
@@ -99,20 +53,12 @@ class SourceConventionsTest {
   }
 
   @Test
-  @DisplayName("Names of test methods have at most 60 characters")
-  void testMethodNamesAreShort() throws IOException {
-    List<SourceTree.TestMethod> methods = SourceTree.testMethods();
-
-    assertThat(methods).hasSizeGreaterThan(100);
-    assertThat(methods.stream().filter(method -> method.name().length() > MAX_TEST_NAME))
-        .as("the name identifies a test, and @DisplayName describes it")
-        .isEmpty();
-  }
-
-  @Test
   @DisplayName("Every test method has a @DisplayName")
   void testMethodsHaveDisplayNames() throws IOException {
-    assertThat(SourceTree.testMethods().stream().filter(method -> !method.displayed()))
+    List<SourceTree.TestMethod> methods = SourceTree.testMethods();
+
+    assertThat(methods).isNotEmpty();
+    assertThat(methods.stream().filter(method -> !method.displayed()))
         .as("a test report consists of sentences")
         .isEmpty();
   }

@@ -67,23 +67,8 @@ final class SourceTree {
     return found.stream().sorted().toList();
   }
 
-  /** The Java files of main code, without {@code package-info.java} files. */
-  static List<Path> mainFiles() throws IOException {
-    return files().stream()
-        .filter(file -> relative(file).toString().contains("src/main/java"))
-        .filter(file -> !file.endsWith("package-info.java"))
-        .toList();
-  }
-
   static Path relative(Path file) {
     return HOME.relativize(file);
-  }
-
-  /** The number of lines of a file. */
-  static long lines(Path file) throws IOException {
-    try (Stream<String> lines = Files.lines(file, UTF_8)) {
-      return lines.count();
-    }
   }
 
   /** The simple name of each top-level class. A name can occur several times. */
