@@ -1,5 +1,5 @@
 # JVM options of nodes on a machine with fewer than four cores. On such a machine, five JVMs and
-# their compilers share the cores. docs/decisions/0010-jvm-profiles.md explains the choice.
+# their compilers share the cores. docs/decisions.md explains the choice.
 
 # The first compiler (C1) compiles a method after 128 calls. The slower second compiler (C2)
 # compiles a method after another 32,768 calls, so that it compiles only the most frequently called

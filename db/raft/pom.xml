@@ -36,7 +36,7 @@
     </plugins>
   </build>
   <profiles>
-    <!-- Mutation tests; see MUTANTS.md. No other build runs them. -->
+    <!-- Mutation tests; see db/raft/MUTANTS.md. No other build runs them. -->
     <profile>
       <id>mutants</id>
       <properties>

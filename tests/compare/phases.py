@@ -47,8 +47,7 @@ def turns(systems, round_number):
     """Returns the names and functions of the warm measurements, in their order for one round.
 
     The store is next to etcd and nginx, so that a slow minute of the machine affects both sides of a
-    ratio. Every second round reverses the order, because a measurement may slow down the next one
-    (decision 26).
+    ratio. Every second round reverses the order, because a measurement may slow down the next one.
     """
     reads = [(system.read_name, system.read) for system in systems if system.read_name]
     writes = [(system.write_name, system.write) for system in systems if system.write_name]

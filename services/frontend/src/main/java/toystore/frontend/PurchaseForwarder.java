@@ -140,7 +140,7 @@ final class PurchaseForwarder implements AutoCloseable {
 
     /**
      * The answered clients may not buy again. A longer wait would then delay other purchases by
-     * more than the larger batch saves (decision 20).
+     * more than the larger batch saves.
      */
     @Override
     public long waitNanosAfter(long batchNanos) {

@@ -14,9 +14,9 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
 
 /**
- * Places orders for purchases that already have a hold (steps 4 to 6 of a purchase in DESIGN.md of
- * this module): proposes the purchases to the log, and reports to the catalog what became of each
- * hold.
+ * Places orders for purchases that already have a hold (steps 4 to 6 of a purchase in
+ * docs/design/purchase.md): proposes the purchases to the log, and reports to the catalog what
+ * became of each hold.
  */
 final class OrderPlacement {
   private final OrderProposer proposer;

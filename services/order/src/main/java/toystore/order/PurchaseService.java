@@ -23,7 +23,7 @@ import toystore.protocol.message.PurchaseRequest;
 
 /**
  * Decides purchases while this replica leads. The comments refer to the steps of a purchase in
- * DESIGN.md of this module.
+ * docs/design/purchase.md.
  *
  * <p>If a step fails, the purchase stays undecided. The catalog later asks whether an order refers
  * to the hold. A client that got no answer can find its order, if there is one, by the order id.

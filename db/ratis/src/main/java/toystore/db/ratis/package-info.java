@@ -1,6 +1,6 @@
 /**
  * The engine that runs the replicated log with Apache Ratis. Only this package uses Ratis. {@code
- * db/ratis/DESIGN.md} explains what Ratis needs.
+ * docs/design/replication.md} explains what Ratis needs.
  */
 @NullMarked
 package toystore.db.ratis;

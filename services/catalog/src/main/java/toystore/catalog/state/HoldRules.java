@@ -7,7 +7,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 
 /**
- * The decisions of the catalog, described in DESIGN.md of this module. They use neither storage nor
+ * The decisions of the catalog, described in docs/design/purchase.md. They use neither storage nor
  * network, so that a test can explore every sequence of messages with the production code.
  */
 final class HoldRules {

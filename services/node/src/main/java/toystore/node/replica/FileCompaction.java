@@ -13,7 +13,7 @@ import toystore.db.storage.Database;
  * therefore does not free the space of dead pages by itself.
  *
  * <p>H2 keeps all pages of a step in the heap until the next commit. After a small step, these
- * pages become garbage so soon that they do not reach the old generation (decision 19).
+ * pages become garbage so soon that they do not reach the old generation.
  */
 final class FileCompaction implements AutoCloseable {
   static final int SMALL_STEP_BYTES = 512 << 10;

@@ -6,7 +6,7 @@ import toystore.order.archive.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
 /**
- * The decisions of the order log, described in DESIGN.md of this module. They use neither storage
+ * The decisions of the order log, described in docs/design/purchase.md. They use neither storage
  * nor network, so that a test can explore every sequence of messages with the production code.
  */
 public final class OrderNumbering {

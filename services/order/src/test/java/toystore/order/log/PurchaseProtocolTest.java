@@ -17,8 +17,8 @@ import toystore.tests.models.LongHashSet;
 
 /**
  * Explores every sequence of messages, crashes, delays, repetitions and losses of a purchase,
- * breadth first. The purchase is described in DESIGN.md of this module. The decisions of the log
- * are made by the production code.
+ * breadth first. The purchase is described in docs/design/purchase.md. The decisions of the log are
+ * made by the production code.
  *
  * <p>The system property {@code purchase.search} starts a search within other bounds: the stock,
  * the holds that each leader may ask for, and whether messages can be removed, for example {@code

@@ -10,7 +10,7 @@ import toystore.protocol.codec.CborWriter;
 
 /**
  * The messages with which the catalog keeps the caches of front ends up to date
- * (services/cache/DESIGN.md).
+ * (docs/design/cache.md).
  */
 public final class CacheLeaseMessages {
   private CacheLeaseMessages() {}

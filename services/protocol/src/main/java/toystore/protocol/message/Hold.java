@@ -213,7 +213,7 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
 
   /**
    * A request of the catalog to the order leader to decide the outcome of holds
-   * (services/order/DESIGN.md).
+   * (docs/design/purchase.md).
    */
   public record InDoubtBatch(List<InDoubt> holds) implements CborValue {
     public InDoubtBatch {

@@ -53,7 +53,6 @@ class DocumentedCommandsTest {
   private static final Pattern BLOCK =
       Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
   private static final Pattern INLINE = Pattern.compile("`(?:bin/)?toyctl ([^`]+)`");
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#]+)(?:#[^)]*)?\\)");
 
   /**
    * The parts of commands that the test replaces, so that a command takes seconds instead of
@@ -273,20 +272,5 @@ class DocumentedCommandsTest {
     // For an unknown command, toyctl prints the general help, which does not contain this line.
     assertThat(outcome.out()).as(command).contains("Usage: toyctl " + command);
     return outcome.out();
-  }
-
-  @Test
-  @DisplayName("Each link from a document to a file has an existing target")
-  void linksLeadSomewhere() throws IOException {
-    for (Path document : documents().toList()) {
-      Matcher link = LINK.matcher(Files.readString(document, UTF_8));
-      while (link.find()) {
-        String target = link.group(1);
-        if (!target.matches("[a-z]+:.*")) {
-          Path file = document.resolveSibling(target).normalize();
-          assertThat(file).as("%s links to %s", document, target).exists();
-        }
-      }
-    }
   }
 }

@@ -12,7 +12,7 @@ import toystore.db.log.Member;
 
 /**
  * Tests single decisions that other tests did not notice when they were changed on purpose. See
- * {@code MUTANTS.md}.
+ * {@code db/raft/MUTANTS.md}.
  */
 class RaftDecisionTest {
   private static final long NOW = 1_000;

@@ -143,7 +143,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
 
   /**
    * Lets other connections run before this one reads its next query. By then, the query has usually
-   * arrived, which saves a failed read and a registration with the poller (decision 18).
+   * arrived, which saves a failed read and a registration with the poller.
    *
    * <p>The JDK runs threads that have yielded until none is left, and only then turns to other
    * threads. So a connection must sometimes read at once and block. Otherwise, busy connections
