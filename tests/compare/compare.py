@@ -16,7 +16,8 @@ Compare ratios within one run rather than numbers of different runs. The column 
 much CPU time the host of a virtual machine withheld; on a quiet machine, it is near 0.
 
 The measurements of cold and warm:
-  store-purchase  POST /orders at the front end; a majority of three order replicas syncs before they answer
+  store-purchase  POST /orders with an Idempotency-Key at the front end; a majority of three order
+                  replicas syncs before they answer
   store-read      GET /products/NAME at the front end, which answers from its cache
   etcd-put        PUT of a small value at the leader of three members, through the HTTP gateway
   postgres-buy    one prepared statement that reduces the stock and inserts an order; with

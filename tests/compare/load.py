@@ -56,16 +56,21 @@ def answers(url, body=None):
         return False
 
 
-def post_script(path, bodies):
-    """Writes a script with which wrk posts the given JSON values in turn, and returns its path."""
+def post_script(path, bodies, keyed=False):
+    """Writes a script with which wrk posts the given JSON values in turn, and returns its path.
+
+    If keyed is true, each request has an Idempotency-Key that no other request or run has.
+    """
+    key = '  wrk.headers["Idempotency-Key"] = run .. "-" .. sent\n' if keyed else ""
     texts = ", ".join(f"[[{json.dumps(body)}]]" for body in bodies)
     path.write_text(
-        f"local bodies, at = {{{texts}}}, 0\n"
+        f"local bodies, sent = {{{texts}}}, 0\n"
+        'local run = io.open("/proc/sys/kernel/random/uuid"):read()\n'
         'wrk.method = "POST"\n'
         'wrk.headers["Content-Type"] = "application/json"\n'
         "request = function()\n"
-        "  at = at % #bodies + 1\n"
-        "  return wrk.format(nil, nil, nil, bodies[at])\n"
+        f"  sent = sent + 1\n{key}"
+        "  return wrk.format(nil, nil, nil, bodies[sent % #bodies + 1])\n"
         "end\n", encoding="utf-8")
     return path
 

@@ -33,7 +33,7 @@ class Store(System):
         self.catalog = work / "catalog.csv"
         rows = [f"{product},15.99,{PLENTY}" for product in PRODUCTS]
         self.catalog.write_text("\n".join(["name,price,quantity", *rows]) + "\n", encoding="utf-8")
-        self.script = post_script(work / "purchase.lua", map(purchase_of, PRODUCTS))
+        self.script = post_script(work / "purchase.lua", map(purchase_of, PRODUCTS), keyed=True)
 
     def toyctl(self, *arguments, **options):
         return run([TOYCTL, "--data", self.data, "--port-base", str(self.base), *arguments],
