@@ -50,7 +50,7 @@ final class CommandSubmitter {
    * are now committed.
    */
   void replicate(LeaderState leader) {
-    leader.sendEntries();
+    leader.sendToFollowers();
     try {
       var _ = log.sync();
       // Read the synced index again: the log may have been truncated since the sync.

@@ -17,7 +17,6 @@ import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.Raft;
 import toystore.db.raft.log.RaftLog;
 import toystore.db.raft.replication.FollowerReplicator;
-import toystore.db.raft.replication.Followers;
 import toystore.db.raft.replication.ReplicationRequestBuilder;
 import toystore.db.raft.replication.ReplicationSource;
 import toystore.db.raft.transport.RaftClient;
@@ -38,8 +37,8 @@ final class LeaderState implements ReplicationSource {
   private final ReadIndex readIndex;
   private final Function<Member, FollowerReplicator> newReplicator;
 
-  /** This object is replaced while the lock of the member is held. */
-  private volatile Followers followers;
+  /** One for each follower. The list is replaced while the lock of the member is held. */
+  private volatile List<FollowerReplicator> replicators;
 
   // The fields below change only while the lock of the member is held.
 
@@ -69,16 +68,10 @@ final class LeaderState implements ReplicationSource {
         follower ->
             new FollowerReplicator(this, follower, client, heartbeatNanos, log.lastIndex() + 1);
     long nextIndex = raft.firstIndexOfTerm();
-    this.followers =
-        followersWith(
-            raft.followers().stream()
-                .map(
-                    other -> new FollowerReplicator(this, other, client, heartbeatNanos, nextIndex))
-                .toList());
-  }
-
-  private Followers followersWith(List<FollowerReplicator> replicators) {
-    return new Followers(replicators, Followers.needed(raft.members().members(), raft.followers()));
+    this.replicators =
+        raft.followers().stream()
+            .map(other -> new FollowerReplicator(this, other, client, heartbeatNanos, nextIndex))
+            .toList();
   }
 
   /**
@@ -87,7 +80,7 @@ final class LeaderState implements ReplicationSource {
    */
   void followersChanged() {
     Map<String, FollowerReplicator> previous = new HashMap<>();
-    followers.replicators().forEach(replicator -> previous.put(replicator.follower(), replicator));
+    replicators.forEach(replicator -> previous.put(replicator.follower(), replicator));
     List<FollowerReplicator> changed = new ArrayList<>();
     for (Member follower : raft.followers()) {
       FollowerReplicator replicator = previous.remove(follower.name());
@@ -98,7 +91,7 @@ final class LeaderState implements ReplicationSource {
       changed.add(replicator);
     }
     previous.values().forEach(FollowerReplicator::stop);
-    followers = followersWith(changed);
+    replicators = List.copyOf(changed);
     readIndex.membersChanged(member.name());
   }
 
@@ -108,7 +101,7 @@ final class LeaderState implements ReplicationSource {
   }
 
   void start() {
-    followers.replicators().forEach(FollowerReplicator::start);
+    replicators.forEach(FollowerReplicator::start);
   }
 
   long term() {
@@ -142,7 +135,7 @@ final class LeaderState implements ReplicationSource {
     boolean wasReady = ready;
     ready = false;
     ended = true;
-    followers.replicators().forEach(FollowerReplicator::stop);
+    replicators.forEach(FollowerReplicator::stop);
     failPending();
     if (wasReady) {
       notifier.leadershipEnded();
@@ -191,9 +184,12 @@ final class LeaderState implements ReplicationSource {
     submissionsPaused = paused;
   }
 
-  /** Sends entries that were appended to the log. Does not block. */
-  void sendEntries() {
-    followers.sendEntries();
+  /**
+   * Sends entries that were appended to the log, and heartbeats if a read has started. Does not
+   * block.
+   */
+  void sendToFollowers() {
+    replicators.forEach(FollowerReplicator::trySend);
   }
 
   /**
@@ -208,7 +204,7 @@ final class LeaderState implements ReplicationSource {
     if (confirmed == null) {
       return CompletableFuture.failedFuture(new NotLeaderException(null));
     }
-    followers.sendToAll();
+    sendToFollowers();
     readIndex.completeConfirmed();
     return confirmed;
   }
@@ -227,13 +223,13 @@ final class LeaderState implements ReplicationSource {
     if (commitIndex == null) {
       return confirmCommitIndex();
     }
-    followers.sendToAll();
+    sendToFollowers();
     return CompletableFuture.completedFuture(commitIndex);
   }
 
   /** Closes connections over which a response is overdue. */
   void closeOverdueConnections() {
-    followers.replicators().forEach(FollowerReplicator::closeIfOverdue);
+    replicators.forEach(FollowerReplicator::closeIfOverdue);
   }
 
   @Override
@@ -305,19 +301,19 @@ final class LeaderState implements ReplicationSource {
    */
   Map<String, GroupView.Follower> followers() {
     long now = System.nanoTime();
-    Map<String, GroupView.Follower> states = new HashMap<>();
-    for (FollowerReplicator replicator : followers.replicators()) {
+    Map<String, GroupView.Follower> followers = new HashMap<>();
+    for (FollowerReplicator replicator : replicators) {
       String name = replicator.follower();
       if (!raft.members().contains(name)) {
         continue;
       }
       long silentMs =
           TimeUnit.NANOSECONDS.toMillis(raft.followerProgress().nanosSinceResponse(name, now));
-      states.put(
+      followers.put(
           name,
           new GroupView.Follower(
               raft.followerProgress().matchIndex(name), silentMs, replicator.roundTripNanos()));
     }
-    return states;
+    return followers;
   }
 }

@@ -77,22 +77,6 @@ public final class FollowerReplicator {
   }
 
   /**
-   * Sends entries that were appended to the leader's log within 10 ms, so that one request can
-   * contain several entries. Does not block.
-   */
-  void sendLater() {
-    sender.sendLater();
-  }
-
-  /**
-   * Whether the follower will probably acknowledge the last entry soon: all entries were sent to
-   * it, and it has answered all requests that are older than 10 ms. Does not block.
-   */
-  boolean keepsUp() {
-    return sender.keepsUp();
-  }
-
-  /**
    * Closes the connection if a response is overdue. The leader must call this method periodically.
    */
   public void closeIfOverdue() {

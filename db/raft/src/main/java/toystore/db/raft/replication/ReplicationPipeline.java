@@ -9,7 +9,7 @@ import toystore.db.raft.core.AppendEntriesResponse;
  * The progress of replication to one follower: which entry to send next, and which requests are in
  * flight. A request is in flight until its response arrives. Times are in nanoseconds.
  *
- * <p>Not thread-safe, except for {@link #oldestSent} and {@link #readRound}.
+ * <p>Not thread-safe, except for {@link #oldestSent}.
  */
 final class ReplicationPipeline {
   static final long NONE = Long.MIN_VALUE;
@@ -50,7 +50,7 @@ final class ReplicationPipeline {
   private int rejectionsToIgnore;
 
   private long pausedUntil;
-  private volatile long readRound = NONE;
+  private long readRound = NONE;
   private volatile long oldestSent = NONE;
 
   /**

@@ -3,7 +3,6 @@ package toystore.db.raft.replication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +30,6 @@ final class ReplicationSender {
   /** The maximum size of all entries in one request, in bytes. A single entry may be larger. */
   private static final int MAX_REQUEST_BYTES = 1 << 20;
 
-  /** The longest time for which {@link #sendLater} delays an entry. */
-  private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
   private final ReplicationSource source;
   private final String follower;
   private final long heartbeatNanos;
@@ -41,16 +37,6 @@ final class ReplicationSender {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicBoolean sendRequested = new AtomicBoolean();
-
-  /** Whether a thread has called {@link #sendLater} since the last call of {@link #sendAll}. */
-  private final AtomicBoolean sendLaterCalled = new AtomicBoolean();
-
-  /** Whether the replicator thread calls {@link #sendAll} within the maximum delay. */
-  private volatile boolean sendScheduled;
-
-  /** Whether the follower accepts entries, and the last attempt to send them left none behind. */
-  private volatile boolean allSent;
-
   private final ReplicationPipeline pipeline;
   private long lastSent;
   private volatile @Nullable RaftConnection connection;
@@ -100,7 +86,6 @@ final class ReplicationSender {
     try {
       long now = System.nanoTime();
       pipeline.restart(now);
-      allSent = false;
       lastReceived = now;
       lastSent = now - heartbeatNanos;
       connection = newConnection;
@@ -180,28 +165,6 @@ final class ReplicationSender {
   }
 
   /**
-   * Sends new entries within the maximum delay, together with the entries that follow until then.
-   * The first entry after a pause is sent at once. Does not block.
-   */
-  void sendLater() {
-    sendLaterCalled.set(true);
-    // Without a connection, a wake-up would end the pause between two attempts to connect.
-    if (!sendScheduled && connection != null) {
-      trySend();
-      wakeThread.run();
-    }
-  }
-
-  /** See {@link FollowerReplicator#keepsUp}. */
-  boolean keepsUp() {
-    long oldestSent = pipeline.oldestSent();
-    return connection != null
-        && allSent
-        && (oldestSent == ReplicationPipeline.NONE
-            || System.nanoTime() - oldestSent < MAX_DELAY_NANOS);
-  }
-
-  /**
    * Whether another thread could not take the lock, and has left its entries to the replicator
    * thread.
    */
@@ -218,9 +181,6 @@ final class ReplicationSender {
     lock.lock();
     try {
       sendRequested.set(false);
-      // This must precede the sending. Otherwise, another thread could append an entry after the
-      // sending, see the old value of sendScheduled, and leave its entry to nobody.
-      sendScheduled = sendLaterCalled.getAndSet(false);
       var _ = sendEntries(true);
       long now = System.nanoTime();
       if (isReadRoundDue() || now - lastSent >= heartbeatNanos) {
@@ -229,18 +189,13 @@ final class ReplicationSender {
         }
         lastSent = now;
       }
-      return nanosUntilNextSending(now);
+      long untilHeartbeat = lastSent + heartbeatNanos - now;
+      return source.lastIndex() >= pipeline.nextIndex() && pipeline.pausedUntil() > now
+          ? Math.min(untilHeartbeat, pipeline.pausedUntil() - now)
+          : untilHeartbeat;
     } finally {
       lock.unlock();
     }
-  }
-
-  private long nanosUntilNextSending(long now) {
-    long nanos = lastSent + heartbeatNanos - now;
-    if (source.lastIndex() >= pipeline.nextIndex() && pipeline.pausedUntil() > now) {
-      nanos = Math.min(nanos, pipeline.pausedUntil() - now);
-    }
-    return sendScheduled ? Math.min(nanos, MAX_DELAY_NANOS) : nanos;
   }
 
   /**
@@ -263,13 +218,6 @@ final class ReplicationSender {
    * @return false if entries remain that this thread cannot send without blocking
    */
   private boolean sendEntries(boolean mayBlock) {
-    long lastIndex = source.lastIndex();
-    boolean complete = sendWhilePossible(mayBlock);
-    allSent = !pipeline.isProbing() && pipeline.nextIndex() > lastIndex;
-    return complete;
-  }
-
-  private boolean sendWhilePossible(boolean mayBlock) {
     while (connection != null
         && source.lastIndex() >= pipeline.nextIndex()
         && pipeline.maySendEntries()) {
@@ -317,21 +265,8 @@ final class ReplicationSender {
       AppendEntriesResponse response = RaftMessageCodec.decodeAppendEntriesResponse(frame.body());
       handleResponse(from, response, frame.kind());
       source.applyCommitted();
-      if (!mayDelayEntries()) {
-        trySend();
-      }
+      trySend();
     }
-  }
-
-  /**
-   * Whether nothing is due except entries that {@link #sendLater} delays. If each response made
-   * this member send them, most requests would contain only one entry.
-   */
-  private boolean mayDelayEntries() {
-    return sendScheduled
-        && allSent
-        && !sendRequested.get()
-        && source.readRound() <= pipeline.readRound();
   }
 
   private void handleResponse(RaftConnection from, AppendEntriesResponse response, Kind kind)
@@ -347,7 +282,6 @@ final class ReplicationSender {
           || !source.handleResponse(follower, response, request.readRound())) {
         throw new IOException(follower + " has sent an impossible response: " + response);
       }
-      allSent = allSent && response.success();
       if (response.success()) {
         pipeline.succeeded(response);
       } else if (pipeline.rejected(response, source.lastIndex())

@@ -2,7 +2,6 @@ package toystore.db.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.InstanceOfAssertFactories.LONG;
 
 import java.util.List;
 import java.util.Map;
@@ -46,8 +45,8 @@ class InterleavingTest {
   }
 
   @Test
-  @DisplayName("On one host, the follower that is not needed gets all entries in time")
-  void spareFollowerGetsEntriesInTime() {
+  @DisplayName("Both followers get all entries at once, and a stopped one delays no commit")
+  void followersGetEntriesAtOnce() {
     SimulationLoader loader = loader(Map.of());
     for (long seed = 1; seed <= Integer.getInteger("interleavings.worlds", 20); seed++) {
       run(loader, SharedHostWorld.class, seed);
@@ -55,15 +54,13 @@ class InterleavingTest {
   }
 
   @Test
-  @DisplayName("On one host, the follower that is not needed gets several entries together")
-  void spareFollowerGetsEntriesTogether() {
-    // A switch at an access also wakes the thread, which would then send its entries early.
+  @DisplayName("New entries do not make the leader connect to a dead follower more often")
+  void entriesCauseNoAttemptsToConnect() {
+    // A switch at an access also wakes the thread, which would then connect early.
     SimulationLoader loader = new SimulationLoader(PACKAGES, Map.of(), false);
     for (long seed = 1; seed <= 3; seed++) {
       assertThat(run(loader, SharedHostWorld.class, seed).totals())
-          .containsKey(SharedHostWorld.PAUSE_KEPT)
-          .extractingByKey(SharedHostWorld.KEPT_BACK, LONG)
-          .isGreaterThan(SharedHostWorld.COMMANDS / 2);
+          .containsKey(SharedHostWorld.PAUSE_KEPT);
     }
   }
 

@@ -5,26 +5,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import toystore.tests.simulation.Simulation;
 
-/**
- * Three members on one host. The leader may keep entries back from the follower that the majority
- * does not need, but only briefly, and not while the other follower has stopped.
- */
+/** Three members on one host. A follower that stops or dies delays no commit. */
 public final class SharedHostWorld implements LongFunction<Simulation> {
-  /** Counts the commands after which the spare follower lacked at least three entries. */
-  static final String KEPT_BACK = "kept back";
-
   /** Says that new entries have not made the leader connect to a dead follower more often. */
   static final String PAUSE_KEPT = "pause kept";
 
-  private static final int SPARE = 1;
-  private static final int NEEDED = 2;
-  static final int COMMANDS = 20;
+  private static final int KILLED = 1;
+  private static final int STOPPED = 2;
+  private static final int COMMANDS = 20;
   private static final int STOP_MS = 1_000;
 
-  /** The longest delay of an entry, 10 ms, and the time for a request and a sync. */
-  private static final int LATE_MS = 14;
-
-  /** Enough for a request and a sync, but not for a delayed request. */
+  /** Enough for a request and a sync. */
   private static final int PROMPT_MS = 3;
 
   private final QuietGroup group = new QuietGroup(_ -> "127.0.0.1");
@@ -46,44 +37,37 @@ public final class SharedHostWorld implements LongFunction<Simulation> {
 
   private void run() {
     group.awaitLeader();
-    QuietGroup.sleep(LATE_MS);
-    spareFollowerGetsEntriesTogether();
-    spareFollowerReplacesStoppedOne();
+    QuietGroup.sleep(5 * PROMPT_MS);
+    bothFollowersGetEntries();
+    stoppedFollowerDelaysNothing();
     entriesCauseNoAttemptsToConnect();
     Simulation.current().end();
   }
 
-  private void spareFollowerGetsEntriesTogether() {
+  private void bothFollowersGetEntries() {
     for (int i = 0; i < COMMANDS; i++) {
-      submit(PROMPT_MS);
-      if (lag(SPARE) >= 3) {
-        Simulation.current().trace(KEPT_BACK, i);
-      }
+      submit();
     }
-    QuietGroup.sleep(LATE_MS);
-    check(lag(SPARE) == 0, "the spare follower has not got the last entries in time");
+    QuietGroup.sleep(PROMPT_MS);
+    check(lag(KILLED) == 0 && lag(STOPPED) == 0, "a follower has not got the last entries in time");
   }
 
-  private void spareFollowerReplacesStoppedOne() {
-    submit(PROMPT_MS);
-    Simulation.current().suspend(group.process(NEEDED), TimeUnit.MILLISECONDS.toNanos(STOP_MS));
-    long slowUntil = Simulation.current().now() + TimeUnit.MILLISECONDS.toNanos(LATE_MS);
-    while (Simulation.current().now() < slowUntil) {
-      submit(LATE_MS);
-    }
+  private void stoppedFollowerDelaysNothing() {
+    submit();
+    Simulation.current().suspend(group.process(STOPPED), TimeUnit.MILLISECONDS.toNanos(STOP_MS));
     for (int i = 0; i < COMMANDS; i++) {
-      submit(PROMPT_MS);
+      submit();
     }
   }
 
   private void entriesCauseNoAttemptsToConnect() {
     QuietGroup.sleep(2 * STOP_MS);
-    Simulation.current().kill(group.process(SPARE));
+    Simulation.current().kill(group.process(KILLED));
     // The leader has then reached its longest pause between two attempts.
     QuietGroup.sleep(2 * STOP_MS);
     long before = refusals();
     for (int i = 0; i < COMMANDS; i++) {
-      submit(PROMPT_MS);
+      submit();
     }
     if (refusals() - before <= 1) {
       Simulation.current().trace(PAUSE_KEPT, 0);
@@ -94,8 +78,8 @@ public final class SharedHostWorld implements LongFunction<Simulation> {
     return Objects.requireNonNull(Simulation.current().totals().get("refusal"));
   }
 
-  private void submit(int limitMs) {
-    QuietGroup.complete(group.log(QuietGroup.LEADER).submit(new byte[] {1}), limitMs);
+  private void submit() {
+    QuietGroup.complete(group.log(QuietGroup.LEADER).submit(new byte[] {1}), PROMPT_MS);
   }
 
   private long lag(int id) {
