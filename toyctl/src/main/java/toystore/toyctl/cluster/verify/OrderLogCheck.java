@@ -1,10 +1,9 @@
 package toystore.toyctl.cluster.verify;
 
-import java.util.HashSet;
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ArchivedOrders;
@@ -14,9 +13,15 @@ import toystore.protocol.message.LoggedOrder;
  * Checks the rows of one order log: the order numbers have no gaps, and no order id or hold id
  * occurs twice. Also computes the ordered quantity of each product.
  */
-final class OrderLogCheck {
+final class OrderLogCheck implements Closeable {
+  private static final int IDS_IN_MEMORY = 100_000;
+
   private final Map<String, Long> ordered = new TreeMap<>();
-  private final Set<UUID> ids = new HashSet<>();
+
+  /** The id of order n has the position 2n, and the id of its hold has the next one. */
+  private final RepeatedIds ids = new RepeatedIds(IDS_IN_MEMORY);
+
+  private @Nullable String gap;
 
   /** Counts the quantities of the orders that have no rows any more. */
   void addArchived(ArchivedOrders archived) {
@@ -33,28 +38,42 @@ final class OrderLogCheck {
    *
    * @param number the order number that the row must have
    * @param node the node to which the log belongs
-   * @return a description of the error, or null if the row is correct
    */
-  @Nullable String check(LoggedOrder row, long number, String node) {
+  void check(LoggedOrder row, long number, String node) throws IOException {
     // An older version of the store might have written the name in a different Unicode form than
     // the catalog.
     Long _ = ordered.merge(ProductName.canonical(row.name()), (long) row.quantity(), Long::sum);
-    boolean newOrder = ids.add(row.orderId());
-    boolean newHold = ids.add(row.holdId());
+    if (gap != null) {
+      return;
+    }
     if (row.number() != number) {
-      return "the order numbers have a gap: expected order "
-          + number
-          + ", found order "
-          + row.number()
-          + " on "
-          + node;
+      gap =
+          "the order numbers have a gap: expected order "
+              + number
+              + ", found order "
+              + row.number()
+              + " on "
+              + node;
+    } else {
+      ids.add(row.orderId(), 2 * number);
+      ids.add(row.holdId(), 2 * number + 1);
     }
-    if (!newOrder) {
-      return "order id " + row.orderId() + " occurs twice, the second time in order " + number;
+  }
+
+  /** Ends the check. Describes the first error in the rows, or returns null if they are correct. */
+  @Nullable String firstError() throws IOException {
+    RepeatedIds.Repetition repeated = ids.findFirst();
+    if (repeated == null) {
+      return gap;
     }
-    if (!newHold) {
-      return "hold id " + row.holdId() + " occurs twice, the second time in order " + number;
-    }
-    return null;
+    return (repeated.position() % 2 == 0 ? "order id " : "hold id ")
+        + repeated.id()
+        + " occurs twice, the second time in order "
+        + repeated.position() / 2;
+  }
+
+  @Override
+  public void close() throws IOException {
+    ids.close();
   }
 }

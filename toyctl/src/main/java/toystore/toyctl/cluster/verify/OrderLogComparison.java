@@ -98,12 +98,22 @@ final class OrderLogComparison {
                 new LogCursor(client, node, archived.count() - 1, pageTimeout, fetcher);
             logs.add(new ReplicaLog(node, status, cursor));
           });
-      try {
+      try (rowCheck) {
         List<ReplicaLog> followers = logs.subList(1, logs.size());
         for (ReplicaLog follower : followers) {
           compareArchived(follower, archived);
         }
         compareRows(logs.getFirst(), followers, archived.count());
+        reportFirstError(logs.getFirst());
+      } catch (IOException e) {
+        logs.stream()
+            .filter(ReplicaLog::isEqualSoFar)
+            .forEach(log -> log.end(VerifyReport.Result.INCOMPLETE));
+        findings.add(
+            "the ids of the orders could not be checked in the temporary directory "
+                + System.getProperty("java.io.tmpdir")
+                + ": "
+                + ErrorText.reason(e));
       } finally {
         fetcher.shutdownNow();
       }
@@ -156,7 +166,7 @@ final class OrderLogComparison {
   }
 
   private void compareRows(ReplicaLog leader, List<ReplicaLog> followers, long first)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     for (long number = first; number < orders; number++) {
       LoggedOrder expected = next(leader);
       if (leader.result == VerifyReport.Result.INCOMPLETE) {
@@ -167,7 +177,8 @@ final class OrderLogComparison {
         return;
       }
       if (expected != null) {
-        check(leader, expected, number);
+        rowCheck.check(expected, number, leader.node.name());
+        leader.hash = expected.hash();
       } else {
         diverged(leader, "order " + number + " is missing on the leader, " + leader.node.name());
       }
@@ -201,13 +212,13 @@ final class OrderLogComparison {
     findings.add(finding);
   }
 
-  // Reports only the first error in the log of the leader. The comparison of later rows continues.
-  private void check(ReplicaLog leader, LoggedOrder row, long number) {
-    String error = rowCheck.check(row, number, leader.node.name());
-    if (leader.isEqualSoFar()) {
-      leader.hash = row.hash();
-      if (error != null) {
-        diverged(leader, error);
+  private void reportFirstError(ReplicaLog leader) throws IOException {
+    String error = rowCheck.firstError();
+    if (error != null) {
+      findings.addFirst(error);
+      // The stock must not be compared with a log that was read only in part.
+      if (leader.isEqualSoFar()) {
+        leader.end(VerifyReport.Result.DIVERGED);
       }
     }
   }
