@@ -147,7 +147,8 @@ raft:
   # waits for step-down-after before it becomes a candidate again. A leader also steps down if its
   # process was paused for longer than step-down-after.
   step-down-after: 1500ms
-  # The size of one segment file of the Raft log, in bytes.
+  # The size of one segment file of the Raft log, in bytes. The engine ratis holds whole segments in
+  # the heap, so its files have an eighth of this size.
   segment-bytes: 4194304
   # Each time a replica has applied this number of entries, it deletes old log entries whose changes
   # are already in H2. A larger number makes starts slower, because a start reads the whole Raft
@@ -156,6 +157,11 @@ raft:
   # The number of entries that remain in the Raft log for followers that lag. A follower that lags
   # by more than this number copies the missing data from the H2 file of the leader.
   preserve-entries: 25000
+  # The size of the Raft log of a replica, in bytes, beyond which the replica deletes the oldest
+  # segments, even if fewer than preserve-entries remain. The log can be larger by about one segment,
+  # and by entries that the replica has not applied yet. Each entry needs room in the heap, so
+  # entries count with at least 1,024 bytes.
+  max-log-bytes: 33554432
 
 logs:
   # The largest total size of the log files of one node in data/logs, in bytes. A node continues its

@@ -13,7 +13,8 @@ public record RaftSettings(
     Duration stepDownAfter,
     int segmentBytes,
     int snapshotEntries,
-    int preserveEntries) {
+    int preserveEntries,
+    int maxLogBytes) {
   public RaftSettings {
     require(electionTimeoutMin.toMillis() >= 50, "raft.election-timeout-min must be at least 50ms");
     require(
@@ -23,5 +24,6 @@ public record RaftSettings(
     require(segmentBytes >= 1 << 20, "raft.segment-bytes must be at least 1048576");
     require(snapshotEntries > 0, "raft.snapshot-entries must be at least 1");
     require(preserveEntries >= 0, "raft.preserve-entries must not be negative");
+    require(maxLogBytes >= 1 << 20, "raft.max-log-bytes must be at least 1048576");
   }
 }

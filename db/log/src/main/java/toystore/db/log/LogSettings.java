@@ -23,6 +23,9 @@ import toystore.tls.ProcessCertificate;
  *     durable
  * @param preserveEntries how many of the newest deletable entries the log keeps, so that the leader
  *     can send them to members that are slightly behind
+ * @param maxBytes the log deletes a segment as soon as the later segments have this size and the
+ *     member has applied its entries, even if fewer than {@code preserveEntries} entries remain.
+ *     See {@link LogRetention#MIN_ENTRY_BYTES}
  * @param certificate the certificate of this member, with which it encrypts its connections to the
  *     other members; null for members on one computer, which need no encryption
  */
@@ -35,8 +38,9 @@ public record LogSettings(
     int segmentBytes,
     int snapshotEntries,
     int preserveEntries,
+    long maxBytes,
     @Nullable ProcessCertificate certificate) {
-  /** Creates settings for members that do not encrypt their connections. */
+  /** Creates settings for members that keep 32 MiB of log and do not encrypt their connections. */
   public LogSettings(
       Duration electionTimeoutMin,
       Duration electionTimeoutMax,
@@ -55,6 +59,7 @@ public record LogSettings(
         segmentBytes,
         snapshotEntries,
         preserveEntries,
+        32 << 20,
         null);
   }
 }

@@ -1,13 +1,13 @@
 package toystore.db.raft;
 
 import java.io.UncheckedIOException;
-import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogPosition;
+import toystore.db.log.LogRetention;
 import toystore.db.log.LogSettings;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
@@ -20,19 +20,14 @@ import toystore.db.raft.core.LogEntry;
  * have to wait.
  */
 final class Applier {
-  private static final System.Logger LOG = System.getLogger(Applier.class.getName());
-
   private final MemberState member;
   private final CommittedLog committed;
   private final ReplicatedState state;
-  private final int persistEvery;
-  private final int preserve;
+  private final LogRetention retention;
   private final ReentrantLock applyLock = new ReentrantLock();
   private final Thread thread;
   private final AppliedIndexWaits waits = new AppliedIndexWaits();
   private volatile long appliedIndex;
-  private volatile boolean persisting;
-  private volatile long persistStartedAt;
   private volatile boolean closed;
 
   /**
@@ -50,9 +45,7 @@ final class Applier {
     this.committed = committed;
     this.state = state;
     this.appliedIndex = appliedIndex;
-    this.persistStartedAt = appliedIndex;
-    this.persistEvery = settings.snapshotEntries();
-    this.preserve = settings.preserveEntries();
+    this.retention = new LogRetention(settings, committed, state::persist, appliedIndex);
     this.thread = Thread.ofPlatform().daemon().name("raft-apply").start(this::run);
   }
 
@@ -107,7 +100,7 @@ final class Applier {
         applyLock.unlock();
       }
       waits.complete(appliedIndex);
-      persistIfDue();
+      retention.deleteIfDue(appliedIndex);
     }
   }
 
@@ -129,6 +122,7 @@ final class Applier {
         return false;
       }
       advanceTo(entry.index());
+      retention.applied(entry.size());
     }
     CompletableFuture<ReplicatedLog.Applied> submission = removeSubmission(entry.index());
     if (submission != null) {
@@ -191,29 +185,6 @@ final class Applier {
     if (closed) {
       waits.failAfter(appliedIndex);
     }
-  }
-
-  /**
-   * Makes the state durable if enough entries were applied since this was last done. Then deletes
-   * the log entries whose changes are durable, except the newest of them.
-   */
-  private void persistIfDue() {
-    if (persisting || appliedIndex - persistStartedAt < persistEvery) {
-      return;
-    }
-    persisting = true;
-    persistStartedAt = appliedIndex;
-    state
-        .persist()
-        .whenComplete(
-            (position, e) -> {
-              if (e != null) {
-                LOG.log(Level.WARNING, "the state could not be made durable", e);
-              } else {
-                committed.purge(position.index() - preserve);
-              }
-              persisting = false;
-            });
   }
 
   /** Applies the entries that are committed now, and applies no entry afterwards. */

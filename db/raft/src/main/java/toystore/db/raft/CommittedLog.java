@@ -1,12 +1,13 @@
 package toystore.db.raft;
 
 import java.util.List;
+import toystore.db.log.LogRetention;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.Raft;
 import toystore.db.raft.log.RaftLog;
 
 /** The entries that this member may apply: they are committed, and durable in its own log. */
-final class CommittedLog {
+final class CommittedLog implements LogRetention.Segments {
   /** The maximum size of the entries that are read from the log at once, in bytes. */
   private static final int BATCH_BYTES = 256 << 10;
 
@@ -44,11 +45,17 @@ final class CommittedLog {
     return Math.min(raft.commitIndex(), log.syncedIndex());
   }
 
+  @Override
+  public List<LogRetention.Extent> extents() {
+    return member.read(log::extents);
+  }
+
   /**
    * Deletes old segments of the log, but no entry after this index. The state machine must already
    * have made the changes of the deleted entries durable.
    */
-  void purge(long upToIndex) {
+  @Override
+  public void purge(long upToIndex) {
     member.update(
         () -> {
           if (member.isUsable()) {

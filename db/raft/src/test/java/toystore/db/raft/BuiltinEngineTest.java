@@ -22,6 +22,7 @@ import toystore.tests.conformance.DamagedLogSuite;
 import toystore.tests.conformance.FixedState;
 import toystore.tests.conformance.GroupSuite;
 import toystore.tests.conformance.LeaderLossSuite;
+import toystore.tests.conformance.LogSizeSuite;
 import toystore.tests.conformance.MemberRejoinSuite;
 import toystore.tests.conformance.MembershipSuite;
 import toystore.tests.conformance.MissedEntriesSuite;
@@ -43,6 +44,13 @@ class BuiltinEngineTest {
   @Execution(ExecutionMode.CONCURRENT)
   class Groups extends GroupSuite {
     Groups() {
+      super(new BuiltinLogEngine());
+    }
+  }
+
+  @Nested
+  class LogSize extends LogSizeSuite {
+    LogSize() {
       super(new BuiltinLogEngine());
     }
   }

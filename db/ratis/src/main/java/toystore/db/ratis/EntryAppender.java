@@ -61,7 +61,12 @@ final class EntryAppender extends GrpcLogAppender {
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     boolean useless = heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0;
-    return useless ? null : super.newAppendEntriesRequest(callId, heartbeat);
+    AppendEntriesRequestProto request =
+        useless ? null : super.newAppendEntriesRequest(callId, heartbeat);
+    if (request != null) {
+      RatisStateMachine.entriesUsed(getServer(), request.getEntriesList());
+    }
+    return request;
   }
 
   boolean isStopped() {

@@ -9,8 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +44,11 @@ final class EntryReceiver implements InvocationHandler {
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     if (method.getName().equals("appendEntriesAsync")) {
-      return append((AppendEntriesRequestProto) arguments[0]);
+      AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[0];
+      CompletableFuture<AppendEntriesReplyProto> reply = append(request);
+      RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+      RatisStateMachine.entriesUsed(server.getDivision(group), request.getEntriesList());
+      return reply;
     }
     try {
       return method.invoke(server, arguments);

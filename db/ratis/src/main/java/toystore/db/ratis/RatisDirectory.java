@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogContent;
 import toystore.db.log.LogGroup;
+import toystore.db.log.LogRetention;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.StartChecks;
 import toystore.db.log.StoredFiles;
@@ -143,6 +144,25 @@ final class RatisDirectory {
     return before.damage() == null
         && before.last() + 1 == after.first()
         && (after.last() < after.first() || before.lastTerm() <= after.lastTerm());
+  }
+
+  /**
+   * Deletes the oldest files of a log that exceeds its limit. Ratis would first build an index of
+   * all their entries in the heap. The oldest file is deleted first, so that a crash leaves no gap.
+   *
+   * @param durableIndex the index of the last entry whose changes are durable
+   */
+  void deleteExcess(long lastIndex, long maxBytes, long durableIndex) throws IOException {
+    List<RatisSegment.Name> names = RatisSegment.list(current);
+    long excess =
+        LogRetention.excess(
+            names.stream().map(name -> name.extent(lastIndex)).toList(), maxBytes, durableIndex);
+    for (RatisSegment.Name name : names) {
+      if (name.first() <= excess) {
+        Files.delete(name.file());
+        DurableFiles.syncDirectory(current);
+      }
+    }
   }
 
   /** Creates the directory. After a crash, it is either complete or absent. */

@@ -98,8 +98,12 @@ public final class RatisLogEngine implements LogEngine {
         for (Path unused : contents.unused()) {
           var _ = DurableFiles.setAside(unused);
         }
-        if (state.recoveredPosition().index() > contents.lastIndex()) {
+        long recovered = state.recoveredPosition().index();
+        if (recovered > contents.lastIndex()) {
           deleteLog();
+        } else {
+          new RatisDirectory(group, directory)
+              .deleteExcess(contents.lastIndex(), settings.maxBytes(), recovered);
         }
         return RatisLog.start(group, directory, settings, state, listener);
       } catch (IOException e) {

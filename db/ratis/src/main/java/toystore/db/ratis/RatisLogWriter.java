@@ -16,7 +16,7 @@ import toystore.db.log.files.DurableFiles;
 
 /** Writes the files of a Ratis log for entries that another engine has written. */
 final class RatisLogWriter {
-  private static final int SEGMENT_BYTES = 4 << 20;
+  private static final int SEGMENT_BYTES = (4 << 20) / RatisProperties.SEGMENT_DIVISOR;
 
   /**
    * Ratis keeps the results of commands for retries of the same client. The index of an entry

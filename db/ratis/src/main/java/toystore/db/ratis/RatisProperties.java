@@ -25,6 +25,12 @@ final class RatisProperties {
   /** The length and the checksum of an entry. */
   private static final int ENTRY_FRAME_BYTES = 2 * Integer.BYTES;
 
+  /**
+   * The segments of Ratis are smaller than the setting by this factor. Ratis caches whole segments,
+   * and small entries need up to ten times their size in the heap.
+   */
+  static final int SEGMENT_DIVISOR = 8;
+
   private static final int QUEUE_ELEMENTS = 1_024;
   private static final SizeInBytes QUEUE_BYTES = SizeInBytes.valueOf("16MB");
 
@@ -66,24 +72,22 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
     // Each commit would append and sync another entry.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
-    RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(settings.segmentBytes()));
+    long segmentBytes = settings.segmentBytes() / SEGMENT_DIVISOR;
+    RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(segmentBytes));
     RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf("1MB"));
     RaftServerConfigKeys.Log.setWriteBufferSize(
         p, SizeInBytes.valueOf(MAX_APPEND.getSize() + ENTRY_FRAME_BYTES));
     RaftServerConfigKeys.Log.setQueueElementLimit(p, QUEUE_ELEMENTS);
     RaftServerConfigKeys.Log.setQueueByteLimit(p, QUEUE_BYTES);
-    RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
-    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(
-        p, SizeInBytes.valueOf(settings.segmentBytes()));
-    // The state contains what the log deletes, so a member that is down need not keep the log long.
-    RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true);
-    RaftServerConfigKeys.Log.setPurgePreservationLogNum(p, settings.preserveEntries());
-    RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, true);
-    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(p, settings.snapshotEntries());
-    RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(p, false);
+    RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 1);
+    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(2 * segmentBytes));
+    // Ratis counts only entries, so LogRetention decides what the log deletes, and when.
+    RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, false);
+    RaftServerConfigKeys.Log.setPurgeGap(p, 1);
     RaftServerConfigKeys.Write.setElementLimit(p, QUEUE_ELEMENTS);
     RaftServerConfigKeys.Write.setByteLimit(p, QUEUE_BYTES);
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, MAX_APPEND);
+    RaftServerConfigKeys.Log.Appender.setBufferElementLimit(p, QUEUE_ELEMENTS);
     // Each rejection makes the leader go back and send entries again. With several requests in
     // flight, these duplicates are rejected in turn, and under load the follower never catches up.
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, 1);

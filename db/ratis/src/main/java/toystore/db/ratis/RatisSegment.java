@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,17 +16,19 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogContent;
 import toystore.db.log.LogPosition;
+import toystore.db.log.LogRetention;
 import toystore.db.log.StoredFiles;
 
 /**
- * The entries in one file of a Ratis log, up to the first damage.
+ * Describes the entries in one file of a Ratis log, up to the first damage. The entries themselves
+ * stay on the disk, because a log can be larger than the heap.
  *
  * @param first the index of the first entry
  * @param last the index of the last intact entry, or {@code first - 1} if there is none
  * @param lastTerm the term of the last intact entry, or 0 if there is none
  * @param open whether Ratis still appended entries to this file
- * @param content the bytes of the file up to the end of the last intact entry
- * @param damage what is wrong after these bytes, or null if nothing is
+ * @param end the offset after the last intact entry, or 0 if the file has no valid header
+ * @param damage what is wrong after this offset, or null if nothing is
  */
 record RatisSegment(
     Path file,
@@ -33,15 +36,25 @@ record RatisSegment(
     long last,
     long lastTerm,
     boolean open,
-    ByteBuffer content,
+    int end,
     @Nullable String damage) {
   private static final Pattern NAME = Pattern.compile("log_(inprogress_)?(\\d+)(?:-(\\d+))?");
 
   /** The name of a file, which contains the index of its first entry. */
-  private record Name(Path file, long first, long last, boolean open) {}
+  record Name(Path file, long first, long last, boolean open) {
+    /** The extent of this file in a log with this last index. A deleted file has no bytes. */
+    LogRetention.Extent extent(long lastIndex) {
+      return new LogRetention.Extent(first, open ? lastIndex : last, file.toFile().length());
+    }
+  }
 
-  /** Reads all files of a log in order. */
+  /** Verifies all files of a log in order, one at a time. */
   static List<RatisSegment> readAll(Path directory) {
+    return list(directory).stream().map(RatisSegment::read).toList();
+  }
+
+  /** The names of all files of a log in order. */
+  static List<Name> list(Path directory) {
     List<Name> names = new ArrayList<>();
     for (Path file : StoredFiles.list(directory)) {
       Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
@@ -52,11 +65,7 @@ record RatisSegment(
       }
     }
     names.sort(Comparator.comparingLong(Name::first));
-    List<RatisSegment> segments = new ArrayList<>();
-    for (Name name : names) {
-      segments.add(read(name));
-    }
-    return segments;
+    return names;
   }
 
   /** Passes the intact entries of these files to the receiver. */
@@ -91,9 +100,13 @@ record RatisSegment(
           name.first() - 1,
           0,
           name.open(),
-          ByteBuffer.allocate(0),
+          0,
           String.valueOf(e.getMessage()));
     }
+    return verify(name, bytes);
+  }
+
+  private static RatisSegment verify(Name name, ByteBuffer bytes) {
     int header = SegmentedRaftLogFormat.getHeaderLength();
     if (bytes.limit() < header
         || !bytes.slice(0, header).equals(SegmentedRaftLogFormat.getHeaderBytebuffer())) {
@@ -123,8 +136,7 @@ record RatisSegment(
     if (damage == null && !name.open() && next - 1 != name.last()) {
       damage = name.file() + " ends at entry " + (next - 1);
     }
-    return new RatisSegment(
-        name.file(), name.first(), next - 1, term, name.open(), bytes.slice(0, end), damage);
+    return new RatisSegment(name.file(), name.first(), next - 1, term, name.open(), end, damage);
   }
 
   /** A crash may leave a new file without its header. Such a file never had an entry. */
@@ -137,7 +149,7 @@ record RatisSegment(
         name.first() - 1,
         0,
         name.open(),
-        SegmentedRaftLogFormat.getHeaderBytebuffer(),
+        0,
         isNew && !hasEntry ? null : name.file() + " has no valid header");
   }
 
@@ -149,10 +161,18 @@ record RatisSegment(
     }
   }
 
-  /** The bytes up to the end of the last intact entry. */
-  byte[] intactBytes() {
-    byte[] copy = new byte[content.limit()];
-    content.get(0, copy);
-    return copy;
+  /** Reads the bytes up to the end of the last intact entry again. */
+  byte[] intactBytes() throws IOException {
+    if (end == 0) {
+      byte[] header = new byte[SegmentedRaftLogFormat.getHeaderLength()];
+      SegmentedRaftLogFormat.getHeaderBytebuffer().get(0, header);
+      return header;
+    }
+    // After a failed sync, the kernel may return other content than at the first reading.
+    byte[] content = StoredFiles.read(file);
+    if (verify(new Name(file, first, last, open), ByteBuffer.wrap(content)).end() != end) {
+      throw new IOException(file + " has changed since it was verified");
+    }
+    return Arrays.copyOf(content, end);
   }
 }

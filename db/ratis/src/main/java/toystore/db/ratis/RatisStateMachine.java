@@ -2,6 +2,8 @@ package toystore.db.ratis;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,8 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogListener;
 import toystore.db.log.LogPosition;
+import toystore.db.log.LogRetention;
+import toystore.db.log.LogSettings;
 import toystore.db.log.ReplicatedState;
 
 /**
@@ -33,6 +37,7 @@ import toystore.db.log.ReplicatedState;
 final class RatisStateMachine extends BaseStateMachine {
   private static final long PERSIST_SECONDS = 60;
 
+  private final LogSettings settings;
   private final ReplicatedState state;
   private final LogListener listener;
   private final StateInstaller installer;
@@ -41,7 +46,13 @@ final class RatisStateMachine extends BaseStateMachine {
   /** Ratis uses this position to check the entries that a leader sends. */
   private volatile @Nullable SnapshotInfo durable;
 
-  RatisStateMachine(ReplicatedState state, LogListener listener) {
+  /** Null until Ratis has initialized this object, like {@link #cacheLimit}. */
+  private volatile @Nullable LogRetention retention;
+
+  private volatile @Nullable EntryCacheLimit cacheLimit;
+
+  RatisStateMachine(LogSettings settings, ReplicatedState state, LogListener listener) {
+    this.settings = settings;
     this.state = state;
     this.listener = listener;
     this.installer = new StateInstaller(this, state, listener);
@@ -54,7 +65,12 @@ final class RatisStateMachine extends BaseStateMachine {
         .startAndTransition(
             () -> {
               super.initialize(server, groupId, storage);
-              continueFrom(state.recoveredPosition());
+              LogPosition recovered = state.recoveredPosition();
+              continueFrom(recovered);
+              RatisLogFiles files =
+                  new RatisLogFiles(division(), storage.getStorageDir().getCurrentDir().toPath());
+              retention = new LogRetention(settings, files, this::persistNow, recovered.index());
+              cacheLimit = new EntryCacheLimit(files);
             });
   }
 
@@ -135,6 +151,8 @@ final class RatisStateMachine extends BaseStateMachine {
         // A barrier of a follower, which waits until it may apply this entry.
         sendCommitIndex();
       }
+      entriesUsed(division(), List.of(entry));
+      limitLog(position.index(), entry.getSerializedSize());
       return CompletableFuture.completedFuture(new Submission.Result(position.index(), result));
     } catch (IOException | RuntimeException | Error e) {
       listener.fatal("entry " + position.index() + " cannot be applied", e);
@@ -150,6 +168,20 @@ final class RatisStateMachine extends BaseStateMachine {
     return state.apply(position, command);
   }
 
+  /** Reports entries that a member receives, sends or applies to its {@link EntryCacheLimit}. */
+  static void entriesUsed(RaftServer.Division division, List<LogEntryProto> entries) {
+    EntryCacheLimit limit = ((RatisStateMachine) division.getStateMachine()).cacheLimit;
+    if (limit != null) {
+      limit.used(entries);
+    }
+  }
+
+  private void limitLog(long appliedIndex, int entryBytes) {
+    LogRetention limit = Objects.requireNonNull(retention);
+    limit.applied(entryBytes);
+    limit.deleteIfDue(appliedIndex);
+  }
+
   private void sendCommitIndex() throws IOException {
     if (division().getRaftServer().getFactory() instanceof RatisTransport transport) {
       transport.sendCommitIndex();
@@ -163,6 +195,7 @@ final class RatisStateMachine extends BaseStateMachine {
       LogPosition position = new LogPosition(term, index);
       state.skip(position);
       advanceTo(position);
+      limitLog(index, 0);
     }
   }
 
@@ -185,11 +218,16 @@ final class RatisStateMachine extends BaseStateMachine {
 
   // Durable positions and installed states
 
-  @Override
-  public long takeSnapshot() throws IOException {
-    LogPosition position = persist();
-    // An install may just have moved the state further than Ratis knows.
-    return Math.min(position.index(), division().getInfo().getLastAppliedIndex());
+  /**
+   * Returns a complete future. The thread that applies entries must wait, because it also adopts
+   * installed states, whose position a late result would replace.
+   */
+  private CompletableFuture<LogPosition> persistNow() {
+    try {
+      return CompletableFuture.completedFuture(persist());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   /** Makes the state durable. Ratis deletes no entries after the returned position. */

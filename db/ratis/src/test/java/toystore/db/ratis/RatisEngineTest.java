@@ -6,6 +6,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.tests.conformance.DamagedLogSuite;
 import toystore.tests.conformance.GroupSuite;
 import toystore.tests.conformance.LeaderLossSuite;
+import toystore.tests.conformance.LogSizeSuite;
 import toystore.tests.conformance.MemberRejoinSuite;
 import toystore.tests.conformance.MembershipSuite;
 import toystore.tests.conformance.MissedEntriesSuite;
@@ -17,6 +18,13 @@ class RatisEngineTest {
   @Execution(ExecutionMode.CONCURRENT)
   class Groups extends GroupSuite {
     Groups() {
+      super(new RatisLogEngine());
+    }
+  }
+
+  @Nested
+  class LogSize extends LogSizeSuite {
+    LogSize() {
       super(new RatisLogEngine());
     }
   }

@@ -74,6 +74,7 @@ record ReplicaGroup(LogGroup log, LogSettings settings) {
         raft.segmentBytes(),
         raft.snapshotEntries(),
         raft.preserveEntries(),
+        raft.maxLogBytes(),
         certificate);
   }
 

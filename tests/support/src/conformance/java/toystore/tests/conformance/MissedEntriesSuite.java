@@ -25,7 +25,7 @@ public abstract class MissedEntriesSuite {
     this.engine = engine;
   }
 
-  /** Enough for three log files. Ratis deletes at least 1,024 entries at once. */
+  /** Enough for three log files. */
   private static final int COMMANDS = 2_500;
 
   private static final int KIB = 1_024;

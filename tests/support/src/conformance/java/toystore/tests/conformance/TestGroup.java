@@ -320,6 +320,7 @@ public final class TestGroup implements AutoCloseable {
         1 << 20,
         snapshotEntries,
         0,
+        Long.MAX_VALUE,
         certificate(member));
   }
 

@@ -30,8 +30,8 @@ enum PlantedRace {
   NO_CHECK_AFTER_APPLYING(
       Search.APPLIER,
       "Applier",
-      "persistIfDue();",
-      "persistIfDue(); return;",
+      "retention.deleteIfDue(appliedIndex);",
+      "retention.deleteIfDue(appliedIndex); return;",
       "an actor still waits|has left out a committed entry"),
 
   /** A read does not notice that another thread has just applied its entry. */

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
+import toystore.db.log.LogRetention;
 import toystore.db.log.LogStorageException;
 import toystore.db.raft.core.EntryLog;
 import toystore.db.raft.core.LogEntry;
@@ -337,6 +338,13 @@ public final class RaftLog implements EntryLog, Closeable {
     } finally {
       syncLock.unlock();
     }
+  }
+
+  /** The entries and the size of each segment, oldest first. */
+  public List<LogRetention.Extent> extents() {
+    return segments.stream()
+        .map(s -> new LogRetention.Extent(s.base().index() + 1, s.lastIndex(), s.size()))
+        .toList();
   }
 
   /** Deletes each segment that contains no entry after this index, except the last segment. */

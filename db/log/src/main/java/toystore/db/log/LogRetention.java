@@ -1,0 +1,125 @@
+package toystore.db.log;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Decides when a member deletes old entries, so that its log is bounded in entries and in bytes
+ * (see {@link LogSettings}). Deletes only entries whose changes are durable. Thread-safe.
+ */
+public final class LogRetention {
+  private static final System.Logger LOG = System.getLogger(LogRetention.class.getName());
+
+  /**
+   * The size with which a smaller entry counts. Each engine has an index of all entries in the
+   * heap, so the limit in bytes must also limit their number.
+   */
+  public static final int MIN_ENTRY_BYTES = 1 << 10;
+
+  /** How often the log is measured while it grows by its limit. */
+  private static final int MEASUREMENTS = 32;
+
+  /** The indexes of the first and the last entry in one file of a log, and the size of the file. */
+  public record Extent(long first, long last, long bytes) {}
+
+  /** The files of a running member's log. */
+  public interface Segments {
+    /** All files, oldest first. */
+    List<Extent> extents();
+
+    /** Deletes the full files that contain no entry after this index. */
+    void purge(long upToIndex);
+  }
+
+  private final LogSettings settings;
+  private final Segments segments;
+  private final Supplier<CompletableFuture<LogPosition>> persist;
+  private final AtomicBoolean deleting = new AtomicBoolean();
+
+  /** Begins at 0, because the log may already be too large when the member starts. */
+  private final AtomicLong bytesUntilMeasurement = new AtomicLong();
+
+  private volatile long countedFrom;
+  private volatile long durableIndex = -1;
+
+  /**
+   * Creates the retention of a member that has not applied an entry since its start.
+   *
+   * @param persist see {@link ReplicatedState#persist}
+   * @param appliedIndex the index of the last entry whose changes the state contains
+   */
+  public LogRetention(
+      LogSettings settings,
+      Segments segments,
+      Supplier<CompletableFuture<LogPosition>> persist,
+      long appliedIndex) {
+    this.settings = settings;
+    this.segments = segments;
+    this.persist = persist;
+    this.countedFrom = appliedIndex;
+  }
+
+  /**
+   * Finds the files that a log no longer keeps because the later files fill its limit.
+   *
+   * @param extents all files, oldest first
+   * @param appliedIndex a file with a later entry is always kept
+   * @return the index of the last entry in these files, or -1 if the log keeps all files
+   */
+  public static long excess(List<Extent> extents, long maxBytes, long appliedIndex) {
+    long later = 0;
+    for (Extent extent : extents.reversed()) {
+      if (later >= maxBytes && extent.last() <= appliedIndex) {
+        return extent.last();
+      }
+      long entries = extent.last() - extent.first() + 1;
+      // A new file has only reserved space. It must not displace the last entries of the log.
+      later += entries <= 0 ? 0 : Math.max(extent.bytes(), entries * MIN_ENTRY_BYTES);
+    }
+    return -1;
+  }
+
+  /** Notes that the member has applied an entry of this size. */
+  public void applied(int bytes) {
+    bytesUntilMeasurement.addAndGet(-Math.max(bytes, MIN_ENTRY_BYTES));
+  }
+
+  /** Deletes old entries if a limit is reached. First makes the state durable if necessary. */
+  public void deleteIfDue(long appliedIndex) {
+    boolean manyEntries = appliedIndex - countedFrom >= settings.snapshotEntries();
+    if ((!manyEntries && bytesUntilMeasurement.get() > 0) || deleting.getAndSet(true)) {
+      return;
+    }
+    bytesUntilMeasurement.set(settings.maxBytes() / MEASUREMENTS);
+    if (manyEntries) {
+      countedFrom = appliedIndex;
+    }
+    long excess = excess(segments.extents(), settings.maxBytes(), appliedIndex);
+    CompletableFuture<Long> durable =
+        manyEntries || excess > durableIndex
+            ? persist.get().thenApply(LogPosition::index)
+            : CompletableFuture.completedFuture(durableIndex);
+    durable
+        // An install may have moved the state further than the engine knows.
+        .thenAccept(index -> delete(Math.min(index, appliedIndex), excess))
+        .whenComplete(
+            (_, e) -> {
+              if (e != null) {
+                LOG.log(Level.WARNING, "old entries of the Raft log could not be deleted", e);
+              }
+              deleting.set(false);
+            });
+  }
+
+  private void delete(long durable, long excess) {
+    durableIndex = durable;
+    long upTo = Math.max(durable - settings.preserveEntries(), Math.min(excess, durable));
+    if (upTo >= 0) {
+      segments.purge(upTo);
+    }
+  }
+}
