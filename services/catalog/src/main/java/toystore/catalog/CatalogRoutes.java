@@ -213,7 +213,7 @@ final class CatalogRoutes {
                 Long.MAX_VALUE,
                 RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE))
             .stream()
-            .map(row -> new ProductChanges.Listed(row.recorded()))
+            .map(row -> ProductChanges.Listed.of(row.recorded()))
             .toList();
     ApiResponses.sendData(request, response, recorded);
   }

@@ -1,10 +1,8 @@
 package toystore.frontend;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -14,7 +12,6 @@ import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
-import toystore.protocol.codec.JsonWritable;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrderHistory;
@@ -37,22 +34,7 @@ final class OrderOriginRoute implements Handler {
    * @param term the Raft term of the entry that placed the order, or null if unknown
    * @param leader the replica that led in this term, or null if unknown
    */
-  private record Origin(long number, long logIndex, @Nullable Long term, @Nullable String leader)
-      implements JsonWritable {
-    @Override
-    public void write(JsonGenerator out) throws IOException {
-      out.writeStartObject();
-      out.writeNumberField("number", number);
-      out.writeNumberField("log_index", logIndex);
-      if (term == null) {
-        out.writeNullField("term");
-      } else {
-        out.writeNumberField("term", term);
-      }
-      out.writeStringField("leader", leader);
-      out.writeEndObject();
-    }
-  }
+  private record Origin(long number, long logIndex, @Nullable Long term, @Nullable String leader) {}
 
   @Override
   public void handle(ServerRequest request, ServerResponse response) throws Exception {

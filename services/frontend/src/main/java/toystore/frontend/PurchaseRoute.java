@@ -1,13 +1,11 @@
 package toystore.frontend;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import toystore.node.http.ApiResponses;
@@ -16,7 +14,6 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.codec.JsonWritable;
 import toystore.protocol.message.PurchaseRequest;
 
 /** Handles purchases ({@code POST /orders}). */
@@ -37,14 +34,7 @@ final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
   }
 
   /** The body of the response to a successful purchase. */
-  private record OrderPlaced(long orderNumber) implements JsonWritable {
-    @Override
-    public void write(JsonGenerator out) throws IOException {
-      out.writeStartObject();
-      out.writeNumberField("order_number", orderNumber);
-      out.writeEndObject();
-    }
-  }
+  private record OrderPlaced(long orderNumber) {}
 
   @Override
   public PurchaseMetrics.Accepted handle(ServerRequest request, ServerResponse response)

@@ -3,7 +3,8 @@ package toystore.config;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.codec.JsonWritable;
 
 /**
  * The settings that a store cannot change after its first start. The file {@code cluster.json} in
@@ -39,8 +39,7 @@ public record RecordedSettings(
     ReplicationSettings.Engine engine,
     String certificates,
     List<Topology.Node> nodes,
-    boolean changedMembers)
-    implements JsonWritable {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean changedMembers) {
   /** The default values of keys that early versions did not write. */
   private static final Map<String, Object> DEFAULTS =
       Map.of(
@@ -133,30 +132,20 @@ public record RecordedSettings(
     }
   }
 
-  @Override
-  public void write(JsonGenerator out) throws IOException {
-    out.writeStartObject();
-    out.writeStringField("cluster", cluster);
-    out.writeNumberField("port_base", portBase);
-    out.writeNumberField("frontends", frontends);
-    out.writeNumberField("catalog_replicas", catalogReplicas);
-    out.writeStringField("engine", word(engine));
-    out.writeStringField("certificates", certificates);
-    out.writeArrayFieldStart("nodes");
-    for (Topology.Node node : nodes) {
-      out.writeStartObject();
-      out.writeStringField("name", node.name());
-      out.writeStringField("role", word(node.role()));
-      out.writeNumberField("id", node.id());
-      out.writeStringField("host", node.host());
-      out.writeNumberField("port-offset", node.portOffset());
-      out.writeEndObject();
-    }
-    out.writeEndArray();
-    if (changedMembers) {
-      out.writeBooleanField("changed_members", true);
-    }
-    out.writeEndObject();
+  /** A node with the keys of a settings file. */
+  private record ListedNode(
+      String name, Role role, int id, String host, @JsonProperty("port-offset") int portOffset) {}
+
+  @JsonProperty("nodes")
+  List<?> nodesInFile() {
+    return nodes.stream()
+        .map(n -> new ListedNode(n.name(), n.role(), n.id(), n.host(), n.portOffset()))
+        .toList();
+  }
+
+  @JsonProperty("engine")
+  String engineInFile() {
+    return word(engine);
   }
 
   /** The recorded nodes in the form in which a settings file lists them. */

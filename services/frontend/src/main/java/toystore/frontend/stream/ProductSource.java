@@ -1,15 +1,13 @@
 package toystore.frontend.stream;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
-import toystore.protocol.codec.JsonWritable;
 
 /**
  * The published states of all products. Reads are linearizable and follow one another, so no client
@@ -31,22 +29,12 @@ final class ProductSource implements StateSource {
   static final int PAGE = 1_000;
 
   /** The event. With {@code all}, it replaces everything that the client knew. */
-  private record Products(boolean all, List<Product.Versioned> products) implements JsonWritable {
-    @Override
-    public void write(JsonGenerator out) throws IOException {
-      out.writeStartObject();
-      out.writeBooleanField("all", all);
-      out.writeArrayFieldStart("products");
-      for (Product.Versioned versioned : products) {
-        out.writeStartObject();
-        out.writeStringField("name", versioned.product().name());
-        out.writeNumberField("price", versioned.product().price().amount());
-        out.writeNumberField("quantity", versioned.product().quantity());
-        out.writeNumberField("version", versioned.version());
-        out.writeEndObject();
-      }
-      out.writeEndArray();
-      out.writeEndObject();
+  private record Products(boolean all, List<Listed> products) {}
+
+  private record Listed(String name, Price price, long quantity, long version) {
+    static Listed of(Product.Versioned versioned) {
+      Product product = versioned.product();
+      return new Listed(product.name(), product.price(), product.quantity(), versioned.version());
     }
   }
 
@@ -81,7 +69,7 @@ final class ProductSource implements StateSource {
   }
 
   private static byte[] encode(boolean all, Collection<Product.Versioned> products) {
-    List<Product.Versioned> list = List.copyOf(products);
+    List<Listed> list = products.stream().map(Listed::of).toList();
     List<byte[]> events = new ArrayList<>();
     for (int from = 0; from < list.size() || (all && from == 0); from += PAGE) {
       events.add(

@@ -14,6 +14,7 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FailureText;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
 
@@ -86,7 +87,7 @@ public final class StatusClient {
       if (!answer.ok()) {
         return new ProbeResult.Silent("status " + answer.status());
       }
-      NodeStatus status = NodeStatus.read(answer.body());
+      NodeStatus status = Json.fromJson(answer.body(), NodeStatus.class);
       return status.node().equals(node.name()) && status.cluster().equals(config.cluster())
           ? new ProbeResult.Answered(status)
           : new ProbeResult.Silent(

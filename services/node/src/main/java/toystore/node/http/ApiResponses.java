@@ -1,6 +1,5 @@
 package toystore.node.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
@@ -8,10 +7,8 @@ import io.helidon.http.Method;
 import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import java.io.IOException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
-import toystore.protocol.codec.JsonWritable;
 import toystore.protocol.message.MessageCodec;
 
 /** Sends responses in the format of the API. */
@@ -23,15 +20,7 @@ public final class ApiResponses {
   private ApiResponses() {}
 
   /** The format of every successful response of the public API: {@code {"data":…}}. */
-  public record Data(Object data) implements JsonWritable {
-    @Override
-    public void write(JsonGenerator out) throws IOException {
-      out.writeStartObject();
-      out.writeFieldName("data");
-      Json.write(out, data);
-      out.writeEndObject();
-    }
-  }
+  public record Data(Object data) {}
 
   /** Sends a successful response of the public API. */
   public static void sendData(ServerRequest request, ServerResponse response, Object data) {

@@ -1,5 +1,6 @@
 package toystore.node.replica;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ import toystore.node.rpc.LeaderObserver;
 import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
-import toystore.protocol.codec.JsonFields;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
@@ -53,6 +54,10 @@ final class RejoinPeers implements MemberRejoin.Peers {
    */
   record Committed(String leader, long index) {}
 
+  /** The part of another member's answer about its group that a rejoin needs. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Members(List<String> members) {}
+
   @Override
   public MemberRejoin.NoOpEntry commitNoOp() throws IOException {
     try {
@@ -71,7 +76,7 @@ final class RejoinPeers implements MemberRejoin.Peers {
 
   @Override
   public MemberRejoin.PeerStatus status(String member) throws IOException {
-    NodeStatus status = NodeStatus.read(successful(ask(member, ApiPaths.STATUS)));
+    NodeStatus status = Json.fromJson(successful(ask(member, ApiPaths.STATUS)), NodeStatus.class);
     Long term = status.term();
     Long applied = status.appliedIndex();
     if (!status.node().equals(member)
@@ -95,7 +100,7 @@ final class RejoinPeers implements MemberRejoin.Peers {
       // The previous version answers so with the engine Ratis, whose members it could not change.
       return config.nodes(config.node(member).role()).stream().map(Topology.Node::name).toList();
     }
-    return JsonFields.read(successful(reply)).texts("members");
+    return Json.fromJson(successful(reply), Members.class).members();
   }
 
   private static byte[] successful(NodeReply reply) throws IOException {

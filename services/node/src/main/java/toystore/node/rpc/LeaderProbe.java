@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
 
@@ -44,7 +45,7 @@ final class LeaderProbe {
     for (Map.Entry<GroupTarget, CompletableFuture<NodeReply>> entry : replies.entrySet()) {
       try {
         NodeReply reply = entry.getValue().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        if (reply.ok() && leads(NodeStatus.read(reply.body()))) {
+        if (reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class))) {
           return entry.getKey();
         }
       } catch (ExecutionException | TimeoutException | IOException e) {

@@ -13,6 +13,7 @@ import toystore.protocol.codec.JsonWritable;
  *     concern a single name, number or path
  * @param suggestion a similar name or path that exists, or null
  */
+@SuppressWarnings("deprecation") // JsonWritable is part of the released API.
 public record ApiProblem(
     int code, String message, @Nullable String requested, @Nullable String suggestion) {
   public ApiProblem(int code, String message) {

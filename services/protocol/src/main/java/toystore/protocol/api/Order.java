@@ -5,6 +5,7 @@ import java.io.IOException;
 import toystore.protocol.codec.JsonWritable;
 
 /** An order as clients see it: the public columns of a row of the order log. */
+@SuppressWarnings("deprecation") // JsonWritable is part of the released API.
 public record Order(long number, String name, int quantity) implements JsonWritable {
   @Override
   public void write(JsonGenerator out) throws IOException {

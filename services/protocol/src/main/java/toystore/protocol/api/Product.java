@@ -10,6 +10,7 @@ import toystore.protocol.codec.JsonWritable;
  * @param quantity the number of units that can be bought now. Units that are reserved for purchases
  *     in progress do not count
  */
+@SuppressWarnings("deprecation") // JsonWritable is part of the released API.
 public record Product(String name, Price price, long quantity) implements JsonWritable {
   @Override
   public void write(JsonGenerator out) throws IOException {

@@ -1,18 +1,30 @@
 package toystore.protocol.codec;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.InvalidNullException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Executable;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the JSON of the public API, and of files and reports that people read. Reading
@@ -25,21 +37,21 @@ public final class Json {
           .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
           .build();
 
+  private static final ObjectMapper MAPPER = StrictMapper.build(JsonMapper.builder(FACTORY));
+
+  private static final ObjectReader RECORDS =
+      StrictMapper.build(
+              JsonMapper.builder(FACTORY.copy()).annotationIntrospector(new DeclaredNulls()))
+          .reader()
+          .with(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          // Only a wrapped exception names its field.
+          .with(DeserializationFeature.WRAP_EXCEPTIONS);
+
   private Json() {}
-
-  /**
-   * Holds the mapper, which is created on first use. Creating the mapper takes a tenth of a second,
-   * and a node that only handles purchases never needs it.
-   */
-  private static final class Reflective {
-    static final ObjectMapper MAPPER = StrictMapper.build(JsonMapper.builder(FACTORY));
-
-    private Reflective() {}
-  }
 
   /** The strict mapper, for JSON trees and generic types. */
   public static ObjectMapper mapper() {
-    return Reflective.MAPPER;
+    return MAPPER;
   }
 
   /** Creates a strict parser that reads one token after the other. */
@@ -49,34 +61,9 @@ public final class Json {
 
   public static byte[] toJson(Object value) {
     try {
-      return value instanceof JsonWritable writable
-          ? bytes(writable)
-          : Reflective.MAPPER.writeValueAsBytes(value);
+      return MAPPER.writeValueAsBytes(value);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot encode a " + value.getClass().getSimpleName(), e);
-    }
-  }
-
-  private static byte[] bytes(JsonWritable value) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-    try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
-      value.write(out);
-    }
-    return bytes.toByteArray();
-  }
-
-  /** Writes a value that is a part of another value. */
-  public static void write(JsonGenerator out, Object value) throws IOException {
-    switch (value) {
-      case JsonWritable writable -> writable.write(out);
-      case List<?> list -> {
-        out.writeStartArray();
-        for (Object element : list) {
-          write(out, element);
-        }
-        out.writeEndArray();
-      }
-      default -> Reflective.MAPPER.writeValue(out, value);
     }
   }
 
@@ -84,7 +71,7 @@ public final class Json {
    * Reads any JSON. Numbers keep all their digits, so that the price 12.50 does not become 12.5.
    */
   public static JsonNode tree(byte[] bytes) throws IOException {
-    return Reflective.MAPPER
+    return MAPPER
         .reader()
         .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
         .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
@@ -92,10 +79,75 @@ public final class Json {
   }
 
   /**
-   * Reads a value. The message of an {@link IOException} is suitable for the client that sent the
-   * JSON.
+   * Reads a value. Only fields that are declared {@link Nullable} may be null.
+   *
+   * @throws IOException if the bytes are no such value. If a field does not fit, the message names
+   *     it and is suitable for users
    */
   public static <T> T fromJson(byte[] bytes, Class<T> type) throws IOException {
-    return Reflective.MAPPER.readValue(bytes, type);
+    try {
+      T value = RECORDS.readValue(bytes, type);
+      if (value == null) {
+        throw new IOException("the content must not be null");
+      }
+      return value;
+    } catch (JsonMappingException e) {
+      throw explain(e);
+    }
+  }
+
+  private static IOException explain(JsonMappingException e) {
+    String field =
+        e.getPath().stream()
+            .map(JsonMappingException.Reference::getFieldName)
+            .filter(Objects::nonNull)
+            .reduce("the content", (_, name) -> "field '" + name + "'");
+    // Jackson has no classes of exceptions for the cases that its message tells apart here.
+    String original = String.valueOf(e.getOriginalMessage());
+    String message =
+        switch (e) {
+          case UnrecognizedPropertyException _ -> "unknown " + field;
+          case MismatchedInputException _ when original.startsWith("Missing") ->
+              field + " is missing";
+          case MismatchedInputException _ when original.startsWith("Trailing") ->
+              "unexpected content after the JSON value";
+          case InvalidNullException _ -> field + " must not be null";
+          case MismatchedInputException wrong when wrong.getTargetType() != null -> {
+            boolean element = !e.getPath().isEmpty() && e.getPath().getLast().getIndex() >= 0;
+            yield (element ? "each element of " : "")
+                + field
+                + " must be "
+                + kind(wrong.getTargetType());
+          }
+          default ->
+              e.getCause() instanceof InputCoercionException ? field + " is out of range" : null;
+        };
+    return message == null ? e : new IOException(message, e);
+  }
+
+  private static String kind(Class<?> type) {
+    return switch (type.getSimpleName()) {
+      case "int", "long", "Integer", "Long" -> "a whole number";
+      case "double", "Double", "BigDecimal" -> "a number";
+      case "boolean", "Boolean" -> "true or false";
+      case "String" -> "a string";
+      case "List", "ArrayList" -> "a list";
+      case String _ when type.isEnum() -> "one of " + MAPPER.valueToTree(type.getEnumConstants());
+      default -> type.isRecord() ? "an object" : "a valid " + type.getSimpleName();
+    };
+  }
+
+  /** Lets Jackson reject null in lists, and for parameters that are not {@link Nullable}. */
+  private static final class DeclaredNulls extends JacksonAnnotationIntrospector {
+    @Override
+    public JsonSetter.Value findSetterInfo(Annotated member) {
+      if (member instanceof AnnotatedParameter parameter
+          && parameter.getMember() instanceof Executable creator) {
+        AnnotatedType type = creator.getAnnotatedParameterTypes()[parameter.getIndex()];
+        return JsonSetter.Value.construct(
+            type.isAnnotationPresent(Nullable.class) ? Nulls.SET : Nulls.FAIL, Nulls.FAIL);
+      }
+      return super.findSetterInfo(member);
+    }
   }
 }

@@ -7,10 +7,11 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import java.io.IOException;
 
 /**
- * A value that writes its own JSON. The most frequent responses write their own JSON, because
- * reflection would take a tenth of the time of a cached read. Values that a node writes while it
- * starts also write their own JSON, because reflection would delay the start.
+ * A value that writes its own JSON. Only released classes of the public API implement it.
+ *
+ * @deprecated pass the value to {@link Json#toJson} or to any mapper of Jackson
  */
+@Deprecated
 public interface JsonWritable extends JsonSerializable {
   /** Writes the JSON of this value. */
   void write(JsonGenerator out) throws IOException;

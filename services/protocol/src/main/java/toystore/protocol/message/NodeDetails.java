@@ -1,11 +1,7 @@
 package toystore.protocol.message;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.codec.JsonFields;
-import toystore.protocol.codec.JsonWritable;
 
 /**
  * The part of a node's status that is only for people who observe the store. Fields that do not
@@ -27,8 +23,7 @@ public record NodeDetails(
     @Nullable Storage storage,
     @Nullable Cache cache,
     @Nullable Restock restock,
-    @Nullable Purchases purchases)
-    implements JsonWritable {
+    @Nullable Purchases purchases) {
 
   /** A node about which nothing is known. */
   public static final NodeDetails NONE =
@@ -79,120 +74,5 @@ public record NodeDetails(
   public NodeDetails withRestock(@Nullable Restock last) {
     return new NodeDetails(
         engine, leaderSinceMs, heartbeatAgeMs, transferObstacle, storage, cache, last, purchases);
-  }
-
-  @Override
-  public void write(JsonGenerator out) throws IOException {
-    out.writeStartObject();
-    out.writeStringField("engine", engine);
-    NodeStatus.write(out, "leader_since_ms", leaderSinceMs);
-    NodeStatus.write(out, "heartbeat_age_ms", heartbeatAgeMs);
-    out.writeStringField("transfer_obstacle", transferObstacle);
-    if (storage == null) {
-      out.writeNullField("storage");
-    } else {
-      out.writeObjectFieldStart("storage");
-      out.writeNumberField("file_bytes", storage.fileBytes);
-      out.writeNumberField("log_bytes", storage.logBytes);
-      out.writeNumberField("free_bytes", storage.freeBytes);
-      out.writeEndObject();
-    }
-    if (cache == null) {
-      out.writeNullField("cache");
-    } else {
-      write(out, cache);
-    }
-    if (restock == null) {
-      out.writeNullField("restock");
-    } else {
-      write(out, restock);
-    }
-    if (purchases == null) {
-      out.writeNullField("purchases");
-    } else {
-      out.writeObjectFieldStart("purchases");
-      out.writeNumberField("count", purchases.count);
-      out.writeNumberField("total_ms", purchases.totalMs);
-      out.writeEndObject();
-    }
-    out.writeEndObject();
-  }
-
-  private static void write(JsonGenerator out, Cache cache) throws IOException {
-    out.writeObjectFieldStart("cache");
-    out.writeNumberField("size", cache.size);
-    out.writeNumberField("max_size", cache.maxSize);
-    out.writeBooleanField("lease_valid", cache.leaseValid);
-    out.writeNumberField("hits", cache.hits);
-    out.writeNumberField("misses", cache.misses);
-    out.writeNumberField("invalidations", cache.invalidations);
-    out.writeEndObject();
-  }
-
-  private static void write(JsonGenerator out, Restock restock) throws IOException {
-    out.writeObjectFieldStart("restock");
-    out.writeNumberField("count", restock.count);
-    out.writeNumberField("time_ms", restock.timeMs);
-    out.writeNumberField("units", restock.units);
-    out.writeArrayFieldStart("products");
-    for (String product : restock.products) {
-      out.writeString(product);
-    }
-    out.writeEndArray();
-    out.writeEndObject();
-  }
-
-  /** Reads the JSON object that {@link #write} produces. */
-  static NodeDetails read(JsonFields fields) throws IOException {
-    return fields.end(
-        new NodeDetails(
-            fields.textOrNull("engine"),
-            fields.numberOrNull("leader_since_ms"),
-            fields.numberOrNull("heartbeat_age_ms"),
-            fields.textOrNull("transfer_obstacle"),
-            storage(fields.objectOrNull("storage")),
-            cache(fields.objectOrNull("cache")),
-            restock(fields.objectOrNull("restock")),
-            purchases(fields.objectOrNull("purchases"))));
-  }
-
-  private static @Nullable Storage storage(@Nullable JsonFields fields) throws IOException {
-    return fields == null
-        ? null
-        : fields.end(
-            new Storage(
-                fields.number("file_bytes"),
-                fields.number("log_bytes"),
-                fields.number("free_bytes")));
-  }
-
-  private static @Nullable Cache cache(@Nullable JsonFields fields) throws IOException {
-    return fields == null
-        ? null
-        : fields.end(
-            new Cache(
-                fields.number("size"),
-                fields.number("max_size"),
-                fields.flag("lease_valid"),
-                fields.number("hits"),
-                fields.number("misses"),
-                fields.number("invalidations")));
-  }
-
-  private static @Nullable Purchases purchases(@Nullable JsonFields fields) throws IOException {
-    return fields == null
-        ? null
-        : fields.end(new Purchases(fields.number("count"), fields.decimal("total_ms")));
-  }
-
-  private static @Nullable Restock restock(@Nullable JsonFields fields) throws IOException {
-    return fields == null
-        ? null
-        : fields.end(
-            new Restock(
-                fields.number("count"),
-                fields.number("time_ms"),
-                fields.number("units"),
-                fields.texts("products")));
   }
 }

@@ -1,12 +1,7 @@
 package toystore.protocol.message;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.codec.JsonFields;
-import toystore.protocol.codec.JsonWritable;
 
 /**
  * The response of a node to {@code GET /status}. Fields that do not apply to the node are null.
@@ -41,8 +36,7 @@ public record NodeStatus(
     long pid,
     double uptimeS,
     long clockMs,
-    NodeDetails details)
-    implements JsonWritable {
+    NodeDetails details) {
 
   /** A status without details. */
   public NodeStatus(
@@ -110,99 +104,6 @@ public record NodeStatus(
     public PeerLag(String node, long lag) {
       this(node, lag, null, null);
     }
-  }
-
-  @Override
-  public void write(JsonGenerator out) throws IOException {
-    out.writeStartObject();
-    out.writeStringField("node", node);
-    out.writeStringField("role", role);
-    out.writeStringField("state", state);
-    out.writeStringField("cluster", cluster);
-    out.writeStringField("leader", leader);
-    write(out, "term", term);
-    write(out, "commit_index", commitIndex);
-    write(out, "applied_index", appliedIndex);
-    write(out, "orders", orders);
-    out.writeStringField("hash", hash);
-    out.writeStringField("missed", missed);
-    if (peers == null) {
-      out.writeNullField("peers");
-    } else {
-      out.writeArrayFieldStart("peers");
-      for (PeerLag peer : peers) {
-        out.writeStartObject();
-        out.writeStringField("node", peer.node);
-        write(out, "lag", peer.lag);
-        write(out, "answer_age_ms", peer.answerAgeMs);
-        if (peer.roundTripMs == null) {
-          out.writeNullField("round_trip_ms");
-        } else {
-          out.writeNumberField("round_trip_ms", peer.roundTripMs);
-        }
-        out.writeEndObject();
-      }
-      out.writeEndArray();
-    }
-    out.writeNumberField("pid", pid);
-    out.writeNumberField("uptime_s", uptimeS);
-    out.writeNumberField("clock_ms", clockMs);
-    out.writeFieldName("details");
-    details.write(out);
-    out.writeEndObject();
-  }
-
-  static void write(JsonGenerator out, String name, @Nullable Long value) throws IOException {
-    if (value == null) {
-      out.writeNullField(name);
-    } else {
-      out.writeNumberField(name, value);
-    }
-  }
-
-  /**
-   * Reads the JSON that {@link #write} produces.
-   *
-   * @throws IOException if the bytes are not the JSON of a node status
-   */
-  public static NodeStatus read(byte[] json) throws IOException {
-    JsonFields fields = JsonFields.read(json);
-    return fields.end(
-        new NodeStatus(
-            fields.text("node"),
-            fields.text("role"),
-            fields.text("state"),
-            fields.text("cluster"),
-            fields.textOrNull("leader"),
-            fields.numberOrNull("term"),
-            fields.numberOrNull("commit_index"),
-            fields.numberOrNull("applied_index"),
-            fields.numberOrNull("orders"),
-            fields.textOrNull("hash"),
-            fields.textOrNull("missed"),
-            peers(fields),
-            fields.number("pid"),
-            fields.decimal("uptime_s"),
-            fields.number("clock_ms"),
-            NodeDetails.read(fields.object("details"))));
-  }
-
-  private static @Nullable List<PeerLag> peers(JsonFields fields) throws IOException {
-    List<JsonFields> objects = fields.objectsOrNull("peers");
-    if (objects == null) {
-      return null;
-    }
-    List<PeerLag> peers = new ArrayList<>();
-    for (JsonFields peer : objects) {
-      peers.add(
-          peer.end(
-              new PeerLag(
-                  peer.text("node"),
-                  peer.numberOrNull("lag"),
-                  peer.numberOrNull("answer_age_ms"),
-                  peer.decimalOrNull("round_trip_ms"))));
-    }
-    return peers;
   }
 
   /** Returns the same status with other details. */

@@ -1,17 +1,17 @@
 package toystore.protocol.message;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Price;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborValue;
 import toystore.protocol.codec.CborWriter;
-import toystore.protocol.codec.JsonWritable;
 
 /**
  * Changes of products that a person has requested. The catalog makes either all of them or none. A
@@ -103,25 +103,29 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
    */
   public record Recorded(long number, long timeMs, String user, Change change, long version) {}
 
-  /** The form in which the API lists a recorded change. */
-  public record Listed(Recorded recorded) implements JsonWritable {
-    @Override
-    public void write(JsonGenerator out) throws IOException {
+  /** The form in which the API lists a recorded change, without what the action does not set. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Listed(
+      long number,
+      long timeMs,
+      String user,
+      String action,
+      String name,
+      @Nullable Price price,
+      @Nullable Long quantity,
+      long version) {
+    public static Listed of(Recorded recorded) {
       Change change = recorded.change();
-      out.writeStartObject();
-      out.writeNumberField("number", recorded.number());
-      out.writeNumberField("time_ms", recorded.timeMs());
-      out.writeStringField("user", recorded.user());
-      out.writeStringField("action", change.action().toString());
-      out.writeStringField("name", change.name());
-      if (change.action() == Action.ADD || change.action() == Action.PRICE) {
-        out.writeNumberField("price", new Price(change.priceCents()).amount());
-      }
-      if (change.action() == Action.ADD || change.action() == Action.RESTOCK) {
-        out.writeNumberField("quantity", change.quantity());
-      }
-      out.writeNumberField("version", recorded.version());
-      out.writeEndObject();
+      Action action = change.action();
+      return new Listed(
+          recorded.number(),
+          recorded.timeMs(),
+          recorded.user(),
+          action.toString(),
+          change.name(),
+          action == Action.ADD || action == Action.PRICE ? new Price(change.priceCents()) : null,
+          action == Action.ADD || action == Action.RESTOCK ? change.quantity() : null,
+          recorded.version());
     }
   }
 }

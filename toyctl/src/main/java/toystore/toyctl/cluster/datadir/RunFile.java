@@ -1,12 +1,13 @@
 package toystore.toyctl.cluster.datadir;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import toystore.protocol.codec.JsonFields;
-import toystore.protocol.codec.JsonWritable;
+import toystore.protocol.codec.Json;
 
 /**
  * The content of {@code run/NODE.json}, which describes the process of a node on this host.
@@ -28,21 +29,21 @@ public record RunFile(
     long startTicks,
     String url,
     long logStart,
-    DesiredState desired,
-    int restarts)
-    implements JsonWritable {
+    @JsonProperty("wish") DesiredState desired,
+    int restarts) {
   /**
    * Whether the user wants a node to run. The names of the constants are part of the file format.
    */
   public enum DesiredState {
-    /** The node should run. The supervisor restarts the node if its process ends. */
+    /**
+     * The node should run. The supervisor restarts the node if its process ends. Early versions
+     * wrote LEFT_DOWN for a node that had failed too often.
+     */
+    @JsonAlias("LEFT_DOWN")
     RUN,
     /** A user is stopping the node. */
     STOP
   }
-
-  /** What versions before January 2027 wrote for a node that had failed too often. */
-  private static final String LEFT_DOWN = "LEFT_DOWN";
 
   /** The value of {@code startTicks} if the start time was not recorded. */
   static final long UNKNOWN = -1;
@@ -53,45 +54,17 @@ public record RunFile(
    */
   private static final Duration CLOCK_JITTER = Duration.ofSeconds(3);
 
-  @Override
-  public void write(JsonGenerator out) throws IOException {
-    out.writeStartObject();
-    out.writeStringField("node", node);
-    out.writeNumberField("pid", pid);
-    out.writeNumberField("started_at", startedAt);
-    out.writeNumberField("start_ticks", startTicks);
-    out.writeStringField("url", url);
-    out.writeNumberField("log_start", logStart);
-    out.writeStringField("wish", desired.name());
-    out.writeNumberField("restarts", restarts);
-    out.writeEndObject();
-  }
-
   /**
    * Parses the JSON text of a run file.
    *
    * @throws IOException if the bytes are not the JSON text of a run file
    */
   static RunFile read(byte[] json) throws IOException {
-    JsonFields fields = JsonFields.read(json);
-    return fields.end(
-        new RunFile(
-            fields.text("node"),
-            fields.number("pid"),
-            fields.number("started_at"),
-            fields.number("start_ticks", UNKNOWN),
-            fields.text("url"),
-            fields.number("log_start"),
-            desiredState(fields.text("wish")),
-            fields.intNumber("restarts")));
-  }
-
-  private static DesiredState desiredState(String text) throws IOException {
-    try {
-      return text.equals(LEFT_DOWN) ? DesiredState.RUN : DesiredState.valueOf(text);
-    } catch (IllegalArgumentException e) {
-      throw new IOException("'" + text + "' is not a valid value of 'wish'", e);
+    // Early versions did not write start_ticks.
+    if (Json.tree(json) instanceof ObjectNode fields && !fields.has("start_ticks")) {
+      return read(Json.toJson(fields.put("start_ticks", UNKNOWN)));
     }
+    return Json.fromJson(json, RunFile.class);
   }
 
   /** Creates the run file of a process that a user has just started. */

@@ -1,14 +1,14 @@
 package toystore.toyctl.cluster.logs;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.codec.JsonWritable;
 
 /**
  * A line in the log of a node.
@@ -17,7 +17,9 @@ import toystore.protocol.codec.JsonWritable;
  *     such as a line of a stack trace, has the time of the line before it
  * @param text the whole line
  */
-public record LogLine(String node, LocalDateTime time, String text) implements JsonWritable {
+@JsonPropertyOrder({"time", "node", "text"})
+public record LogLine(
+    String node, @JsonSerialize(converter = WithOffset.class) LocalDateTime time, String text) {
   /** The time at the beginning of a line, as nodes write it. */
   public static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
@@ -42,22 +44,14 @@ public record LogLine(String node, LocalDateTime time, String text) implements J
     }
   }
 
-  @Override
-  public void write(JsonGenerator out) throws IOException {
-    out.writeStartObject();
-    writeTime(out, time);
-    out.writeStringField("node", node);
-    out.writeStringField("text", text);
-    out.writeEndObject();
-  }
-
-  /** Writes a time with the offset from UTC, or null if no line before this one had a time. */
-  static void writeTime(JsonGenerator out, LocalDateTime time) throws IOException {
-    out.writeStringField(
-        "time",
-        time.equals(LocalDateTime.MIN)
-            ? null
-            : time.atZone(ZoneId.systemDefault()).toOffsetDateTime().toString());
+  /** Gives a time its offset from UTC. The result is null if no earlier line had a time. */
+  static final class WithOffset extends StdConverter<LocalDateTime, @Nullable String> {
+    @Override
+    public @Nullable String convert(LocalDateTime time) {
+      return time.equals(LocalDateTime.MIN)
+          ? null
+          : time.atZone(ZoneId.systemDefault()).toOffsetDateTime().toString();
+    }
   }
 
   /** The event that this line reports, or null if the line reports no event. */

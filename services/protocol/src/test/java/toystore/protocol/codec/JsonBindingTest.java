@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 
-class JsonFieldsTest {
+class JsonBindingTest {
   private static final NodeStatus FRONT_END =
       NodeStatus.withoutLog("frontend", "frontend", "ready", "c", null, 7, 0.5, 1_800_000_000_000L);
 
@@ -47,19 +47,27 @@ class JsonFieldsTest {
               new NodeDetails.Restock(7, 8, 100, List.of("Tux", "Fox")),
               new NodeDetails.Purchases(9, 10.5)));
 
-  private static JsonFields fields(String json) throws IOException {
-    return JsonFields.read(json.getBytes(UTF_8));
+  private static NodeStatus read(String json) throws IOException {
+    return Json.fromJson(json.getBytes(UTF_8), NodeStatus.class);
+  }
+
+  @Test
+  @DisplayName("A status has the released fields in the released order, also those that are null")
+  void statusKeepsItsText() {
+    assertThat(Json.toJson(FRONT_END))
+        .asString(UTF_8)
+        .isEqualToIgnoringNewLines(
+            """
+            {"node":"frontend","role":"frontend","state":"ready","cluster":"c","leader":null,
+            "term":null,"commit_index":null,"applied_index":null,"orders":null,"hash":null,
+            "missed":null,"peers":null,"pid":7,"uptime_s":0.5,"clock_ms":1800000000000,
+            "details":{"engine":null,"leader_since_ms":null,"heartbeat_age_ms":null,
+            "transfer_obstacle":null,"storage":null,"cache":null,"restock":null,"purchases":null}}
+            """);
   }
 
   @Test
   @DisplayName("A status that was written as JSON is read back unchanged")
-  void statusSurvivesEncoding() throws IOException {
-    assertThat(NodeStatus.read(Json.toJson(FRONT_END))).isEqualTo(FRONT_END);
-    assertThat(NodeStatus.read(Json.toJson(LEADER))).isEqualTo(LEADER);
-  }
-
-  @Test
-  @DisplayName("The mapper can read a status that NodeStatus has written")
   void statusMatchesItsRecord() throws IOException {
     assertThat(Json.fromJson(Json.toJson(FRONT_END), NodeStatus.class)).isEqualTo(FRONT_END);
     assertThat(Json.fromJson(Json.toJson(LEADER), NodeStatus.class)).isEqualTo(LEADER);
@@ -80,7 +88,12 @@ class JsonFieldsTest {
     "'\"lag\":9', '\"lag\":true', must be a whole number",
     "'\"leader\":\"order-3\"', '\"leader\":3', must be a string",
     "'\"lease_valid\":true', '\"lease_valid\":1', must be true or false",
-    "'[\"Tux\",\"Fox\"]', '[1]', must be a list of strings",
+    "'[\"Tux\",\"Fox\"]', '[1]', each element of field 'products' must be a string",
+    "'[\"Tux\",\"Fox\"]', '[null]', must not be null",
+    "'[\"Tux\",\"Fox\"]', 1, field 'products' must be a list",
+    "'\"peers\":[', '\"peers\":[1,', each element of field 'peers' must be an object",
+    "'\"state\":\"ready\"', '\"state\":null', field 'state' must not be null",
+    "'10.5}}}', '10.5}}} {}', unexpected content",
     "'\"log_bytes\":2,', '', 'log_bytes'' is missing'",
     "'\"uptime_s\":12.0', '\"uptime_s\":\"12\"', must be a number",
   })
@@ -89,33 +102,24 @@ class JsonFieldsTest {
     assertThat(json).contains(part);
     String wrong = json.replace(part, other);
 
-    assertThatThrownBy(() -> NodeStatus.read(wrong.getBytes(UTF_8)))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining(why);
+    assertThatThrownBy(() -> read(wrong)).isInstanceOf(IOException.class).hasMessageContaining(why);
   }
 
   @ParameterizedTest
   @DisplayName("Input that is not exactly one object is rejected")
   @ValueSource(strings = {"", "[]", "null", "17", "{", "{\"a\":}", "{\"a\":1} {}", "{\"a\":1}]"})
   void inputThatIsNotAnObjectIsRejected(String json) {
-    assertThatThrownBy(() -> fields(json)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> read(json)).isInstanceOf(IOException.class);
   }
 
   @Test
   @DisplayName("An int number must be in the range of int")
   void intNumberMustFitInt() throws IOException {
-    assertThat(fields("{\"a\":-2147483648}").intNumber("a")).isEqualTo(Integer.MIN_VALUE);
-    assertThat(fields("{}").intNumber("a", 5)).isEqualTo(5);
-    assertThatThrownBy(() -> fields("{\"a\":2147483648}").intNumber("a", 5))
+    record Small(int a) {}
+    assertThat(Json.fromJson("{\"a\":-2147483648}".getBytes(UTF_8), Small.class).a())
+        .isEqualTo(Integer.MIN_VALUE);
+    assertThatThrownBy(() -> Json.fromJson("{\"a\":2147483648}".getBytes(UTF_8), Small.class))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("'a' is out of range");
-  }
-
-  @Test
-  @DisplayName("A list that contains anything but objects is rejected")
-  void listOfOtherValuesIsRejected() {
-    assertThatThrownBy(() -> fields("{\"a\":[1]}").objectsOrNull("a"))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("list of objects");
   }
 }
