@@ -4,4 +4,7 @@
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.0.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-log</artifactId>
   <description>What a service sees of a replicated log, without an engine or a database. Also framing, certificates and encrypted connections.</description>
+  <dependencies>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
+  </dependencies>
 </project>

@@ -4,4 +4,7 @@
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.0.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-test-support</artifactId>
   <description>Test code that several modules share: searches through the states of a protocol, simulated disks and threads, raw HTTP, and ports. The engines compile src/conformance with their own tests, because it needs db/storage, whose tests need this module.</description>
+  <dependencies>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
+  </dependencies>
 </project>

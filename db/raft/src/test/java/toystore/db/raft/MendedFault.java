@@ -1,5 +1,7 @@
 package toystore.db.raft;
 
+import toystore.tests.simulation.PlantedFault;
+
 /**
  * A fault that this engine had once, or that other implementations of Raft had. {@link
  * MendedFaultsTest} plants it again: it replaces a line of the sources.
@@ -131,36 +133,16 @@ enum MendedFault {
       "followers.membersChanged(membership, now);",
       "core.RaftDecisionTest"),
   LEARNER_OUTLIVES_THE_LEADERSHIP(
-      "db/raft/core/Raft.java", "membership.learner(null);", "", "core.RaftDecisionTest"),
-  REJOIN_WHILE_OTHERS_LACK_THE_LIST(
-      "db/log/MemberRejoin.java",
-      "while (members.isEmpty()) {",
-      "while (false && members.isEmpty()) {",
-      "recovery.RejoinConditionsTest"),
-  REJOIN_WITHOUT_ASKING_A_MEMBER(
-      "db/log/MemberRejoin.java",
-      "if (Member.named(name, group.members()) == null) {",
-      "if (false) {",
-      "recovery.RejoinConditionsTest"),
-  STALLED_LEADER_IS_NOT_NOTICED(
-      "db/log/watch/CommitStallDetector.java",
-      "boolean noProgress = canCommit",
-      "boolean noProgress = false && canCommit",
-      "CommitStallDetectorTest");
+      "db/raft/core/Raft.java", "membership.learner(null);", "", "core.RaftDecisionTest");
 
-  /** The changed file, below the directory of the package {@code toystore}. */
-  final String file;
-
-  final String right;
-  final String wrong;
+  @SuppressWarnings("ImmutableEnumChecker") // A PlantedFault is immutable.
+  final PlantedFault change;
 
   /** The test that must fail, without the beginning of its package. */
   final String test;
 
   MendedFault(String file, String right, String wrong, String test) {
-    this.file = file;
-    this.right = right;
-    this.wrong = wrong;
+    this.change = PlantedFault.in(file, right, wrong);
     this.test = test;
   }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.raft.core.TraceChecker;
+import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
 
 /** Checks the decisions of a {@link RecordedGroup} against the specification. */
@@ -40,9 +41,14 @@ class RecordedGroupTest {
   @Test
   @DisplayName("The specification explains what real members do, but not with a planted mistake")
   void specificationExplainsRealMembers() throws Exception {
-    String trace = record(Map.of());
-    String wrong =
-        record(Map.of(CORE + "FollowerProgress.majorityIndex", CORE + "PlantedCoreFaults"));
+    // A leader commits entries that no other member has.
+    PlantedFault fault =
+        PlantedFault.in(
+            "db/raft/core/FollowerProgress.java",
+            "long majorityIndex(long ownIndex) {",
+            "long majorityIndex(long ownIndex) { if (true) return ownIndex;");
+    String trace = record("right", ReplacingLoader.UNCHANGED);
+    String wrong = record("wrong", fault.classFiles(newDirectory("planted")));
 
     assertThat(new TraceChecker(newDirectory("code")).findExplained(List.of(trace, wrong)))
         .as(trace)
@@ -55,15 +61,16 @@ class RecordedGroupTest {
 
   /** Runs a group, and returns the trace of its decisions. */
   @SuppressWarnings("unchecked")
-  private String record(Map<String, String> faults) throws Exception {
-    Map<String, String> replaced = new HashMap<>(faults);
+  private String record(String name, ClassLoader classFiles) throws Exception {
+    Map<String, String> replaced = new HashMap<>();
     DECISIONS.forEach(
         decision -> replaced.put(CORE + "Raft." + decision, CORE + "RecordedDecisions"));
-    ReplacingLoader loader = new ReplacingLoader(List.of("toystore.db.raft."), replaced);
+    ReplacingLoader loader =
+        new ReplacingLoader(classFiles, List.of("toystore.db.raft."), replaced);
     Function<Path, String> group =
         (Function<Path, String>)
             loader.loadClass(RecordedGroup.class.getName()).getConstructor().newInstance();
-    return group.apply(newDirectory("group-" + faults.size()));
+    return group.apply(newDirectory(name));
   }
 
   private Path newDirectory(String name) throws Exception {

@@ -1,15 +1,19 @@
 package toystore.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.Simulation;
 import toystore.tests.simulation.SimulationLoader;
 
@@ -27,27 +31,32 @@ class BatcherInterleavingTest {
   @Test
   @DisplayName("Each item is sent once, in time, and gets its own answer")
   void itemsAreSentOnceAndInTime() {
-    SimulationLoader loader = loader(Map.of());
+    SimulationLoader loader = loader(UNCHANGED);
     int worlds = Integer.getInteger("interleavings.worlds", 500);
     long start = System.nanoTime();
     for (long seed = 1; seed <= worlds; seed++) {
-      run(loader, seed);
+      loader.run(BatcherWorld.class, seed);
     }
     System.out.printf("%d worlds in %d ms%n", worlds, (System.nanoTime() - start) / 1_000_000);
   }
 
+  static List<PlantedFault> faults() {
+    return List.of(
+        // A lane that waits is not woken.
+        PlantedFault.in("node/rpc/Batcher.java", "changed.signal();", ""),
+        // A thread sends its items itself, although all lanes are busy.
+        PlantedFault.in("node/rpc/BatchQueue.java", " && hasFreeLane() && items <= maxBatch", ""));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "java.util.concurrent.locks.Condition.signal",
-    "toystore.node.rpc.BatchQueue.canBypass"
-  })
+  @MethodSource("faults")
   @DisplayName("A planted fault is found")
-  void plantedFaultIsFound(String method) {
-    SimulationLoader loader = loader(Map.of(method, PlantedBatcherFaults.class.getName()));
+  void plantedFaultIsFound(PlantedFault fault, @TempDir Path directory) throws IOException {
+    SimulationLoader loader = loader(fault.classFiles(directory));
     assertThatThrownBy(
             () -> {
               for (long seed = 1; seed <= MAX_WORLDS; seed++) {
-                run(loader, seed);
+                loader.run(BatcherWorld.class, seed);
               }
             })
         .isInstanceOf(AssertionError.class)
@@ -55,22 +64,8 @@ class BatcherInterleavingTest {
         .satisfies(e -> System.out.println(e.getMessage()));
   }
 
-  private static SimulationLoader loader(Map<String, String> planted) {
+  private static SimulationLoader loader(ClassLoader classFiles) {
     return new SimulationLoader(
-        List.of("toystore.node.rpc.", "toystore.node.failure."), planted, true);
-  }
-
-  @SuppressWarnings("unchecked")
-  private static void run(SimulationLoader loader, long seed) {
-    try {
-      LongFunction<Simulation> world =
-          (LongFunction<Simulation>)
-              loader.loadClass(BatcherWorld.class.getName()).getConstructor().newInstance();
-      var _ = world.apply(seed);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    } catch (AssertionError e) {
-      throw new AssertionError("world " + seed + ": " + e.getMessage(), e);
-    }
+        classFiles, List.of("toystore.node.rpc.", "toystore.node.failure."), Map.of(), true);
   }
 }

@@ -19,16 +19,17 @@ import java.util.Map;
 
 /**
  * Loads classes again, and replaces some of their methods. A test can thus observe the calls of a
- * method, or plant a fault, in classes that have no interface for this purpose.
+ * method, or stand in for it, in classes that have no interface for this purpose.
  */
 public class ReplacingLoader extends ClassLoader {
+  /** Provides the class files as they were built. */
+  public static final ClassLoader UNCHANGED = ReplacingLoader.class.getClassLoader();
+
   final ClassFile classFile =
       ClassFile.of(
           ClassFile.ClassHierarchyResolverOption.of(
               ClassHierarchyResolver.defaultResolver()
-                  .orElse(
-                      ClassHierarchyResolver.ofResourceParsing(
-                          ReplacingLoader.class.getClassLoader()))));
+                  .orElse(ClassHierarchyResolver.ofResourceParsing(UNCHANGED))));
 
   private final List<String> loaded;
   private final Map<String, String> replaced;
@@ -36,14 +37,16 @@ public class ReplacingLoader extends ClassLoader {
   /**
    * Creates a class loader.
    *
+   * @param classFiles {@link #UNCHANGED}, or {@link PlantedFault#classFiles}
    * @param loaded the prefixes of the names of all classes that this class loader loads
    * @param replaced for the full name of a method, the name of a class with a static method of the
    *     same name, which is called instead. If the method belongs to an object, this object is the
    *     first parameter of the static method. Calls in the class with the static method itself are
    *     not replaced
    */
-  public ReplacingLoader(List<String> loaded, Map<String, String> replaced) {
-    super(ReplacingLoader.class.getClassLoader());
+  public ReplacingLoader(
+      ClassLoader classFiles, List<String> loaded, Map<String, String> replaced) {
+    super(classFiles);
     this.loaded = List.copyOf(loaded);
     this.replaced = Map.copyOf(replaced);
   }
@@ -74,6 +77,9 @@ public class ReplacingLoader extends ClassLoader {
 
   /** Returns the class file of a class with the replaced calls. */
   byte[] rewrite(byte[] original) {
+    if (replaced.isEmpty()) {
+      return original;
+    }
     var model = classFile.parse(original);
     ClassDesc self = model.thisClass().asSymbol();
     return classFile.transformClass(

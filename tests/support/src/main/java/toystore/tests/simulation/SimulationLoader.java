@@ -21,6 +21,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 
 /**
  * Loads classes so that they run in a {@link Simulation}. This class loader replaces what they use
@@ -34,26 +35,34 @@ public final class SimulationLoader extends ReplacingLoader {
   private final MutableFields mutableFields = new MutableFields(this);
 
   /**
-   * Creates a class loader. Simulated threads switch only at locks and blocking calls.
+   * Creates a class loader. {@link ReplacingLoader} explains the other parameters.
    *
    * @param simulated the prefixes of the names of all classes that run in the simulation
-   * @param planted faults to plant; see {@link ReplacingLoader}
-   */
-  public SimulationLoader(List<String> simulated, Map<String, String> planted) {
-    this(simulated, planted, false);
-  }
-
-  /**
-   * Creates a class loader.
-   *
-   * @param switchesAtAccesses whether simulated threads can also switch before each access to a
-   *     field that is not final, and before each call of an atomic or concurrent class of the JDK.
-   *     The simulation then finds races on data that no lock protects, but runs slower
+   * @param switchesAtAccesses whether simulated threads switch not only at locks and blocking
+   *     calls, but also before each access to a field that is not final, and before each call of an
+   *     atomic or concurrent class of the JDK. The simulation then finds races on data that no lock
+   *     protects, but runs slower
    */
   public SimulationLoader(
-      List<String> simulated, Map<String, String> planted, boolean switchesAtAccesses) {
-    super(simulated, planted);
+      ClassLoader classFiles,
+      List<String> simulated,
+      Map<String, String> replaced,
+      boolean switchesAtAccesses) {
+    super(classFiles, simulated, replaced);
     this.switchesAtAccesses = switchesAtAccesses;
+  }
+
+  /** Runs the world of this class and seed in the simulation. An error names the seed. */
+  @SuppressWarnings("unchecked")
+  public Simulation run(Class<?> world, long seed) {
+    try {
+      return ((LongFunction<Simulation>) loadClass(world.getName()).getConstructor().newInstance())
+          .apply(seed);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    } catch (AssertionError e) {
+      throw new AssertionError("world " + seed + ": " + e.getMessage(), e);
+    }
   }
 
   @Override

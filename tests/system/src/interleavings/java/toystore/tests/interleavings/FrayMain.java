@@ -61,7 +61,8 @@ final class FrayMain implements ScheduleObserver<ThreadContext> {
     LogManager.getLogManager().reset();
     MemorySocket.install();
     Class<?> scenario =
-        new ReplacingLoader(List.of("toystore.db."), JdkStandIns.METHODS).loadClass(args[0]);
+        new ReplacingLoader(ReplacingLoader.UNCHANGED, List.of("toystore.db."), JdkStandIns.METHODS)
+            .loadClass(args[0]);
     int interleavings = Integer.parseInt(args[1]);
     FrayMain main = new FrayMain(scenario, Long.parseLong(args[2]), Path.of(args[3]));
     // Partial order sampling switches threads often. PCT delays few threads, but for long.

@@ -1,12 +1,8 @@
 package toystore.tests.interleavings;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import javax.tools.ToolProvider;
+import toystore.tests.simulation.PlantedFault;
 
 /** A wrong version of a production class, and the search that must find the mistake. */
 enum PlantedRace {
@@ -113,25 +109,7 @@ enum PlantedRace {
 
   /** Compiles a copy of the production class, with this race, into a directory. */
   void plant(Path directory) throws IOException {
-    String sources =
-        search == Search.BATCHER
-            ? "services/node/src/main/java/toystore/node/rpc"
-            : "db/raft/src/main/java/toystore/db/raft";
-    Path original = Path.of(System.getProperty("toyctl.home"), sources, className + ".java");
-    String text = Files.readString(original, UTF_8);
-    assertThat(text).containsOnlyOnce(right);
-    Path changed = directory.resolve(String.valueOf(original.getFileName()));
-    Files.writeString(changed, text.replace(right, wrong), UTF_8);
-    String[] arguments = {
-      "-proc:none",
-      "-cp",
-      System.getProperty("java.class.path"),
-      "-d",
-      directory.toString(),
-      changed.toString()
-    };
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
-        .as("the exit code of the compiler")
-        .isZero();
+    String parent = search == Search.BATCHER ? "node/rpc/" : "db/raft/";
+    PlantedFault.in(parent + className + ".java", right, wrong).plant(directory);
   }
 }

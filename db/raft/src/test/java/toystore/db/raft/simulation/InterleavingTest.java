@@ -2,15 +2,19 @@ package toystore.db.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.Simulation;
 import toystore.tests.simulation.SimulationLoader;
 
@@ -25,7 +29,6 @@ import toystore.tests.simulation.SimulationLoader;
 @ResourceLock(Simulation.LOCK)
 @DisplayName("Unchanged members whose threads switch at each access to shared data")
 class InterleavingTest {
-  private static final String RAFT = "toystore.db.raft.";
   private static final List<String> PACKAGES =
       List.of("toystore.db.", "toystore.tests.conformance.");
 
@@ -35,11 +38,11 @@ class InterleavingTest {
   @Test
   @DisplayName("Each command and each read ends promptly")
   void operationsEndPromptly() {
-    SimulationLoader loader = loader(Map.of());
+    SimulationLoader loader = loader(UNCHANGED);
     int worlds = Integer.getInteger("interleavings.worlds", 20);
     long start = System.nanoTime();
     for (long seed = 1; seed <= worlds; seed++) {
-      run(loader, seed);
+      loader.run(PromptWorld.class, seed);
     }
     System.out.printf("%d worlds in %d ms%n", worlds, (System.nanoTime() - start) / 1_000_000);
   }
@@ -47,9 +50,9 @@ class InterleavingTest {
   @Test
   @DisplayName("Both followers get all entries at once, and a stopped one delays no commit")
   void followersGetEntriesAtOnce() {
-    SimulationLoader loader = loader(Map.of());
+    SimulationLoader loader = loader(UNCHANGED);
     for (long seed = 1; seed <= Integer.getInteger("interleavings.worlds", 20); seed++) {
-      run(loader, SharedHostWorld.class, seed);
+      loader.run(SharedHostWorld.class, seed);
     }
   }
 
@@ -57,9 +60,9 @@ class InterleavingTest {
   @DisplayName("New entries do not make the leader connect to a dead follower more often")
   void entriesCauseNoAttemptsToConnect() {
     // A switch at an access also wakes the thread, which would then connect early.
-    SimulationLoader loader = new SimulationLoader(PACKAGES, Map.of(), false);
+    SimulationLoader loader = new SimulationLoader(UNCHANGED, PACKAGES, Map.of(), false);
     for (long seed = 1; seed <= 3; seed++) {
-      assertThat(run(loader, SharedHostWorld.class, seed).totals())
+      assertThat(loader.run(SharedHostWorld.class, seed).totals())
           .containsKey(SharedHostWorld.PAUSE_KEPT);
     }
   }
@@ -67,18 +70,21 @@ class InterleavingTest {
   @Test
   @DisplayName("A group has a leader soon after its late members have started")
   void lateMembersElectALeaderSoon() {
-    run(loader(Map.of()), LateMembersWorld.class, 1);
+    loader(UNCHANGED).run(LateMembersWorld.class, 1);
   }
 
   @Test
   @DisplayName("A planted race is found")
-  void plantedRaceIsFound() {
-    SimulationLoader loader =
-        loader(Map.of(RAFT + "Applier.completeWaits", RAFT + "PlantedNodeFaults"));
+  void plantedRaceIsFound(@TempDir Path directory) throws IOException {
+    // A read waits for an entry, and does not notice that another thread has just applied it.
+    PlantedFault fault =
+        PlantedFault.in(
+            "db/raft/Applier.java", "void completeWaits() {", "void completeWaits() { if (false)");
+    SimulationLoader loader = loader(fault.classFiles(directory));
     assertThatThrownBy(
             () -> {
               for (long seed = 1; seed <= MAX_WORLDS; seed++) {
-                run(loader, seed);
+                loader.run(PromptWorld.class, seed);
               }
             })
         .isInstanceOf(AssertionError.class)
@@ -90,28 +96,10 @@ class InterleavingTest {
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @DisplayName("A simulated thread can initialize a class, and does not stop meanwhile")
   void threadInitializesAClass() {
-    run(loader(Map.of()), InitializationWorld.class, 1);
+    loader(UNCHANGED).run(InitializationWorld.class, 1);
   }
 
-  private static SimulationLoader loader(Map<String, String> planted) {
-    return new SimulationLoader(PACKAGES, planted, true);
-  }
-
-  private static void run(SimulationLoader loader, long seed) {
-    run(loader, PromptWorld.class, seed);
-  }
-
-  @SuppressWarnings("unchecked")
-  private static Simulation run(SimulationLoader loader, Class<?> type, long seed) {
-    try {
-      LongFunction<Simulation> world =
-          (LongFunction<Simulation>)
-              loader.loadClass(type.getName()).getConstructor().newInstance();
-      return world.apply(seed);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    } catch (AssertionError e) {
-      throw new AssertionError("world " + seed + ": " + e.getMessage(), e);
-    }
+  private static SimulationLoader loader(ClassLoader classFiles) {
+    return new SimulationLoader(classFiles, PACKAGES, Map.of(), true);
   }
 }

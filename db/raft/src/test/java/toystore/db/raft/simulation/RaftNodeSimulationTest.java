@@ -2,14 +2,20 @@ package toystore.db.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.Simulation;
 
 /**
@@ -22,15 +28,13 @@ import toystore.tests.simulation.Simulation;
  *   <li>{@code simulation.journal}: if true, a failure prints everything that happened in its world
  * </ul>
  *
- * <p>A long run: {@code mvn test -pl db/raft -am
- * -Dtest='RaftNodeSimulationTest#randomWorlds' -Dsurefire.failIfNoSpecifiedTests=false
- * -Dtest.limit.seconds=7200 -Dsimulation.steps=100000000}
+ * <p>A long run: {@code mvn test -pl db/raft -am -Dtest='RaftNodeSimulationTest#randomWorlds'
+ * -Dsurefire.failIfNoSpecifiedTests=false -Dtest.limit.seconds=7200 -Dsimulation.steps=100000000}
  */
 @Order(4)
 @ResourceLock(Simulation.LOCK)
 @DisplayName("Unchanged members on simulated threads, clocks, networks and disks")
 class RaftNodeSimulationTest {
-  private static final String RAFT = "toystore.db.raft.";
 
   /** Each planted fault is found in a much earlier world. */
   private static final int MAX_WORLDS = 100;
@@ -40,14 +44,15 @@ class RaftNodeSimulationTest {
   void randomWorlds() {
     // Each build runs the same worlds, so that only a change of the code can make this test fail.
     long seed = Long.getLong("simulation.seed", 1);
-    new Worlds(World.class, Map.of()).run(seed, Long.getLong("simulation.steps", 500_000));
+    new Worlds(World.class, UNCHANGED, Map.of())
+        .run(seed, Long.getLong("simulation.steps", 500_000));
   }
 
   @Test
   @DisplayName("The same seed repeats the same run to the letter")
   void sameSeedSameRun() {
-    Worlds first = new Worlds(World.class, Map.of());
-    Worlds second = new Worlds(World.class, Map.of());
+    Worlds first = new Worlds(World.class, UNCHANGED, Map.of());
+    Worlds second = new Worlds(World.class, UNCHANGED, Map.of());
     for (long seed = 1; seed <= 2; seed++) {
       assertThat(first.run(seed).hash()).as("seed %d", seed).isEqualTo(second.run(seed).hash());
     }
@@ -56,23 +61,46 @@ class RaftNodeSimulationTest {
   @Test
   @DisplayName("A leader does not halt because the disks of its followers hang")
   void leaderWaitsForFollowersWithHungDisks() {
-    Worlds worlds = new Worlds(HungFollowersWorld.class, Map.of());
+    Worlds worlds = new Worlds(HungFollowersWorld.class, UNCHANGED, Map.of());
     for (long seed = 1; seed <= 3; seed++) {
       assertThat(worlds.run(seed).totals()).containsEntry("halt", 2L);
     }
   }
 
-  @ParameterizedTest(name = "{1}.{2}")
-  @CsvSource({
-    "log.PlantedLogFaults, log.SegmentFile, sync",
-    "log.PlantedLogFaults, log.Segment, recover",
-    "log.PlantedLogFaults, log.VoteFile, write",
-    "core.PlantedCoreFaults, core.ReadRounds, start",
-  })
+  static List<PlantedFault> faults() {
+    return List.of(
+        // Entries count as durable although they were not synced.
+        PlantedFault.in("db/raft/log/SegmentFile.java", "opened().force(metadata);", ""),
+        // The file of a crashed member is used again, although its last sync may have failed.
+        PlantedFault.in(
+            "db/raft/log/Segment.java",
+            "return copy(name, SegmentReader.readAfterCrash(name));",
+            """
+            int length = SegmentReader.readAfterCrash(name).length();
+            var mode = java.nio.file.StandardOpenOption.WRITE;
+            try (var file = java.nio.channels.FileChannel.open(name.file(), mode)) {
+              file.truncate(length);
+              file.force(true);
+            }
+            return read(name);
+            """),
+        // A vote is forgotten if the member restarts.
+        PlantedFault.in(
+            "db/raft/log/VoteFile.java",
+            "void write(PersistentState state) {",
+            "void write(PersistentState state) { if (exists()) return;"),
+        // A leader answers a read without a proof that it still leads.
+        PlantedFault.in(
+            "db/raft/core/ReadRounds.java",
+            "waiting.add(new Waiting<>(latest, read));",
+            "if (true) return List.of(read);"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
   @DisplayName("A planted fault is found")
-  void plantedFaultIsFound(String wrongClass, String rightClass, String method) {
-    Worlds worlds =
-        new Worlds(World.class, Map.of(RAFT + rightClass + "." + method, RAFT + wrongClass));
+  void plantedFaultIsFound(PlantedFault fault, @TempDir Path directory) throws IOException {
+    Worlds worlds = new Worlds(World.class, fault.classFiles(directory), Map.of());
     assertThatThrownBy(
             () -> {
               for (long seed = 1; seed <= MAX_WORLDS; seed++) {
@@ -80,7 +108,7 @@ class RaftNodeSimulationTest {
               }
             })
         .isInstanceOf(AssertionError.class)
-        // Not a planted method that cannot be called.
+        // Not a planted class that cannot be loaded.
         .hasMessageContaining("java.lang.AssertionError")
         .satisfies(e -> System.out.println(e.getMessage() + " (before: " + worlds + ")"));
   }

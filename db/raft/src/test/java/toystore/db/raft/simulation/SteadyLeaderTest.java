@@ -1,6 +1,7 @@
 package toystore.db.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
 
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -17,6 +18,7 @@ class SteadyLeaderTest {
     Worlds worlds =
         new Worlds(
             SteadyLeaderWorld.class,
+            UNCHANGED,
             Map.of("toystore.db.raft.ElectionTimer.wake", CountedWakeUps.class.getName()));
 
     // The elections after the steady phase wake the timers, so the calls are counted.

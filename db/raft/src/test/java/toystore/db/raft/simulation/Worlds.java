@@ -1,10 +1,11 @@
 package toystore.db.raft.simulation;
 
+import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
+
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 import toystore.tests.simulation.Simulation;
 import toystore.tests.simulation.SimulationLoader;
 
@@ -24,26 +25,17 @@ final class Worlds {
    * Creates an empty sum.
    *
    * @param type the kind of worlds to run
-   * @param planted see {@link SimulationLoader}
+   * @param classFiles see {@link SimulationLoader}
+   * @param replaced see {@link SimulationLoader}
    */
-  Worlds(Class<? extends World> type, Map<String, String> planted) {
+  Worlds(Class<? extends World> type, ClassLoader classFiles, Map<String, String> replaced) {
     this.type = type;
-    loader = new SimulationLoader(List.of("toystore.db."), planted);
+    loader = new SimulationLoader(classFiles, List.of("toystore.db."), replaced, false);
   }
 
   /** Runs the world of this seed. An error names the seed. */
-  @SuppressWarnings("unchecked")
   Simulation run(long seed) {
-    try {
-      LongFunction<Simulation> world =
-          (LongFunction<Simulation>)
-              loader.loadClass(type.getName()).getConstructor().newInstance();
-      return world.apply(seed);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    } catch (AssertionError e) {
-      throw new AssertionError("world " + seed + ": " + e.getMessage(), e);
-    }
+    return loader.run(type, seed);
   }
 
   void runNext(long seed) {
@@ -91,10 +83,13 @@ final class Worlds {
    * Runs worlds until one fails.
    *
    * @param arguments the first seed, the number of steps after which to stop, and optionally a
-   *     planted fault: the full name of a method, and the class that has a wrong version of it
+   *     replacement: the full name of a method, and the class that has a wrong version of it
    */
   public static void main(String[] arguments) {
-    new Worlds(World.class, arguments.length < 4 ? Map.of() : Map.of(arguments[2], arguments[3]))
+    new Worlds(
+            World.class,
+            UNCHANGED,
+            arguments.length < 4 ? Map.of() : Map.of(arguments[2], arguments[3]))
         .run(Long.parseLong(arguments[0]), Long.parseLong(arguments[1]));
   }
 }

@@ -1,4 +1,4 @@
-package toystore.db.raft.recovery;
+package toystore.db.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,9 +9,6 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.db.log.LogGroup;
-import toystore.db.log.Member;
-import toystore.db.log.MemberRejoin;
 
 @DisplayName("When a member that has lost its log may rejoin")
 class RejoinConditionsTest {

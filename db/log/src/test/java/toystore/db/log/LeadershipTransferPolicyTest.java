@@ -1,11 +1,10 @@
-package toystore.db.raft;
+package toystore.db.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.db.log.LeadershipTransferPolicy;
 
 class LeadershipTransferPolicyTest {
   private static final String PEER = "order-3";

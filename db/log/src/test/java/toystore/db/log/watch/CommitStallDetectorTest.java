@@ -1,10 +1,9 @@
-package toystore.db.raft;
+package toystore.db.log.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.db.log.watch.CommitStallDetector;
 
 class CommitStallDetectorTest {
   private final CommitStallDetector detector = new CommitStallDetector(3);
