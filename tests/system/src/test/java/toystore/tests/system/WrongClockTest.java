@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.toyctl.chaos.faults.ClockShim;
 
 /** Sets the wall clocks of running nodes forward and back while clients buy (P2, P3, P6). */
 @EnabledIf(

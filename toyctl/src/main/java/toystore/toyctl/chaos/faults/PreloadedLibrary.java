@@ -25,7 +25,7 @@ public final class PreloadedLibrary {
    * @param name the name of the source file, without {@code .c}
    * @param directory where to write the library
    */
-  static Path compile(String name, Path directory) throws IOException, InterruptedException {
+  public static Path compile(String name, Path directory) throws IOException, InterruptedException {
     String fileName = name + ".c";
     Path source = directory.resolve(fileName);
     Path library = directory.resolve(name + ".so");

@@ -1,4 +1,4 @@
-package toystore.toyctl.chaos.faults;
+package toystore.tests.system;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
@@ -11,13 +11,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import toystore.toyctl.chaos.faults.PreloadedLibrary;
 
 /**
  * A shared library ({@code clock.c}) that sets the wall clock of each node of a store forward or
  * back while the node runs. It intercepts the calls that read the wall clock, so the clock of the
  * machine stays as it is. It needs a C compiler, but no privileges.
  */
-public final class ClockShim {
+final class ClockShim {
   private final Path library;
   private final Path directory;
   private final Map<String, MappedByteBuffer> offsets;
@@ -34,7 +35,7 @@ public final class ClockShim {
    *
    * @param directory an empty directory for the library and its files
    */
-  public static ClockShim forNodes(Path directory, List<String> nodes)
+  static ClockShim forNodes(Path directory, List<String> nodes)
       throws IOException, InterruptedException {
     Path library = PreloadedLibrary.compile("clock", directory);
     Map<String, MappedByteBuffer> offsets = new HashMap<>();
@@ -55,7 +56,7 @@ public final class ClockShim {
   }
 
   /** The environment variables that a process needs to load the library. */
-  public Map<String, String> environment() {
+  Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", library.toAbsolutePath().toString(),
         "TOYCLOCK_DIRECTORY", directory.toAbsolutePath().toString());
@@ -67,7 +68,7 @@ public final class ClockShim {
    *
    * @throws IllegalArgumentException if the library was not prepared for this node
    */
-  public void set(String node, Duration ahead) {
+  void set(String node, Duration ahead) {
     MappedByteBuffer offset = offsets.get(node);
     if (offset == null) {
       throw new IllegalArgumentException("no clock for " + node);
