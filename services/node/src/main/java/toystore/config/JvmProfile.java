@@ -1,5 +1,6 @@
 package toystore.config;
 
+import java.util.function.Predicate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -21,6 +22,7 @@ public final class JvmProfile {
   private static final int STANDARD_CORES = 4;
 
   private static final Pattern BLANKS = Pattern.compile("\\s+");
+  private static final Predicate<String> COLLECTOR = Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC").asMatchPredicate();
 
   private final String name;
   private final Options options;
@@ -102,7 +104,7 @@ public final class JvmProfile {
    * @param onLinux whether the node runs on Linux
    */
   public List<String> options(Role role, boolean onLinux) {
-    return Stream.of(
+    List<String> all = Stream.of(
             options.common(),
             onLinux ? options.linux() : "",
             ofRole(role),
@@ -111,6 +113,9 @@ public final class JvmProfile {
         .flatMap(BLANKS::splitAsStream)
         .filter(option -> !option.isEmpty())
         .toList();
+    // A JVM refuses to start with two garbage collectors, so only the last one remains.
+    List<String> collectors = all.stream().filter(COLLECTOR).toList();
+    return all.stream().filter(option -> !COLLECTOR.test(option) || option.equals(collectors.getLast())).toList();
   }
 
   private String ofRole(Role role) {

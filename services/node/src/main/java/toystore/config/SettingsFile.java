@@ -20,7 +20,7 @@ record SettingsFile(
     LogFileSettings logs,
     TracingSettings tracing,
     JvmSettings jvm) {
-  StoreConfig config() {
+  StoreConfig config(List<String> warnings) {
     Topology topology =
         new Topology(portBase, Topology.complete(nodes, catalog.replicas(), frontends));
     return new StoreConfig(
@@ -37,6 +37,6 @@ record SettingsFile(
         raft,
         logs,
         tracing,
-        jvm);
+        jvm, warnings);
   }
 }

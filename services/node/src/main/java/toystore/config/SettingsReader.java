@@ -1,5 +1,6 @@
 package toystore.config;
 
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -23,7 +24,12 @@ import toystore.protocol.api.FailureText;
  * earlier sources.
  */
 final class SettingsReader {
+  /** Settings of earlier releases that have no effect, and what the user can do instead. */
+  private static final Map<String, String> OBSOLETE =
+      Map.of("jvm.linux", "move the options that you need to jvm.common");
+
   private final Map<String, @Nullable Object> tree;
+  private final List<String> warnings = new ArrayList<>();
 
   private SettingsReader(Map<String, @Nullable Object> tree) {
     this.tree = tree;
@@ -43,7 +49,7 @@ final class SettingsReader {
   }
 
   StoreConfig config() {
-    return RecordBinder.bind(SettingsFile.class, tree).config();
+    return RecordBinder.bind(SettingsFile.class, tree).config(warnings);
   }
 
   /** Overrides settings with the values recorded in the data directory of a store. */
@@ -71,7 +77,7 @@ final class SettingsReader {
     }
   }
 
-  private static void overlay(
+  private void overlay(
       Map<String, @Nullable Object> known,
       Map<String, @Nullable Object> given,
       String prefix,
@@ -79,6 +85,9 @@ final class SettingsReader {
     given.forEach(
         (name, value) -> {
           String key = prefix + name;
+          if (warnIfObsolete(key, source)) {
+            return;
+          }
           if (!known.containsKey(name)) {
             throw new ConfigException(source + ": unknown key '" + key + "'");
           }
@@ -116,11 +125,10 @@ final class SettingsReader {
             String suffix =
                 name.substring(StoreConfig.ENVIRONMENT_PREFIX.length()).toLowerCase(Locale.ROOT);
             String key =
-                keys(tree, "")
-                    .filter(k -> k.replace('.', '_').replace('-', '_').equals(suffix))
+Stream.concat(keys(tree, ""), OBSOLETE.keySet().stream()).filter(k -> k.replace('.', '_').replace('-', '_').equals(suffix))
                     .findFirst()
                     .orElse("");
-            if (!override(tree, key, value)) {
+            if (!warnIfObsolete(key, "environment variable " + name) && !override(tree, key, value)) {
               throw new ConfigException(
                   "environment variable "
                       + name
@@ -188,7 +196,7 @@ final class SettingsReader {
     for (String name : properties.stringPropertyNames()) {
       if (name.startsWith(StoreConfig.PROPERTY_PREFIX)) {
         String key = name.substring(StoreConfig.PROPERTY_PREFIX.length());
-        if (!override(tree, key, properties.getProperty(name))) {
+        if (!warnIfObsolete(key, "system property " + name) && !override(tree, key, properties.getProperty(name))) {
           throw new ConfigException("system property " + name + ": unknown key '" + key + "'");
         }
       }
@@ -210,5 +218,14 @@ final class SettingsReader {
     }
     tree.put(key, value);
     return true;
+  }
+
+  /** Returns whether a key is obsolete, and records a warning if it is. */
+  private boolean warnIfObsolete(String key, String source) {
+    String advice = OBSOLETE.get(key);
+    if (advice != null) {
+      warnings.add(source + ": the setting '" + key + "' has no effect any more; " + advice);
+    }
+    return advice != null;
   }
 }

@@ -19,6 +19,7 @@ import toystore.config.logs.LogFileSettings;
  *
  * @param frontends the requested number of front ends; if the settings list more front ends, {@code
  *     topology} contains all of them
+ * @param warnings a sentence for each given setting that has lost its effect
  */
 public record StoreConfig(
     String cluster,
@@ -34,7 +35,7 @@ public record StoreConfig(
     RaftSettings raft,
     LogFileSettings logs,
     TracingSettings tracing,
-    JvmSettings jvm) {
+    JvmSettings jvm, List<String> warnings) {
 
   /** The prefix of the names of system properties that override settings. */
   public static final String PROPERTY_PREFIX = "toystore.";
@@ -43,6 +44,7 @@ public record StoreConfig(
   public static final String ENVIRONMENT_PREFIX = "TOYSTORE_";
 
   public StoreConfig {
+ warnings = List.copyOf(warnings);
     require(
         cluster.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"),
         "cluster: '" + cluster + "' is not a valid name");
@@ -161,7 +163,7 @@ public record StoreConfig(
         raft,
         logs,
         tracing,
-        jvm);
+        jvm, warnings);
   }
 
   /**

@@ -145,4 +145,18 @@ class DiagnosisCommandsTest {
         .contains(".SH NAME\n\\&toyctl\\-order\\-export \\- Prints all orders")
         .contains(".TP\n\\&\\-\\-after NUMBER\n");
   }
+
+  @Test
+  @DisplayName("An obsolete setting gets one warning on standard error, and changes no JSON output")
+  void obsoleteSettingGetsOneWarning() throws IOException {
+    String file = Files.writeString(directory.resolve("old.yaml"), "jvm: {linux: -Xint}").toString();
+
+    CliHarness.Result shown = cli.run("--config", file, "config", "show", "-o", "json");
+    CliHarness.Result validated = cli.run("config", "validate", file);
+
+    assertThat(shown.out()).isEqualTo(cli.run("config", "show", "-o", "json").out());
+    assertThat(shown.err()).containsOnlyOnce("'jvm.linux' has no effect");
+    assertThat(validated.exitCode()).isZero();
+    assertThat(validated.err()).containsOnlyOnce("'jvm.linux' has no effect");
+  }
 }

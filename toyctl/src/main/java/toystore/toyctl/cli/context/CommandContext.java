@@ -1,5 +1,7 @@
 package toystore.toyctl.cli.context;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +41,7 @@ public final class CommandContext {
   private final GlobalOptions options;
   private final CommandOutput output;
   private final Invocation invocation;
+ private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
 
   public CommandContext(GlobalOptions options, Invocation invocation) {
     this.options = options;
@@ -117,12 +120,22 @@ public final class CommandContext {
   /** The same settings as {@link #config}, for commands that send no requests to the store. */
   public StoreConfig settings() {
     RecordedSettings recorded = ClusterFile.read(options.data);
-    StoreConfig given = StoreConfig.load(options.config, recorded);
+    StoreConfig given = warnAbout(StoreConfig.load(options.config, recorded));
     StoreConfig adopted =
         recorded == null || !recorded.cluster().equals(given.cluster())
             ? given
             : ClusterFile.adopt(recorded, given);
     return options.portBase == null ? adopted : adopted.withPortBase(options.portBase);
+  }
+
+  /** Prints each warning about the settings once, however often a command reads them. */
+  public StoreConfig warnAbout(StoreConfig config) {
+    for (String warning : config.warnings()) {
+      if (printedWarnings.add(warning)) {
+        output.warn(warning);
+      }
+    }
+    return config;
   }
 
   /** All settings of {@link #settings}, and where each value comes from. */
