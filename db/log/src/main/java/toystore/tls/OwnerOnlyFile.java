@@ -1,5 +1,6 @@
 package toystore.tls;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
@@ -40,14 +41,10 @@ final class OwnerOnlyFile {
     // Java gives temporary files to their owner only.
     Path temporary = Files.createTempFile(directory, ".new-", ".tmp");
     try {
-      Files.write(temporary, content);
       if (reader == Reader.DIRECTORY_OWNER) {
         giveTo(Files.getOwner(directory), temporary);
       }
-      sync(temporary);
-      Files.move(
-          temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      sync(directory);
+DurableFiles.replace(file, content, temporary);
     } finally {
       Files.deleteIfExists(temporary);
     }
@@ -68,9 +65,4 @@ final class OwnerOnlyFile {
     }
   }
 
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
-  }
 }

@@ -174,7 +174,7 @@ final class RatisDirectory {
       Files.deleteIfExists(current);
       Files.deleteIfExists(directory.resolve(group.id().toString()));
       Files.deleteIfExists(directory);
-      rename(created);
+      DurableFiles.rename(created, directory);
     } catch (IOException e) {
       throw cannotBeCreated(e);
     }
@@ -187,7 +187,7 @@ final class RatisDirectory {
     content.entries().readTo(log::append);
     log.finish();
     finish(created, new Vote(content.term(), content.votedFor() == null ? "" : content.votedFor()));
-    rename(created);
+    DurableFiles.rename(created, directory);
   }
 
   /**
@@ -204,7 +204,7 @@ final class RatisDirectory {
       if (Files.exists(directory)) {
         var _ = DurableFiles.setAside(directory);
       }
-      rename(created);
+      DurableFiles.rename(created, directory);
     } catch (IOException e) {
       throw cannotBeCreated(e);
     }
@@ -248,8 +248,4 @@ final class RatisDirectory {
     DurableFiles.replace(created.resolve(StartChecks.ENGINE_FILE), ENGINE.getBytes(UTF_8));
   }
 
-  private void rename(Path created) throws IOException {
-    Files.move(created, directory, StandardCopyOption.ATOMIC_MOVE);
-    DurableFiles.syncDirectory(Objects.requireNonNull(directory.toAbsolutePath().getParent()));
-  }
 }

@@ -50,7 +50,7 @@ public final class LogMove {
    */
   public Engine present() throws IOException {
     if (!Files.exists(log) && Files.exists(copy)) {
-      rename(copy, log);
+      DurableFiles.rename(copy, log);
     }
     String writer = StartChecks.writerOf(log);
     return writer == null ? Engine.BUILTIN : EngineChange.engine(writer);
@@ -86,8 +86,8 @@ public final class LogMove {
     DurableFiles.deleteTree(copy);
     DurableFiles.deleteTree(old);
     LogConversion.copy(files, state, engines.get(target), group, copy);
-    rename(log, old);
-    rename(copy, log);
+    DurableFiles.rename(log, old);
+    DurableFiles.rename(copy, log);
     LOG.log(
         Level.INFO,
         "the log of {0} now belongs to the engine {1}; its last entry is {2}",
@@ -96,8 +96,4 @@ public final class LogMove {
         Long.toString(files.lastIndex()));
   }
 
-  private static void rename(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    DurableFiles.syncDirectory(Objects.requireNonNull(to.toAbsolutePath().getParent()));
-  }
 }

@@ -340,7 +340,8 @@ class ConventionsTest {
                         resideInAnyPackage(
                             TOYCTL,
                             "toystore.client..",
-                            "toystore.config..",
+"toystore.config..",
+"toystore.db.log.files..",
                             "toystore.protocol..",
                             "toystore.tls..")))
                 .and(DescribedPredicate.not(SIMULATION)))
@@ -353,7 +354,8 @@ class ConventionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "tls, tls",
+    "db.log.files, db.log.files",
+"tls, tls db.log.files",
     "db.framing, db.framing",
     "page, page",
     "protocol, protocol db.framing",

@@ -1,5 +1,6 @@
 package toystore.toyctl.chaos.missing;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ public final class MissingPartDemo {
             return report.asExpected();
           });
     } finally {
-      DataWipe.all(changes);
+      DurableFiles.deleteTree(changes);
     }
   }
 

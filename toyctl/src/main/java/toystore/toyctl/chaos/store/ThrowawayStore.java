@@ -1,5 +1,6 @@
 package toystore.toyctl.chaos.store;
 
+import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -291,7 +292,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       }
       disks.unmount();
       if (!keepFiles) {
-        DataWipe.all(directory);
+        DurableFiles.deleteTree(directory);
       }
     } catch (IOException e) {
       System.err.println("toyctl: " + directory + " cannot be deleted: " + ErrorText.reason(e));

@@ -1,5 +1,6 @@
 package toystore.toyctl.cli.training;
 
+import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -128,7 +129,7 @@ public final class AotCacheTraining {
     try (ApiHttpClient http = new ApiHttpClient()) {
       new AotCacheTraining(distribution, engine, commandsMain, directory, http).createCaches();
     } finally {
-      DataWipe.all(directory);
+      DurableFiles.deleteTree(directory);
     }
   }
 

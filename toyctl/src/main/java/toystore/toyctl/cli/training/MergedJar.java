@@ -1,5 +1,6 @@
 package toystore.toyctl.cli.training;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import toystore.toyctl.cluster.AtomicFile;
 
 /**
  * Merges the jars of the distribution into one jar, for processes that start from an AOT cache.
@@ -60,7 +60,7 @@ final class MergedJar {
     try {
       write(files, written);
       Files.setLastModifiedTime(written, FILE_TIME);
-      AtomicFile.sync(written);
+      DurableFiles.syncDirectory(written);
       Files.move(written, merged, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(written);

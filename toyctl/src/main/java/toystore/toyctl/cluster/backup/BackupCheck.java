@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.backup;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ public final class BackupCheck {
       var _ = new BackupRestorer(config, null, distribution).restore(backup, data);
       return verify(backup, config, data, new NodeClient(http, config));
     } finally {
-      DataWipe.all(directory);
+      DurableFiles.deleteTree(directory);
     }
   }
 

@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.backup;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -19,7 +20,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.backup.BackupFiles;
-import toystore.toyctl.cluster.AtomicFile;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -119,13 +119,13 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
   BackupFiles create(Instant time, Writer writer) throws IOException, InterruptedException {
     if (!Files.isDirectory(path)) {
       Files.createDirectories(path);
-      AtomicFile.sync(path.resolve(".."));
+      DurableFiles.syncDirectory(path.resolve(".."));
     }
     try (Closeable _ = lock()) {
       // A process that ended in the middle has left these files.
       for (Path entry : entries()) {
         if (isIncomplete(entry)) {
-          DataWipe.all(entry);
+          DurableFiles.deleteTree(entry);
         }
       }
       Path complete = path.resolve(NAME.format(time));
@@ -136,11 +136,10 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       try {
         writer.write(incomplete);
-        AtomicFile.syncAll(incomplete);
-        Files.move(incomplete, complete, StandardCopyOption.ATOMIC_MOVE);
-        AtomicFile.sync(path);
+        DurableFiles.syncAll(incomplete);
+        DurableFiles.rename(incomplete, complete);
       } finally {
-        DataWipe.all(incomplete);
+        DurableFiles.deleteTree(incomplete);
       }
       return BackupFiles.open(complete);
     }

@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.backup;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -18,7 +19,6 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupFiles;
-import toystore.toyctl.cluster.AtomicFile;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -68,7 +68,7 @@ public final class BackupRestorer {
         NodePorts.local(config.nodes()).stream()
             .filter(node -> node.role() != Role.FRONTEND)
             .toList();
-    restore(backup, target, replicas, complete -> move(complete, target));
+    restore(backup, target, replicas, complete -> DurableFiles.rename(complete, target));
     return replicas.stream().map(Node::name).toList();
   }
 
@@ -102,7 +102,7 @@ public final class BackupRestorer {
           try (Closeable _ = new RunFiles(data).lock(Deadline.in(timeout))) {
             catalogs.forEach(catalog -> requireLost(catalog, data));
             for (Node catalog : catalogs) {
-              move(complete.resolve(catalog.name()), data.resolve(catalog.name()));
+              DurableFiles.rename(complete.resolve(catalog.name()), data.resolve(catalog.name()));
             }
           }
         });
@@ -199,10 +199,10 @@ public final class BackupRestorer {
       Files.createDirectory(work);
       ClusterFile.claim(work, config);
       restoreReplicas(backup, work, replicas);
-      AtomicFile.syncAll(work);
+      DurableFiles.syncAll(work);
       completion.accept(work);
     } finally {
-      DataWipe.all(work);
+      DurableFiles.deleteTree(work);
     }
   }
 
@@ -210,10 +210,6 @@ public final class BackupRestorer {
     return Objects.requireNonNull(path.toAbsolutePath().getParent());
   }
 
-  private static void move(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    AtomicFile.sync(parent(to));
-  }
 
   /**
    * A directory whose store was deleted with {@code toyctl down --wipe} still contains the empty
@@ -258,7 +254,7 @@ public final class BackupRestorer {
     Path target = data.toRealPath();
     requireEmpty(target);
     try {
-      DataWipe.all(target);
+      DurableFiles.deleteTree(target);
     } catch (FileSystemException e) {
       throw new ToyctlException(
           ExitCode.IN_USE,

@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.datadir;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.codec.Json;
-import toystore.toyctl.cluster.AtomicFile;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -265,7 +265,7 @@ public final class ClusterFile {
     }
     // A new store skips equals, because the generated equals of a record is slow at its first call.
     if (found == null || !settings.equals(found)) {
-      AtomicFile.replace(RecordedSettings.file(data), Json.toJson(settings));
+      DurableFiles.replaceShared(RecordedSettings.file(data), Json.toJson(settings));
     }
   }
 
@@ -297,7 +297,7 @@ public final class ClusterFile {
             "toyctl member list");
       }
     }
-    AtomicFile.replace(
+    DurableFiles.replaceShared(
         RecordedSettings.file(data), Json.toJson(RecordedSettings.of(config).withChangedMembers()));
   }
 }

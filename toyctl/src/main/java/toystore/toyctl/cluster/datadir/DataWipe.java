@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.datadir;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
@@ -18,7 +19,7 @@ import toystore.config.RecordedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.logs.RotatedLog;
 
-/** Deletes data directories: either only the files that the store created, or everything. */
+/** Deletes the files that a store has created in its data directory, and no others. */
 public final class DataWipe {
   /**
    * Matches the files of a node: the database, the list of its unsynced writes, records of its
@@ -105,44 +106,9 @@ public final class DataWipe {
             // files.
             deleteEntries(entry, GROUP);
           }
-          deleteTree(entry);
+          DurableFiles.deleteTree(entry);
         }
       }
-    }
-  }
-
-  /**
-   * Deletes a directory and all its content. Call this method only if no other process uses the
-   * directory.
-   */
-  public static void all(Path directory) throws IOException {
-    deleteTree(directory);
-  }
-
-  // Deletes symbolic links without following them.
-  private static void deleteTree(Path root) throws IOException {
-    try {
-      Files.walkFileTree(root, new TreeDeleter());
-    } catch (NoSuchFileException _) {
-      // The directory does not exist, so there is nothing to delete.
-    }
-  }
-
-  private static final class TreeDeleter extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.delete(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure)
-        throws IOException {
-      if (failure != null) {
-        throw failure;
-      }
-      Files.delete(directory);
-      return FileVisitResult.CONTINUE;
     }
   }
 

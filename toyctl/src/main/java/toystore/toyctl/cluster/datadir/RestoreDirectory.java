@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.datadir;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ public final class RestoreDirectory {
       for (Path entry : entries) {
         String name = String.valueOf(entry.getFileName());
         if (name.startsWith(prefix) && isAbandoned(name.substring(prefix.length()))) {
-          DataWipe.all(entry);
+          DurableFiles.deleteTree(entry);
         }
       }
     }

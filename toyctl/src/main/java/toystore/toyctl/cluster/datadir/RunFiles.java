@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.datadir;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.protocol.codec.Json;
-import toystore.toyctl.cluster.AtomicFile;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -80,7 +80,7 @@ public final class RunFiles {
 
   public void writeHelper(RunFile run) throws IOException {
     Files.createDirectories(directory);
-    AtomicFile.replace(helperPath(run.node()), Json.toJson(run));
+    DurableFiles.replaceShared(helperPath(run.node()), Json.toJson(run));
   }
 
   public void deleteHelper(String program) throws IOException {
@@ -93,7 +93,7 @@ public final class RunFiles {
 
   public void write(RunFile run) throws IOException {
     Files.createDirectories(directory);
-    AtomicFile.replace(path(run.node()), Json.toJson(run));
+    DurableFiles.replaceShared(path(run.node()), Json.toJson(run));
     Files.deleteIfExists(stoppingPath(run.node()));
   }
 
@@ -119,7 +119,7 @@ public final class RunFiles {
 
   public void writeSupervisor(RunFile run) throws IOException {
     Files.createDirectories(directory);
-    AtomicFile.replace(supervisorPath(), Json.toJson(run));
+    DurableFiles.replaceShared(supervisorPath(), Json.toJson(run));
   }
 
   /**

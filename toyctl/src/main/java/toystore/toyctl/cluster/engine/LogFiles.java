@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.engine;
 
+import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ public final class LogFiles {
     if (Files.exists(log)) {
       // The directory can be a symbolic link. The previous log is beside its target.
       Path real = log.toRealPath();
-      DataWipe.all(real.resolveSibling(real.getFileName() + ".previous"));
+      DurableFiles.deleteTree(real.resolveSibling(real.getFileName() + ".previous"));
     }
   }
 }

@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.monitoring;
 
+import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -12,7 +13,6 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.codec.Json;
 import toystore.tls.CertificateFiles;
-import toystore.toyctl.cluster.AtomicFile;
 import toystore.toyctl.cluster.process.NodeLauncher;
 
 /**
@@ -61,7 +61,7 @@ final class MonitoringFiles {
   void writeTargets() throws IOException {
     List<Map<String, Object>> targets = config.nodes().stream().map(this::target).toList();
     Files.createDirectories(directory);
-    AtomicFile.replace(targetsFile(), Json.toJson(targets));
+    DurableFiles.replaceShared(targetsFile(), Json.toJson(targets));
   }
 
   private Path targetsFile() {

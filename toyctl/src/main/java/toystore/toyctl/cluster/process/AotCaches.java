@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.process;
 
+import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import toystore.toyctl.cluster.AtomicFile;
 
 /**
  * The ahead-of-time (AOT) caches of the distribution (JEP 514). Each role has a cache that contains
@@ -178,11 +178,7 @@ public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use
     if (Files.size(written(name)) == 0) {
       throw new IOException("the JVM has not written the AOT cache " + written(name));
     }
-    AtomicFile.sync(written(name));
-    Files.move(
-        written(name),
-        file(name),
-        StandardCopyOption.REPLACE_EXISTING,
-        StandardCopyOption.ATOMIC_MOVE);
+DurableFiles.syncAll(written(name));
+DurableFiles.rename(written(name), file(name));
   }
 }

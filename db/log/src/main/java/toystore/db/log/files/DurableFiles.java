@@ -1,5 +1,6 @@
 package toystore.db.log.files;
 
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,7 +22,15 @@ public final class DurableFiles {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT);
 
+  private static final Sync DISK = (_, opened) -> opened.force(true);
+
   private DurableFiles() {}
+
+  /** Waits until a file or the entries of a directory are on disk. */
+  @FunctionalInterface
+  interface Sync {
+    void sync(Path path, UninterruptibleFile opened) throws IOException;
+  }
 
   /**
    * Creates or replaces a file. After a crash, the file has either the old or the new content.
@@ -31,18 +40,52 @@ public final class DurableFiles {
    * to every reader, but neither writes it to the disk nor reports the failure again.
    */
   public static void replace(Path file, byte[] content) throws IOException {
-    Path temporary = file.resolveSibling(file.getFileName() + ".new");
-    try (UninterruptibleFile opened =
-        UninterruptibleFile.open(
-            temporary,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      opened.write(ByteBuffer.wrap(content), 0);
-      opened.force(true);
+    replace(file, content, file.resolveSibling(file.getFileName() + ".new"));
+  }
+
+  /**
+   * Does the same as {@link #replace(Path, byte[])}, through this temporary file in the same
+   * directory. If the temporary file exists, the new file has its owner and its permissions.
+   */
+  public static void replace(Path file, byte[] content, Path temporary) throws IOException {
+    replace(file, content, temporary, DISK);
+  }
+
+  static void replace(Path file, byte[] content, Path temporary, Sync disk) throws IOException {
+    try {
+      try (UninterruptibleFile opened = UninterruptibleFile.open(temporary, StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+        opened.write(ByteBuffer.wrap(content), 0);
+        // Without this sync, a power loss after the renaming could leave an empty file.
+        disk.sync(temporary, opened);
+      }
+      rename(temporary, file, disk);
+    } catch (IOException e) {
+      try {
+        Files.deleteIfExists(temporary);
+      } catch (IOException second) {
+        e.addSuppressed(second);
+      }
+      throw e;
     }
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+  }
+
+  /** Replaces a file that several processes can replace at the same time. */
+  public static void replaceShared(Path file, byte[] content) throws IOException {
+    replace(file, content, file.resolveSibling(file.getFileName() + ".tmp" + ProcessHandle.current().pid()));
+  }
+
+  /**
+   * Renames a file or directory in one step, and makes the new name durable. A file that already has the new name
+   * is replaced. The caller syncs the content first.
+   */
+  public static void rename(Path from, Path to) throws IOException {
+    rename(from, to, DISK);
+  }
+
+  private static void rename(Path from, Path to, Sync disk) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    sync(Objects.requireNonNull(to.toAbsolutePath().getParent()), disk);
   }
 
   /**
@@ -52,20 +95,38 @@ public final class DurableFiles {
    * @throws IOException if the directory cannot be opened or synced
    */
   public static void syncDirectory(Path directory) throws IOException {
-    try (UninterruptibleFile opened =
-        UninterruptibleFile.open(directory, StandardOpenOption.READ)) {
-      opened.force(true);
+    sync(directory, DISK);
+  }
+
+  /** Syncs a file, or a directory with all files and directories in it. */
+  public static void syncAll(Path root) throws IOException {
+    syncAll(root, DISK);
+  }
+
+  static void syncAll(Path root, Sync disk) throws IOException {
+    try (Stream<Path> paths = Files.walk(root)) {
+      for (Path path : paths.toList()) {
+        sync(path, disk);
+      }
+    }
+  }
+
+  private static void sync(Path path, Sync disk) throws IOException {
+    try (UninterruptibleFile opened = UninterruptibleFile.open(path, StandardOpenOption.READ)) {
+      disk.sync(path, opened);
     }
   }
 
   /** Deletes a directory and its content, if it exists. Does not follow symbolic links. */
   public static void deleteTree(Path root) throws IOException {
-    if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
+    if (Files.notExists(root, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
     List<Path> paths;
     try (Stream<Path> all = Files.walk(root)) {
       paths = all.sorted(Comparator.reverseOrder()).toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
     for (Path path : paths) {
       Files.delete(path);
@@ -81,8 +142,7 @@ public final class DurableFiles {
   public static Path setAside(Path path) throws IOException {
     String time = LocalDateTime.now(ZoneOffset.UTC).format(TIME);
     Path renamed = path.resolveSibling(path.getFileName() + ".quarantine-" + time);
-    Files.move(path, renamed, StandardCopyOption.ATOMIC_MOVE);
-    syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+    rename(path, renamed);
     return renamed;
   }
 }

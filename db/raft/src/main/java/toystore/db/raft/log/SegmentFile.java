@@ -113,9 +113,8 @@ final class SegmentFile {
   /** Renames the file within its directory; the new name is durable. */
   void rename(String name) throws IOException {
     Path renamed = path.resolveSibling(name);
-    Files.move(path, renamed, StandardCopyOption.ATOMIC_MOVE);
-    path = renamed;
-    syncDirectory();
+DurableFiles.rename(path, renamed);
+path = renamed;
   }
 
   /** Closes and deletes the file; the deletion is durable. */

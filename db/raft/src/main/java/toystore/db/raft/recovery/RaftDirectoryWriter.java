@@ -38,7 +38,7 @@ final class RaftDirectoryWriter {
       Files.deleteIfExists(RaftDirectory.currentDirectory(group, directory));
       Files.deleteIfExists(directory.resolve(group.toString()));
       Files.deleteIfExists(directory);
-      rename(created, directory);
+      DurableFiles.rename(created, directory);
       return new RaftDirectory.Intact(persistent, List.of(), List.of());
     } catch (IOException e) {
       throw failure(directory, e);
@@ -60,7 +60,7 @@ final class RaftDirectoryWriter {
       if (StoredFiles.exists(directory)) {
         var _ = DurableFiles.setAside(directory);
       }
-      rename(created, directory);
+      DurableFiles.rename(created, directory);
       List<SegmentName> names = SegmentName.list(RaftDirectory.currentDirectory(group, directory));
       return new RaftDirectory.Intact(persistent, IntactSegments.read(names).segments(), List.of());
     } catch (IOException e) {
@@ -91,7 +91,7 @@ final class RaftDirectoryWriter {
         created,
         new PersistentState(content.term(), content.votedFor()));
     DurableFiles.syncDirectory(current);
-    rename(created, directory);
+    DurableFiles.rename(created, directory);
   }
 
   private static LogStorageException failure(Path directory, IOException e) {
@@ -121,8 +121,4 @@ final class RaftDirectoryWriter {
     DurableFiles.syncDirectory(directory);
   }
 
-  private static void rename(Path created, Path directory) throws IOException {
-    Files.move(created, directory, StandardCopyOption.ATOMIC_MOVE);
-    DurableFiles.syncDirectory(Objects.requireNonNull(directory.toAbsolutePath().getParent()));
-  }
 }

@@ -1,5 +1,6 @@
-package toystore.toyctl.cluster;
+package toystore.db.log.files;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AtomicFileTest {
+class DurableFilesTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
@@ -22,10 +23,10 @@ class AtomicFileTest {
     Path file = Files.writeString(directory.resolve("file"), "old");
     List<String> synced = new ArrayList<>();
 
-    AtomicFile.replace(
+    DurableFiles.replace(
         file,
         "new".getBytes(UTF_8),
-        path ->
+        directory.resolve("file.tmp"), (path, _) ->
             synced.add(
                 (Files.isDirectory(path) ? "directory" : Files.readString(path))
                     + " while the file is "
@@ -33,7 +34,7 @@ class AtomicFileTest {
 
     assertThat(synced)
         .containsExactly("new while the file is old", "directory while the file is new");
-    AtomicFile.replace(file, "newer".getBytes(UTF_8));
+    DurableFiles.replaceShared(file, "newer".getBytes(UTF_8));
     assertThat(file).hasContent("newer");
     assertThat(directory).isDirectoryNotContaining("glob:**.tmp*");
   }
@@ -45,9 +46,22 @@ class AtomicFileTest {
     Path file = Files.writeString(inner.resolve("file"), "new");
     List<Path> synced = new ArrayList<>();
 
-    AtomicFile.syncAll(directory, synced::add);
+    DurableFiles.syncAll(directory, (path, _) -> synced.add(path));
 
     assertThat(synced).containsExactlyInAnyOrder(directory, inner, file);
-    AtomicFile.syncAll(directory);
+    DurableFiles.syncAll(directory);
+  }
+
+  @Test
+  @DisplayName("A failed replacement leaves the old content and no temporary file")
+  void failureLeavesTheOldContent() throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "old");
+    Path temporary = directory.resolve("file.tmp");
+    DurableFiles.Sync failing = (_, _) -> { throw new IOException("the disk is full"); };
+
+    assertThatThrownBy(() -> DurableFiles.replace(file, new byte[1], temporary, failing)).hasMessage("the disk is full");
+
+    assertThat(file).hasContent("old");
+    assertThat(temporary).doesNotExist();
   }
 }
