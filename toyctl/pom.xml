@@ -23,6 +23,25 @@
   </dependencies>
   <build>
     <plugins>
+      <!-- Jars of an earlier build would stay on the class path. Also, a running node can continue to
+           read a deleted jar, but not an overwritten one. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>earlier-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset><directory>${project.build.directory}/dist/lib</directory></fileset>
+                <fileset><directory>${project.build.directory}/dist/ratis</directory></fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The distribution, which bin/toyctl runs. The services are runtime dependencies, so that
            the command line cannot import them. -->
       <plugin>

@@ -23,10 +23,6 @@ common: >-
 # because the last page of each area is partly empty.
 linux: -XX:+UseTransparentHugePages -XX:-SegmentedCodeCache
 
-# On Linux, the thread of C2 has this nice value, so that the other threads of its node come first.
-# With higher values, a garbage collection can wait too long for this thread.
-compiler-nice: 10
-
 # A catalog or order node uses about 25 MB of its heap. A catalog with 100,000 products uses more.
 # The catalog itself starts garbage collections, so that its heap grows no larger than necessary.
 # The survivor spaces have room for the rows of one transaction. Otherwise, these rows would fill the

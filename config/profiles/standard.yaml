@@ -2,7 +2,6 @@
 # and the heap sizes, and leaves all other options at the defaults of the JVM.
 common: -XX:+UseG1GC
 linux: ''
-compiler-nice: 0
 catalog: -Xmx512m
 order: -Xmx512m
 frontend: -Xmx1g

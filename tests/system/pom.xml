@@ -65,16 +65,6 @@
               </arguments>
             </configuration>
           </execution>
-          <execution>
-            <id>record-start-up-caches</id>
-            <phase>process-test-classes</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${train.skip}</skip>
-              <executable>${maven.multiModuleProjectDirectory}/bin/toyctl</executable>
-              <arguments><argument>record-sources</argument></arguments>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -1,18 +1,15 @@
 package toystore.tls;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Objects;
+import toystore.db.log.files.DurableFiles;
 
 /** Writes files that only their owner can read. */
 final class OwnerOnlyFile {
@@ -44,7 +41,7 @@ final class OwnerOnlyFile {
       if (reader == Reader.DIRECTORY_OWNER) {
         giveTo(Files.getOwner(directory), temporary);
       }
-DurableFiles.replace(file, content, temporary);
+      DurableFiles.replace(file, content, temporary);
     } finally {
       Files.deleteIfExists(temporary);
     }
@@ -64,5 +61,4 @@ DurableFiles.replace(file, content, temporary);
       LOG.log(Level.DEBUG, "the new file stays with the user of this process", e);
     }
   }
-
 }

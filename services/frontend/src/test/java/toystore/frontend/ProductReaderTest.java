@@ -124,7 +124,8 @@ class ProductReaderTest {
         shipped.raft(),
         shipped.logs(),
         shipped.tracing(),
-        shipped.jvm());
+        shipped.jvm(),
+        shipped.warnings());
   }
 
   private ProductReader reader(StoreConfig config) {

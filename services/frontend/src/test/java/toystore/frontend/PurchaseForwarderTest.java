@@ -57,7 +57,8 @@ class PurchaseForwarderTest {
         shipped.raft(),
         shipped.logs(),
         shipped.tracing(),
-        shipped.jvm());
+        shipped.jvm(),
+        shipped.warnings());
   }
 
   /**

@@ -1,12 +1,12 @@
 package toystore.config;
 
-import java.util.function.Predicate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,20 +22,15 @@ public final class JvmProfile {
   private static final int STANDARD_CORES = 4;
 
   private static final Pattern BLANKS = Pattern.compile("\\s+");
-  private static final Predicate<String> COLLECTOR = Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC").asMatchPredicate();
+  private static final Predicate<String> COLLECTOR =
+      Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC").asMatchPredicate();
 
   private final String name;
   private final Options options;
   private final JvmSettings added;
 
   /** The keys of a profile file. */
-  record Options(
-      String common,
-      String linux,
-      int compilerNice,
-      String catalog,
-      String order,
-      String frontend) {}
+  record Options(String common, String linux, String catalog, String order, String frontend) {}
 
   private JvmProfile(String name, Options options, JvmSettings added) {
     this.name = name;
@@ -91,11 +86,6 @@ public final class JvmProfile {
     return name;
   }
 
-  /** The nice value of the optimizing compiler (C2) of a node on Linux; 0 is the usual priority. */
-  public int compilerNice() {
-    return options.compilerNice();
-  }
-
   /**
    * The JVM options for a node, in the order in which the command line of the node contains them.
    * If two options set the same value, the JVM uses the later one. Therefore options in the
@@ -104,18 +94,21 @@ public final class JvmProfile {
    * @param onLinux whether the node runs on Linux
    */
   public List<String> options(Role role, boolean onLinux) {
-    List<String> all = Stream.of(
-            options.common(),
-            onLinux ? options.linux() : "",
-            ofRole(role),
-            added.common(),
-            addedTo(role))
-        .flatMap(BLANKS::splitAsStream)
-        .filter(option -> !option.isEmpty())
-        .toList();
+    List<String> all =
+        Stream.of(
+                options.common(),
+                onLinux ? options.linux() : "",
+                ofRole(role),
+                added.common(),
+                addedTo(role))
+            .flatMap(BLANKS::splitAsStream)
+            .filter(option -> !option.isEmpty())
+            .toList();
     // A JVM refuses to start with two garbage collectors, so only the last one remains.
     List<String> collectors = all.stream().filter(COLLECTOR).toList();
-    return all.stream().filter(option -> !COLLECTOR.test(option) || option.equals(collectors.getLast())).toList();
+    return all.stream()
+        .filter(option -> !COLLECTOR.test(option) || option.equals(collectors.getLast()))
+        .toList();
   }
 
   private String ofRole(Role role) {

@@ -37,6 +37,7 @@ record SettingsFile(
         raft,
         logs,
         tracing,
-        jvm, warnings);
+        jvm,
+        warnings);
   }
 }

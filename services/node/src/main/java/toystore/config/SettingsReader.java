@@ -1,6 +1,5 @@
 package toystore.config;
 
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -125,10 +125,12 @@ final class SettingsReader {
             String suffix =
                 name.substring(StoreConfig.ENVIRONMENT_PREFIX.length()).toLowerCase(Locale.ROOT);
             String key =
-Stream.concat(keys(tree, ""), OBSOLETE.keySet().stream()).filter(k -> k.replace('.', '_').replace('-', '_').equals(suffix))
+                Stream.concat(keys(tree, ""), OBSOLETE.keySet().stream())
+                    .filter(k -> k.replace('.', '_').replace('-', '_').equals(suffix))
                     .findFirst()
                     .orElse("");
-            if (!warnIfObsolete(key, "environment variable " + name) && !override(tree, key, value)) {
+            if (!warnIfObsolete(key, "environment variable " + name)
+                && !override(tree, key, value)) {
               throw new ConfigException(
                   "environment variable "
                       + name
@@ -196,7 +198,8 @@ Stream.concat(keys(tree, ""), OBSOLETE.keySet().stream()).filter(k -> k.replace(
     for (String name : properties.stringPropertyNames()) {
       if (name.startsWith(StoreConfig.PROPERTY_PREFIX)) {
         String key = name.substring(StoreConfig.PROPERTY_PREFIX.length());
-        if (!warnIfObsolete(key, "system property " + name) && !override(tree, key, properties.getProperty(name))) {
+        if (!warnIfObsolete(key, "system property " + name)
+            && !override(tree, key, properties.getProperty(name))) {
           throw new ConfigException("system property " + name + ": unknown key '" + key + "'");
         }
       }

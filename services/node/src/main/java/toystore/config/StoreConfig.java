@@ -35,7 +35,8 @@ public record StoreConfig(
     RaftSettings raft,
     LogFileSettings logs,
     TracingSettings tracing,
-    JvmSettings jvm, List<String> warnings) {
+    JvmSettings jvm,
+    List<String> warnings) {
 
   /** The prefix of the names of system properties that override settings. */
   public static final String PROPERTY_PREFIX = "toystore.";
@@ -44,7 +45,7 @@ public record StoreConfig(
   public static final String ENVIRONMENT_PREFIX = "TOYSTORE_";
 
   public StoreConfig {
- warnings = List.copyOf(warnings);
+    warnings = List.copyOf(warnings);
     require(
         cluster.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"),
         "cluster: '" + cluster + "' is not a valid name");
@@ -163,7 +164,8 @@ public record StoreConfig(
         raft,
         logs,
         tracing,
-        jvm, warnings);
+        jvm,
+        warnings);
   }
 
   /**
@@ -174,17 +176,6 @@ public record StoreConfig(
    */
   public static StoreConfig load(@Nullable Path file) {
     return load(file, System.getProperties(), System.getenv());
-  }
-
-  /**
-   * Reads the shipped settings on another thread, and discards them. This loads the necessary
-   * classes on an idle core, so that the first call of {@link #load} takes less time.
-   */
-  public static void prepareLoading() {
-    Thread.ofPlatform()
-        .daemon()
-        .name("prepare-settings")
-        .start(() -> SettingsReader.shipped().config());
   }
 
   /**

@@ -46,22 +46,6 @@ public record Topology(int portBase, List<Node> nodes) {
       host = HostName.check(host, name);
     }
 
-    /** Written by hand, because the JVM needs several milliseconds to link a generated method. */
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Node node
-          && name.equals(node.name)
-          && role == node.role
-          && id == node.id
-          && host.equals(node.host)
-          && portOffset == node.portOffset;
-    }
-
-    @Override
-    public int hashCode() {
-      return name.hashCode();
-    }
-
     /** The host and a port, as in a URL (RFC 3986 section 3.2). */
     public String address(int port) {
       return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;

@@ -3,13 +3,10 @@ package toystore.config;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -19,9 +16,6 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Reads a settings file into maps, lists and strings. {@link RecordBinder} later converts the
@@ -36,15 +30,6 @@ final class YamlFile {
 
   private YamlFile() {}
 
-  /** Recognizes only null. Matching the patterns for numbers would delay each start. */
-  private static final class OnlyNullResolver extends Resolver {
-    @Override
-    protected void addImplicitResolvers() {
-      addImplicitResolver(Tag.NULL, NULL, "~nN\0");
-      addImplicitResolver(Tag.NULL, EMPTY, null);
-    }
-  }
-
   /**
    * Reads a file of keys and values.
    *
@@ -55,12 +40,7 @@ final class YamlFile {
    */
   static Map<String, @Nullable Object> read(Reader in, String fileName) throws IOException {
     try {
-      // The class Yaml would also prepare the creation of Java objects, which delays each start.
-      LoaderOptions options = new LoaderOptions();
-      Node root =
-          new Composer(
-                  new ParserImpl(new StreamReader(in), options), new OnlyNullResolver(), options)
-              .getSingleNode();
+      Node root = new Yaml().compose(in);
       if (root instanceof MappingNode mapping) {
         return map(mapping, 0);
       }
@@ -89,20 +69,15 @@ final class YamlFile {
     if (depth > MAX_DEPTH) {
       throw error(node, "nested too deeply");
     }
-    // This code uses no pattern switch, because every process would have to generate the code of a
-    // pattern switch at run time.
-    if (node instanceof ScalarNode scalar) {
-      return scalar.getTag().equals(Tag.NULL) ? null : scalar.getValue();
-    }
-    if (node instanceof MappingNode mapping) {
-      return map(mapping, depth);
-    }
-    if (node instanceof SequenceNode sequence) {
-      List<@Nullable Object> values = new ArrayList<>();
-      sequence.getValue().forEach(element -> values.add(value(element, depth + 1)));
-      return values;
-    }
-    throw error(node, "neither a value nor a list");
+    return switch (node) {
+      case ScalarNode scalar -> scalar.getTag().equals(Tag.NULL) ? null : scalar.getValue();
+      case MappingNode mapping -> map(mapping, depth);
+      case SequenceNode sequence ->
+          sequence.getValue().stream()
+              .<@Nullable Object>map(element -> value(element, depth + 1))
+              .toList();
+      default -> throw error(node, "neither a value nor a list");
+    };
   }
 
   private static Map<String, @Nullable Object> map(MappingNode mapping, int depth) {

@@ -130,7 +130,7 @@ public final class Node {
     ListenerAddresses.requireReachable(config, self, address);
     ListenerEncryption.require(config, self, address);
     OutputRotation.start(config.logs());
-config.warnings().forEach(warning -> LOG.log(Level.WARNING, warning));
+    config.warnings().forEach(warning -> LOG.log(Level.WARNING, warning));
     Path directory = arguments.data().resolve(self.name());
     ProcessCertificate certificate = OwnCertificate.use(config, self.name());
     if (certificate != null) {

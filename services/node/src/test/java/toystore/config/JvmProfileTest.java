@@ -64,7 +64,6 @@ class JvmProfileTest {
   void standardProfileTunesNoCompiler() {
     assertThat(JvmProfile.of(settings(Map.of()), 8).options(Role.ORDER, true))
         .containsExactly("-XX:+UseG1GC", "-Xmx512m");
-    assertThat(JvmProfile.of(settings(Map.of()), 8).compilerNice()).isZero();
   }
 
   private static JvmSettings settings(Map<String, String> environment) {

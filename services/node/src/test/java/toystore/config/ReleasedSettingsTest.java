@@ -21,7 +21,8 @@ class ReleasedSettingsTest {
   @TempDir private Path directory = Path.of("");
 
   private static StoreConfig released(String commit) {
-    return StoreConfig.loadOnly(Path.of("src/test/resources/toystore/config/released-" + commit + ".yaml"));
+    return StoreConfig.loadOnly(
+        Path.of("src/test/resources/toystore/config/released-" + commit + ".yaml"));
   }
 
   @ParameterizedTest
@@ -33,10 +34,12 @@ class ReleasedSettingsTest {
   }
 
   @Test
-  @DisplayName("The garbage collector in a released file replaces that of a large machine's profile")
+  @DisplayName(
+      "The garbage collector in a released file replaces that of a large machine's profile")
   void collectorOfTheSettingsWins() {
     assertThat(JvmProfile.of(released("cff5f384").jvm(), 8).options(Role.ORDER, true))
-        .contains("-XX:+UseSerialGC").doesNotContain("-XX:+UseG1GC");
+        .contains("-XX:+UseSerialGC")
+        .doesNotContain("-XX:+UseG1GC");
   }
 
   @ParameterizedTest
@@ -45,20 +48,29 @@ class ReleasedSettingsTest {
   void obsoleteIsAcceptedAndMistypedIsRefused(String source) throws IOException {
     StoreConfig config = withJvmSetting(source, "linux");
 
-    assertThat(config.warnings()).singleElement().asString().contains(source, "'jvm.linux' has no effect");
+    assertThat(config.warnings())
+        .singleElement()
+        .asString()
+        .contains(source, "'jvm.linux' has no effect");
     assertThat(JvmProfile.of(config.jvm(), 2).options(Role.ORDER, true)).doesNotContain("-Xint");
-    assertThatThrownBy(() -> withJvmSetting(source, "linus")).isInstanceOf(ConfigException.class).hasMessageContaining(source);
+    assertThatThrownBy(() -> withJvmSetting(source, "linus"))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(source);
   }
 
   private StoreConfig withJvmSetting(String source, String key) throws IOException {
     Properties properties = new Properties();
     return switch (source) {
-      case "environment variable" -> StoreConfig.load(null, properties, Map.of("TOYSTORE_JVM_" + key.toUpperCase(Locale.ROOT), "-Xint"));
+      case "environment variable" ->
+          StoreConfig.load(
+              null, properties, Map.of("TOYSTORE_JVM_" + key.toUpperCase(Locale.ROOT), "-Xint"));
       case "system property" -> {
         properties.setProperty("toystore.jvm." + key, "-Xint");
         yield StoreConfig.load(null, properties, Map.of());
       }
-      default -> StoreConfig.loadOnly(Files.writeString(directory.resolve(source), "jvm: {" + key + ": -Xint}"));
+      default ->
+          StoreConfig.loadOnly(
+              Files.writeString(directory.resolve(source), "jvm: {" + key + ": -Xint}"));
     };
   }
 }

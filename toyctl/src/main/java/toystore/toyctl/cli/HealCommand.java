@@ -17,7 +17,7 @@ import toystore.toyctl.cli.context.SecondsConverter;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Cluster;
-import toystore.toyctl.cluster.process.NodeStarter;
+import toystore.toyctl.cluster.process.ReadyNode;
 
 /** {@code toyctl heal NODE} */
 @Command(
@@ -62,8 +62,7 @@ final class HealCommand implements Callable<Integer> {
       Cluster cluster = context.cluster(config, http);
       context.interruption().interruptThisThread();
       try {
-        NodeStarter.ReadyNode healed =
-            new NodeStarter(cluster).heal(wanted, Deadline.in(waitTimeout));
+        ReadyNode healed = cluster.heal(wanted, Deadline.in(waitTimeout));
         context.output().outcome(new StartCommand.Nodes(List.of(healed)), healed::text);
       } catch (InterruptedException e) {
         throw context.interrupted(cluster, List.of(wanted), e);

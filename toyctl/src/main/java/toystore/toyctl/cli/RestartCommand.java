@@ -21,7 +21,7 @@ import toystore.toyctl.cluster.change.RollingRestart;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodePorts;
-import toystore.toyctl.cluster.process.NodeStarter;
+import toystore.toyctl.cluster.process.ReadyNode;
 
 /** {@code toyctl restart NODE…} and {@code toyctl restart --rolling} */
 @Command(
@@ -73,7 +73,7 @@ final class RestartCommand implements Callable<Integer> {
         nodes.isEmpty() ? NodePorts.local(config.nodes()) : context.localNodes(config, nodes);
     try (ApiHttpClient http = new ApiHttpClient()) {
       Cluster cluster = context.cluster(config, http);
-      List<NodeStarter.ReadyNode> ready;
+      List<ReadyNode> ready;
       context.interruption().interruptThisThread();
       try {
         ready =
@@ -91,13 +91,12 @@ final class RestartCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private List<NodeStarter.ReadyNode> restart(Cluster cluster, List<Node> wanted)
+  private List<ReadyNode> restart(Cluster cluster, List<Node> wanted)
       throws IOException, InterruptedException {
-    NodeStarter starter = new NodeStarter(cluster);
-    List<NodeStarter.ReadyNode> ready = new ArrayList<>();
+    List<ReadyNode> ready = new ArrayList<>();
     for (Node node : wanted) {
       cluster.stop(List.of(node.name()), false, Deadline.in(context.timeout())).requireGone(false);
-      ready.addAll(starter.start(List.of(node), Deadline.in(waitTimeout)));
+      ready.addAll(cluster.start(List.of(node), Deadline.in(waitTimeout)));
     }
     return ready;
   }

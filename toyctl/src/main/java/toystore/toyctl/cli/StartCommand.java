@@ -18,7 +18,7 @@ import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.SecondsConverter;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.process.Cluster;
-import toystore.toyctl.cluster.process.NodeStarter;
+import toystore.toyctl.cluster.process.ReadyNode;
 
 /** {@code toyctl start [NODE…]} */
 @Command(
@@ -49,13 +49,13 @@ final class StartCommand implements Callable<Integer> {
   }
 
   /** The JSON output. */
-  record Nodes(List<NodeStarter.ReadyNode> nodes) {
+  record Nodes(List<ReadyNode> nodes) {
     Nodes {
       nodes = List.copyOf(nodes);
     }
 
     String text() {
-      return nodes.stream().map(NodeStarter.ReadyNode::text).collect(Collectors.joining("\n"));
+      return nodes.stream().map(ReadyNode::text).collect(Collectors.joining("\n"));
     }
   }
 
@@ -67,7 +67,7 @@ final class StartCommand implements Callable<Integer> {
       Cluster cluster = context.cluster(config, http);
       context.interruption().interruptThisThread();
       try {
-        Nodes started = new Nodes(new NodeStarter(cluster).start(wanted, Deadline.in(waitTimeout)));
+        Nodes started = new Nodes(cluster.start(wanted, Deadline.in(waitTimeout)));
         context.output().outcome(started, started::text);
       } catch (InterruptedException e) {
         throw context.interrupted(cluster, wanted, e);

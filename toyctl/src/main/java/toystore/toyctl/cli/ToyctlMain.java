@@ -14,10 +14,8 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.GlobalOptions;
-import toystore.toyctl.cli.context.ImmediateExit;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
 import toystore.toyctl.cli.context.StandardStream;
@@ -75,8 +73,7 @@ public final class ToyctlMain {
   private ToyctlMain() {}
 
   public static void main(String[] args) {
-    StoreConfig.prepareLoading();
-    ImmediateExit.exit(run(args));
+    System.exit(run(args));
   }
 
   /** Runs one command with the output streams of this process, and returns its exit code. */

@@ -7,7 +7,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.ImmediateExit;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ExitCode;
 
@@ -64,8 +63,6 @@ final class TrainCommand implements Callable<Integer> {
           exitCode = ToyctlMain.run(arguments.toArray(String[]::new));
         }
       }
-      ImmediateExit.prepare();
-      // Only an ordinary exit writes the cache.
       System.exit(exitCode);
     }
   }

@@ -35,7 +35,6 @@ import toystore.toyctl.cluster.monitoring.Monitoring;
 import toystore.toyctl.cluster.monitoring.MonitoringService;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodeProcess;
-import toystore.toyctl.cluster.process.SharedSession;
 
 /** {@code toyctl up} */
 @Command(
@@ -114,8 +113,8 @@ final class UpCommand implements Callable<Integer> {
       Deadline deadline = Deadline.in(waitTimeout);
       long begin = System.nanoTime();
       context.interruption().interruptThisThread();
-      try (SharedSession session = new SharedSession()) {
-        List<NodeProcess> started = cluster.launch(local, catalog, session, deadline);
+      try {
+        List<NodeProcess> started = cluster.launch(local, catalog, deadline);
         Map<Node, NodeStatus> ready = cluster.awaitReady(awaited(config, local), started, deadline);
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         // The supervisor starts last. If it started earlier, it would restart nodes that fail to

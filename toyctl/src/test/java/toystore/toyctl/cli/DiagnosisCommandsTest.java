@@ -149,7 +149,8 @@ class DiagnosisCommandsTest {
   @Test
   @DisplayName("An obsolete setting gets one warning on standard error, and changes no JSON output")
   void obsoleteSettingGetsOneWarning() throws IOException {
-    String file = Files.writeString(directory.resolve("old.yaml"), "jvm: {linux: -Xint}").toString();
+    String file =
+        Files.writeString(directory.resolve("old.yaml"), "jvm: {linux: -Xint}").toString();
 
     CliHarness.Result shown = cli.run("--config", file, "config", "show", "-o", "json");
     CliHarness.Result validated = cli.run("config", "validate", file);

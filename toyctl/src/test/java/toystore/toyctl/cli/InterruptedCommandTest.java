@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
+import toystore.toyctl.cluster.process.TestDistribution;
 
 /**
  * Interrupts long-running commands. The tests send the signal TERM, because background processes of
@@ -182,7 +183,7 @@ class InterruptedCommandTest {
   @DisplayName("After an interruption, the training leaves no process and no file")
   void interruptedTrainingLeavesNothing() throws Exception {
     Path home = Files.createDirectories(directory.resolve("home"));
-    Files.createDirectories(home.resolve("toyctl/target/dist/lib"));
+    TestDistribution.create(home);
     Path temporary = Files.createDirectories(directory.resolve("temporary"));
     List<String> words = ToyctlChild.command("train");
     words.addAll(1, List.of("-D" + CliHarness.HOME + "=" + home, "-Djava.io.tmpdir=" + temporary));

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.config.JvmProfile;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.toyctl.cluster.process.AotCaches;
 import toystore.toyctl.cluster.process.Distribution;
 import toystore.toyctl.cluster.process.NodeLauncher;
+import toystore.toyctl.cluster.process.TestDistribution;
 
 class NodeLauncherTest {
   @TempDir private Path home = Path.of("");
@@ -72,7 +72,7 @@ class NodeLauncherTest {
   @Test
   @DisplayName("bin/toyctl uses the same JVM options as the training run for its AOT cache")
   void scriptHasTheJvmOptionsOfTheTraining() throws IOException {
-    String script = Files.readString(Path.of("..", "..", "bin", "toyctl"));
+    String script = Files.readString(Path.of("..", "bin", "toyctl"));
     int begin = script.indexOf("options=(\n") + "options=(\n".length();
     List<String> options =
         script
@@ -103,28 +103,17 @@ class NodeLauncherTest {
   @Test
   @DisplayName("The AOT cache of a role is used if it exists")
   void aotCacheIsUsedIfItExists() throws IOException {
-    Path commands = Files.createDirectories(home.resolve("config")).resolve("start-only-code.txt");
-    Files.writeString(commands, "");
     assertThat(launcher().command(config.node("order-2"), null))
-        .noneMatch(word -> word.startsWith("-XX:AOT") || word.startsWith("-XX:CompileCommand"));
-
-    Path lib = Files.createDirectories(home.resolve("toyctl/target/dist/lib"));
-    Path caches = Files.createDirectories(home.resolve("toyctl/target/dist/aot"));
-    Path cache = Files.writeString(caches.resolve("order.aot"), "");
-    Path merged = Files.writeString(caches.resolve("merged.jar"), "");
-    Files.writeString(caches.resolve("jars"), AotCaches.stamp(lib));
-
-    assertThat(launcher().command(config.node("order-2"), null))
-        .contains("-XX:AOTCache=" + cache)
-        .containsSequence("-cp", merged.toString())
-        .contains("-XX:CompileCommandFile=" + commands);
-    assertThat(launcher().command(config.node("catalog"), null))
         .noneMatch(word -> word.startsWith("-XX:AOT"));
 
-    Files.delete(commands);
+    TestDistribution.create(home);
+    Path caches = home.resolve("toyctl/target/dist/aot");
 
     assertThat(launcher().command(config.node("order-2"), null))
-        .noneMatch(word -> word.startsWith("-XX:CompileCommand"));
+        .contains("-XX:AOTCache=" + caches.resolve("order.aot"))
+        .containsSequence("-cp", caches.resolve("classpath.jar").toString());
+    assertThat(launcher().command(config.node("catalog"), null))
+        .noneMatch(word -> word.startsWith("-XX:AOT"));
   }
 
   @Test

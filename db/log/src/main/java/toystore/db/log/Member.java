@@ -13,20 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param port the port on which this member receives messages from other members
  */
 public record Member(String name, int id, String host, int port) {
-  /** This method is written by hand to make each start faster, as {@link LogPosition} explains. */
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Member member
-        && name.equals(member.name)
-        && id == member.id
-        && host.equals(member.host)
-        && port == member.port;
-  }
-
-  @Override
-  public int hashCode() {
-    return name.hashCode();
-  }
 
   boolean isNamed(@Nullable String other) {
     return name.equals(other);

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogContent;
 import toystore.db.log.LogGroup;
@@ -247,5 +245,4 @@ final class RatisDirectory {
     DurableFiles.syncDirectory(created.resolve(group.id().toString()));
     DurableFiles.replace(created.resolve(StartChecks.ENGINE_FILE), ENGINE.getBytes(UTF_8));
   }
-
 }

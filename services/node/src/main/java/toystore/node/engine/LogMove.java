@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Objects;
 import toystore.config.EngineChange;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.db.log.CheckedLogFiles;
@@ -95,5 +93,4 @@ public final class LogMove {
         EngineChange.name(target),
         Long.toString(files.lastIndex()));
   }
-
 }

@@ -340,8 +340,8 @@ class ConventionsTest {
                         resideInAnyPackage(
                             TOYCTL,
                             "toystore.client..",
-"toystore.config..",
-"toystore.db.log.files..",
+                            "toystore.config..",
+                            "toystore.db.log.files..",
                             "toystore.protocol..",
                             "toystore.tls..")))
                 .and(DescribedPredicate.not(SIMULATION)))
@@ -355,7 +355,7 @@ class ConventionsTest {
   @ParameterizedTest
   @CsvSource({
     "db.log.files, db.log.files",
-"tls, tls db.log.files",
+    "tls, tls db.log.files",
     "db.framing, db.framing",
     "page, page",
     "protocol, protocol db.framing",

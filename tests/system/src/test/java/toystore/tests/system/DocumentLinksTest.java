@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the links of the documents, and the pointers from other files to documents. */
 class DocumentLinksTest {
   /** The entries of the repository that {@code toyctl build --archive} packs. */
-  private static final Set<String> IN_ARCHIVE =
+  static final Set<String> IN_ARCHIVE =
       Set.of("README.md", "CONTRIBUTING.md", "LICENSE", "bin", "config", "docs", "grafana");
 
   private static final Pattern SOURCE =

@@ -216,16 +216,13 @@ class LauncherTest {
   private Path addCaches(Path home) throws IOException, InterruptedException {
     Path jar = home.resolve(LIB).resolve("toyctl-extra.jar");
     Files.writeString(jar, "a");
-    Files.setLastModifiedTime(
-        jar, FileTime.from(Instant.now().minusSeconds(1_000).getEpochSecond(), TimeUnit.SECONDS));
     Path caches = Files.createDirectories(home.resolve(CACHES));
     Files.writeString(caches.resolve("toyctl.aot"), "");
-    writeJarThatRefersToAll(caches.resolve("merged.jar"));
-    String stat =
-        "cd '" + home.resolve(LIB) + "' && LC_ALL=C stat -c '%n %s %Y' -- * > ../aot/jars";
-    assertThat(run(temp, Map.of(), "/bin/sh", "-c", stat).exitCode()).isZero();
+    writeJarThatRefersToAll(caches.resolve("classpath.jar"));
     String script = home.resolve("bin/toyctl").toString();
     assertThat(run(temp, Map.of(), script, "record-sources").exitCode()).isZero();
+    Files.writeString(
+        caches.resolve("stamp"), run(temp, Map.of(), script, "cache-stamp", "lib").out());
     return jar;
   }
 
@@ -239,12 +236,12 @@ class LauncherTest {
     Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
     assertThat(warning(home)).isEmpty();
     assertThat(Files.getLastModifiedTime(jar, LinkOption.NOFOLLOW_LINKS)).isEqualTo(made);
-    assertThat(Files.getLastModifiedTime(home.resolve(CACHES).resolve("merged.jar")))
-        .isEqualTo(FileTime.from(1_000_000_000, TimeUnit.SECONDS));
+    assertThat(Files.getLastModifiedTime(home.resolve(CACHES).resolve("classpath.jar")))
+        .isEqualTo(made);
 
-    Path jdk = Files.writeString(home.resolve(CACHES).resolve("release"), "JAVA_VERSION=\"25\"\n");
-    assertThat(warning(home)).contains("start-up caches").contains("toyctl build");
-    Files.delete(jdk);
+    assertThat(run(temp, withEchoingJava(), home.resolve("bin/toyctl").toString(), "version").err())
+        .as("with another JDK")
+        .contains("start-up caches", "toyctl build");
     assertThat(warning(home)).isEmpty();
 
     Files.writeString(jar, "b");
@@ -296,13 +293,13 @@ class LauncherTest {
         echo '[INFO] Building toystore-config 1.0.0                      [2/9]'
         exec bin/toyctl record-sources
         """);
-    // The training writes a cache and the names, sizes and times of the jars.
+    // The training writes a cache and its stamp.
     script(
         tools.resolve("bin/java"),
         """
         case "$*" in
           *train) cd toyctl/target/dist/lib && mkdir ../aot && : >../aot/toyctl.aot &&
-            : >../aot/merged.jar && LC_ALL=C stat -c '%n %s %Y' -- * >../aot/jars ;;
+            : >../aot/classpath.jar && ../../../../bin/toyctl cache-stamp lib >../aot/stamp ;;
           *) echo "$@" ;;
         esac
         """);
@@ -318,14 +315,16 @@ class LauncherTest {
     assertThat(used.err()).isEmpty();
     assertThat(used.out())
         .contains("-XX:AOTCache=" + home)
-        .contains("/aot/merged.jar toystore.toyctl.cli.ToyctlMain version");
+        .contains("/aot/classpath.jar toystore.toyctl.cli.ToyctlMain version");
   }
 
   @Test
   @DisplayName("An unpacked archive runs from its own files, and says that it cannot be built")
   void unpackedArchiveRunsWithoutSources() throws Exception {
     Path home = copy("checkout");
-    Files.writeString(home.resolve("LICENSE"), "free");
+    for (String file : List.of("LICENSE", "README.md", "CONTRIBUTING.md")) {
+      Files.writeString(home.resolve(file), "text");
+    }
     Files.writeString(home.resolve(LIB).resolveSibling("bom.json"), "{}");
     for (String directory : List.of("docs", "grafana")) {
       Files.createDirectories(home.resolve(directory));
@@ -333,11 +332,7 @@ class LauncherTest {
     for (String directory : List.of("ratis", "man")) {
       Files.createDirectories(home.resolve(LIB).resolveSibling(directory));
     }
-    Path tools = temp.resolve("tools");
-    script(tools.resolve("bin/java"), "echo \"$@\"");
-    Files.writeString(tools.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
-    Map<String, String> environment =
-        Map.of("JAVA_HOME", tools.toString(), "PATH", System.getenv("PATH"));
+    Map<String, String> environment = withEchoingJava();
     String toyctl = home.resolve("bin/toyctl").toString();
     assertThat(run(temp, environment, toyctl, "record-sources").exitCode()).isZero();
 
@@ -348,6 +343,9 @@ class LauncherTest {
     Result tar = run(unpacked, environment, "tar", "-xzf", archive, "--strip-components=1");
     assertThat(tar.exitCode()).as(tar.err()).isZero();
     assertThat(unpacked.resolve("bom.json")).exists();
+    assertThat(DocumentLinksTest.IN_ARCHIVE)
+        .as("the files to which documents may link")
+        .allSatisfy(name -> assertThat(unpacked.resolve(name)).exists());
 
     Result used = run(temp, environment, unpacked.resolve("bin/toyctl").toString(), "status");
     assertThat(used.err()).isEmpty();
@@ -376,5 +374,34 @@ class LauncherTest {
 
     assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.err()).contains("a:b contains a colon").contains("try: ");
+  }
+
+  @Test
+  @DisplayName("An updated checkout runs the build of the earlier release until it is built again")
+  void updatedCheckoutRunsItsEarlierBuild() throws Exception {
+    Path home = copy("updated");
+    String toyctl = home.resolve("bin/toyctl").toString();
+    Path earlier = Files.createDirectories(home.resolve("toyctl/cli")).resolve("target");
+    Files.move(home.resolve("toyctl/target"), earlier);
+    // Git leaves the build directory of a removed module behind.
+    Files.createDirectories(home.resolve("services/removed/target"));
+
+    Result before = run(temp, withEchoingJava(), toyctl, "status");
+    Files.createFile(Files.createDirectories(home.resolve(LIB)).resolve("toyctl-1-cli.jar"));
+    assertThat(run(temp, Map.of(), toyctl, "record-sources").exitCode()).isZero();
+    Result after = run(temp, withEchoingJava(), toyctl, "status");
+
+    assertThat(before.out()).contains(earlier + "/dist/lib/*");
+    assertThat(before.err()).contains("sources have changed", "toyctl build");
+    assertThat(after.out()).contains(home.resolve(LIB) + "/*");
+    assertThat(after.err()).isEmpty();
+  }
+
+  /** Environment variables that select a JDK whose java only prints its arguments. */
+  private Map<String, String> withEchoingJava() throws IOException {
+    Path tools = temp.resolve("tools");
+    script(tools.resolve("bin/java"), "echo \"$@\"");
+    Files.writeString(tools.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
+    return Map.of("JAVA_HOME", tools.toString(), "PATH", System.getenv("PATH"));
   }
 }

@@ -1,6 +1,5 @@
 package toystore.toyctl.chaos.missing;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Role;
+import toystore.db.log.files.DurableFiles;
 import toystore.toyctl.chaos.ChaosExperiment;
 import toystore.toyctl.chaos.ChaosExperiment.FaultAction;
 import toystore.toyctl.chaos.check.WorkloadProfile;
@@ -23,7 +23,6 @@ import toystore.toyctl.chaos.store.ThrowawayStore;
 import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.process.Distribution;
 
 /**

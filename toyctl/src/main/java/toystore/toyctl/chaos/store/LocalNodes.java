@@ -10,7 +10,6 @@ import toystore.config.Topology.Node;
 import toystore.toyctl.chaos.faults.StoreProcesses;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Cluster;
-import toystore.toyctl.cluster.process.NodeStarter;
 
 /** Kills and starts the processes of a throwaway store. */
 final class LocalNodes implements StoreProcesses {
@@ -46,16 +45,15 @@ final class LocalNodes implements StoreProcesses {
   public void start(Iterable<String> nodes) throws InterruptedException {
     List<Node> wanted = list(nodes).stream().map(config::node).toList();
     List<String> running = list(nodes).stream().filter(this::isRunning).toList();
-    NodeStarter starter = new NodeStarter(cluster);
     Deadline deadline = Deadline.in(START_TIMEOUT);
     try {
-      var _ = starter.start(wanted, deadline);
+      var _ = cluster.start(wanted, deadline);
     } catch (ToyctlException e) {
       if (running.stream().allMatch(this::isRunning)) {
         throw e;
       }
       // A node was still running when this method began, and has since halted because of the fault.
-      var _ = starter.start(wanted, deadline);
+      var _ = cluster.start(wanted, deadline);
     }
   }
 

@@ -1,6 +1,5 @@
 package toystore.toyctl.chaos.store;
 
-import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -20,6 +19,7 @@ import toystore.client.Deadline;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.toyctl.chaos.faults.DiskFaultShim;
 import toystore.toyctl.chaos.faults.FaultyNetwork;
 import toystore.toyctl.chaos.faults.LoopDisk;
@@ -27,7 +27,6 @@ import toystore.toyctl.chaos.faults.StoreProcesses;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.Distribution;

@@ -1,13 +1,13 @@
 package toystore.toyctl.cli.context;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreClient;
@@ -41,7 +41,7 @@ public final class CommandContext {
   private final GlobalOptions options;
   private final CommandOutput output;
   private final Invocation invocation;
- private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
+  private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
 
   public CommandContext(GlobalOptions options, Invocation invocation) {
     this.options = options;
@@ -63,6 +63,14 @@ public final class CommandContext {
 
   /** The settings file that the user gave with {@code --config}, or null if the user gave none. */
   public @Nullable Path configFile() {
+    return options.config;
+  }
+
+  /**
+   * Returns {@link #configFile} for a throwaway store, and prints the warnings about its settings.
+   */
+  public @Nullable Path checkedConfigFile() {
+    var _ = warnAbout(StoreConfig.load(options.config));
     return options.config;
   }
 

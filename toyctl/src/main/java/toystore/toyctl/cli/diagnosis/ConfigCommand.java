@@ -83,7 +83,8 @@ public final class ConfigCommand {
     @Override
     public Integer call() {
       // Invalid settings end this command with an error that names the setting.
-      StoreConfig config = file == null ? context.settings() : context.warnAbout(StoreConfig.loadOnly(file));
+      StoreConfig config =
+          file == null ? context.settings() : context.warnAbout(StoreConfig.loadOnly(file));
       List<String> conflicts = SettingsChecks.conflicts(config);
       context.output().outcome(new Validation(conflicts), () -> "the settings are valid");
       conflicts.forEach(context.output()::warn);

@@ -84,7 +84,11 @@ public final class BrokenDemoCommand implements Callable<Integer> {
     }
     boolean asExpected =
         new MissingPartDemo(missing, seed, context.output()::progress)
-            .run(context.distribution(), context.configFile(), Interruption.LIMIT, this::print);
+            .run(
+                context.distribution(),
+                context.checkedConfigFile(),
+                Interruption.LIMIT,
+                this::print);
     return asExpected ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
   }
 

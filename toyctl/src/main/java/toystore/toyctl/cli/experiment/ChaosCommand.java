@@ -99,7 +99,7 @@ public final class ChaosCommand implements Callable<Integer> {
     }
     ThrowawayStorePlan plan =
         ThrowawayStorePlan.minimal(seed)
-            .withConfigFile(context.configFile())
+            .withConfigFile(context.checkedConfigFile())
             .withFrontEnds(frontEnds)
             .withCatalog(ChaosRun.catalog())
             .withAllFaults();

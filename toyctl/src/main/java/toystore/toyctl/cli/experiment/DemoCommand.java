@@ -86,7 +86,7 @@ public final class DemoCommand implements Callable<Integer> {
     Path kept = null;
     try (ThrowawayStore store =
         ThrowawayStore.start(
-            InteractiveDemo.plan().withConfigFile(context.configFile()),
+            InteractiveDemo.plan().withConfigFile(context.checkedConfigFile()),
             context.distribution(),
             Interruption.LIMIT)) {
       // From now on, a signal ends the wait below, and the store is closed in an orderly way.
@@ -166,7 +166,7 @@ public final class DemoCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
       check();
       ThrowawayStorePlan plan =
-          ThrowawayStorePlan.minimal(seed).withConfigFile(context.configFile());
+          ThrowawayStorePlan.minimal(seed).withConfigFile(context.checkedConfigFile());
       FaultReportPrinter.requireWritable("demo crash", report);
       context.interruption().interruptThisThread();
       context.output().progress("starting a throwaway store; seed " + seed);

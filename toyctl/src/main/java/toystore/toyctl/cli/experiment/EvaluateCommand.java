@@ -77,7 +77,7 @@ public final class EvaluateCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Evaluation.Plan plan =
         new Evaluation.Plan(
-            ThrowawayStorePlan.minimal(seed).withConfigFile(context.configFile()),
+            ThrowawayStorePlan.minimal(seed).withConfigFile(context.checkedConfigFile()),
             clients,
             probabilities.stream().map(EvaluateCommand::probability).distinct().sorted().toList(),
             duration,

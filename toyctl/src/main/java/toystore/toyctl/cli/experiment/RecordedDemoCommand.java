@@ -32,7 +32,7 @@ public final class RecordedDemoCommand implements Callable<Integer> {
     context.output().progress("starting a throwaway store");
     boolean holds =
         StoreExperiment.run(
-            RecordedExperiment.plan().withConfigFile(context.configFile()),
+            RecordedExperiment.plan().withConfigFile(context.checkedConfigFile()),
             context.distribution(),
             Interruption.LIMIT,
             this::holds);

@@ -1,6 +1,5 @@
 package toystore.toyctl.cli.training;
 
-import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -19,9 +18,9 @@ import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.AotCaches;
 import toystore.toyctl.cluster.process.Cluster;
@@ -46,9 +45,6 @@ public final class AotCacheTraining {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration POLL = Duration.ofMillis(50);
 
-  /** The name of the AOT cache for {@code toyctl}. */
-  private static final String CLI_CACHE = "toyctl";
-
   private static final String SETTINGS =
       """
       cluster: training
@@ -69,6 +65,7 @@ public final class AotCacheTraining {
   private final Path data;
   private final Path products;
   private final AotCaches caches;
+  private final ApiHttpClient http;
   private final NodeClient nodes;
   private final Deadline deadline = Deadline.in(TIMEOUT);
 
@@ -90,6 +87,7 @@ public final class AotCacheTraining {
     this.data = directory.resolve("data");
     this.products = directory.resolve("products.csv");
     this.caches = distribution.aotCaches(engine);
+    this.http = http;
     this.nodes = new NodeClient(http, config);
   }
 
@@ -134,15 +132,11 @@ public final class AotCacheTraining {
   }
 
   private void createCaches() throws IOException, InterruptedException {
-    String stamp = caches.stamp();
     Files.createDirectories(caches.directory());
     if (commandsMain != null) {
-      // Delete an outdated stamp first, so that it never describes another merged jar.
-      if (!caches.areCurrent()) {
-        caches.deleteStamp();
-      }
-      MergedJar.create(distribution.lib(), caches.mergedJar());
+      distribution.writeClassPathJar();
     }
+    String stamp = caches.stamp();
     List<String> names = new ArrayList<>();
     for (Role role : Role.values()) {
       // The front end and toyctl do not contain an engine, so they have only one cache.
@@ -151,13 +145,15 @@ public final class AotCacheTraining {
       }
     }
     if (commandsMain != null) {
-      names.add(CLI_CACHE);
+      names.add(AotCaches.TOYCTL);
     }
     caches.deleteWritten(names);
     try (TrainingCertificates _ =
         config.security().encrypted() ? new TrainingCertificates(config) : null) {
       runStore();
     }
+    // The old stamp must never describe a new cache.
+    caches.deleteStamp();
     for (String name : names) {
       caches.adopt(name);
     }
@@ -196,6 +192,9 @@ public final class AotCacheTraining {
             }
           });
       checkOrders(trainedReplica);
+      for (Node node : config.nodes()) {
+        var _ = http.get(config.observeUrl(node) + "/metrics", REQUEST_TIMEOUT);
+      }
       if (commandsMain != null) {
         var _ = plain.stop(List.of("order-1"), false, deadline);
         runCommands(commandsMain);
@@ -249,12 +248,8 @@ public final class AotCacheTraining {
 
   /** Runs the process that writes the AOT cache for {@code toyctl}. */
   private void runCommands(String commandsMain) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(Distribution.JVM);
-    command.addAll(caches.training().options(CLI_CACHE));
-    command.addAll(List.of("-D" + Distribution.HOME + "=" + distribution.home()));
-    command.addAll(List.of("-cp", distribution.classPathWith(caches.training()), commandsMain));
+    List<String> command = distribution.toyctlJvm(caches.training());
+    command.add(commandsMain);
     command.addAll(List.of("--config", settings.toString(), "--data", data.toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
     command.addAll(List.of("up", "--catalog", products.toString()));

@@ -1,6 +1,5 @@
 package toystore.toyctl.cluster.backup;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +13,12 @@ import toystore.config.RecordedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.Distribution;

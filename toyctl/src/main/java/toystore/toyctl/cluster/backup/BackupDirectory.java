@@ -1,13 +1,11 @@
 package toystore.toyctl.cluster.backup;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -19,12 +17,12 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.files.DurableFiles;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.DataWipe;
 
 /**
  * A directory that contains backups. Each backup is a directory of its own, whose name is the time

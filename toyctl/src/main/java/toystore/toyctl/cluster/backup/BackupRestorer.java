@@ -1,12 +1,10 @@
 package toystore.toyctl.cluster.backup;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +16,12 @@ import toystore.client.cluster.ProbeResult;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
-import toystore.toyctl.cluster.datadir.DataWipe;
 import toystore.toyctl.cluster.datadir.RestoreDirectory;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -209,7 +207,6 @@ public final class BackupRestorer {
   private static Path parent(Path path) {
     return Objects.requireNonNull(path.toAbsolutePath().getParent());
   }
-
 
   /**
    * A directory whose store was deleted with {@code toyctl down --wipe} still contains the empty

@@ -33,7 +33,6 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodePorts;
-import toystore.toyctl.cluster.process.NodeStarter;
 
 /**
  * Adds one order replica to a running store, or removes one, while clients use the store.
@@ -111,7 +110,7 @@ public final class ReplicaChange {
     var _ = cluster.launch(List.of(added), null, deadline);
     progress.accept(added.name() + " has started and copies the orders");
     List<String> members = change("add", added, deadline);
-    var _ = new NodeStarter(cluster).start(List.of(added), deadline);
+    var _ = cluster.start(List.of(added), deadline);
     return members;
   }
 

@@ -20,7 +20,7 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 import toystore.toyctl.cluster.process.Cluster;
-import toystore.toyctl.cluster.process.NodeStarter;
+import toystore.toyctl.cluster.process.ReadyNode;
 
 /**
  * Restarts the nodes of a store while clients use it. In each group, the leader comes last, and
@@ -63,10 +63,10 @@ public final class RollingRestart {
    * @param stopTime how long each node may take to stop
    * @param startTime how long each node may take until it has caught up
    */
-  public List<NodeStarter.ReadyNode> run(List<Node> nodes, Duration stopTime, Duration startTime)
+  public List<ReadyNode> run(List<Node> nodes, Duration stopTime, Duration startTime)
       throws IOException, InterruptedException {
     requireReady(nodes);
-    List<NodeStarter.ReadyNode> done = new ArrayList<>();
+    List<ReadyNode> done = new ArrayList<>();
     List<Node> left = new ArrayList<>(nodes);
     for (Role role : ORDER) {
       while (left.stream().anyMatch(node -> node.role() == role)) {
@@ -99,7 +99,7 @@ public final class RollingRestart {
         .orElseThrow();
   }
 
-  private NodeStarter.ReadyNode restart(Node node, Duration stopTime, Duration startTime)
+  private ReadyNode restart(Node node, Duration stopTime, Duration startTime)
       throws IOException, InterruptedException {
     List<Node> others =
         config.nodes(node.role()).stream().filter(other -> !other.equals(node)).toList();
@@ -109,8 +109,7 @@ public final class RollingRestart {
       leadership.moveAwayFrom(node, Deadline.in(TRANSFER_TIMEOUT));
     }
     cluster.stop(List.of(node.name()), false, Deadline.in(stopTime)).requireGone(false);
-    NodeStarter.ReadyNode ready =
-        new NodeStarter(cluster).start(List.of(node), Deadline.in(startTime)).getFirst();
+    ReadyNode ready = cluster.start(List.of(node), Deadline.in(startTime)).getFirst();
     if (inGroup && others.stream().allMatch(other -> other.id() < node.id())) {
       // This node takes over leadership soon. If the next node stopped at that moment, clients
       // would wait for both changes.

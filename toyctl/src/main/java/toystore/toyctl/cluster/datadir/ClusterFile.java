@@ -1,6 +1,5 @@
 package toystore.toyctl.cluster.datadir;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;

@@ -1,23 +1,18 @@
 package toystore.toyctl.cluster.datadir;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import toystore.config.EngineChange;
 import toystore.config.RecordedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.logs.RotatedLog;
+import toystore.db.log.files.DurableFiles;
 
 /** Deletes the files that a store has created in its data directory, and no others. */
 public final class DataWipe {

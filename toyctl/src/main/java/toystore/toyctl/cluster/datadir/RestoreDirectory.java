@@ -1,11 +1,11 @@
 package toystore.toyctl.cluster.datadir;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import toystore.db.log.files.DurableFiles;
 
 /**
  * The temporary directories in which processes restore backups. Each one is beside its target, and

@@ -1,6 +1,5 @@
 package toystore.toyctl.cluster.datadir;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;

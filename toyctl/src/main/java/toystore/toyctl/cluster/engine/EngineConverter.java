@@ -1,6 +1,5 @@
 package toystore.toyctl.cluster.engine;
 
-import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.Closeable;
@@ -18,6 +17,7 @@ import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
@@ -119,7 +119,8 @@ public final class EngineConverter {
     // No other process can start a node while this process holds the lock.
     try (Closeable _ = new RunFiles(data).lock(Deadline.in(timeout))) {
       new StoppedStore(config, data, client).require();
-      DurableFiles.replaceShared(EngineChange.file(data), (EngineChange.name(to) + "\n").getBytes(UTF_8));
+      DurableFiles.replaceShared(
+          EngineChange.file(data), (EngineChange.name(to) + "\n").getBytes(UTF_8));
       List<String> failures = moveLogs(replicas, to);
       if (!failures.isEmpty()) {
         throw new ToyctlException(

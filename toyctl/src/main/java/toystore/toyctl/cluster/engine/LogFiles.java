@@ -1,6 +1,5 @@
 package toystore.toyctl.cluster.engine;
 
-import toystore.db.log.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -10,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.DataWipe;
 
 /** The files of the replicated logs in a data directory. */
 public final class LogFiles {

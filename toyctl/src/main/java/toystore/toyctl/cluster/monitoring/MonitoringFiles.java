@@ -1,6 +1,5 @@
 package toystore.toyctl.cluster.monitoring;
 
-import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.Map;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.process.NodeLauncher;

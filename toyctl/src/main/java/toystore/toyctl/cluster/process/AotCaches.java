@@ -1,38 +1,34 @@
 package toystore.toyctl.cluster.process;
 
-import toystore.db.log.files.DurableFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import toystore.db.log.files.DurableFiles;
 
 /**
  * The ahead-of-time (AOT) caches of the distribution (JEP 514). Each role has a cache that contains
  * loaded and linked classes, and profiles from a training run. A cache halves the CPU time that a
  * node needs to start. The JVM ignores a cache that another JVM made. However, JDK 25 uses cached
- * classes even if their jar has changed after the training run (JDK-8377932). Therefore a stamp
- * (names, sizes and times of the jars) is stored next to the caches, and nodes start without caches
- * if the stamp differs from the present jars.
- *
- * <p>A process that uses or writes a cache has the merged jar on its class path instead of the
- * single jars. The training creates this jar, and the stamp also shows whether it is current.
+ * classes even if their jar has changed after the training run (JDK-8377932). Therefore a stamp of
+ * the jars and the JDK is stored next to the caches, and nodes start without caches if the present
+ * stamp differs. Only {@code bin/toyctl} computes stamps, because it needs one before any JVM runs.
  *
  * @param directory the directory of the caches
- * @param mergedJar the jar with the contents of all jars except those of the engine Ratis
- * @param jars the directories of the jars from which the caches are made
+ * @param script the path of {@code bin/toyctl}
+ * @param jars the names of the distribution's directories with the jars from which the caches are
+ *     made
  * @param use whether processes start from the cache of their role, write it, or do neither
  */
-public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use) {
-  private static final String NEW = ".new";
+public record AotCaches(Path directory, Path script, List<String> jars, Use use) {
+  /** The name of the AOT cache for {@code toyctl}. */
+  public static final String TOYCTL = "toyctl";
 
-  /** The name of the file that describes a JDK. */
-  private static final String RELEASE = "release";
+  private static final String NEW = ".new";
+  private static final int STAMP_SECONDS = 30;
 
   public AotCaches {
     jars = List.copyOf(jars);
@@ -48,12 +44,12 @@ public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use
 
   /** Returns a copy of this object for processes that write new caches when they end. */
   public AotCaches training() {
-    return new AotCaches(directory, mergedJar, jars, Use.WRITE);
+    return new AotCaches(directory, script, jars, Use.WRITE);
   }
 
   /** Returns a copy of this object for processes that neither use nor write caches. */
   public AotCaches none() {
-    return new AotCaches(directory, mergedJar, jars, Use.NEITHER);
+    return new AotCaches(directory, script, jars, Use.NEITHER);
   }
 
   /** Returns these caches, or {@link #none} if the jars have changed since the caches were made. */
@@ -64,93 +60,72 @@ public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use
   /** The JVM options with which a process uses or writes the cache with this name. */
   public List<String> options(String name) {
     return switch (use) {
-      case WRITE -> silently("-XX:AOTCacheOutput=" + written(name));
+      case WRITE -> withCommonOptions("-XX:AOTCacheOutput=" + written(name));
       case START_FROM ->
-          Files.isReadable(file(name)) ? silently("-XX:AOTCache=" + file(name)) : List.of();
+          Files.isReadable(file(name))
+              ? withCommonOptions("-XX:AOTCache=" + file(name))
+              : List.of();
       case NEITHER -> List.of();
     };
   }
 
-  /** Whether the caches and the merged jar were made from the current jars, by this JDK. */
+  /** Whether the caches were made from the current jars, by this JDK. */
   public boolean areCurrent() {
     try {
-      return Files.isReadable(mergedJar)
-          && isSameJdk()
-          && Files.readString(stampFile(), UTF_8).equals(stamp());
+      return Files.readString(stampFile(), UTF_8).equals(stamp());
     } catch (IOException _) {
-      // A build might be replacing the jars at this moment. The process starts without a cache.
+      // There are no caches, or a build is replacing the jars at this moment.
       return false;
     }
   }
 
-  private boolean isSameJdk() throws IOException {
-    Path recorded = directory.resolve(RELEASE);
-    return !Files.exists(recorded) || Files.mismatch(recorded, jdkRelease()) < 0;
-  }
-
-  private static Path jdkRelease() {
-    return Path.of(System.getProperty("java.home"), RELEASE);
-  }
-
   private Path stampFile() {
-    return directory.resolve("jars");
+    return directory.resolve("stamp");
   }
 
-  /** Computes the {@linkplain #stamp(Path) stamp} of all jars from which the caches are made. */
+  /** Returns the present stamp, and gives the jars the modification time that all caches expect. */
   public String stamp() throws IOException {
-    StringBuilder stamp = new StringBuilder();
-    for (Path lib : jars) {
-      stamp.append(stamp(lib));
-    }
-    return stamp.toString();
-  }
-
-  /**
-   * Computes the stamp of the jars in a directory. The stamp has one line for each jar, sorted by
-   * name. A line contains the name, the size in bytes, and the modification time in seconds since
-   * 1970. {@code bin/toyctl} computes the same stamp.
-   */
-  public static String stamp(Path jars) throws IOException {
-    try (Stream<Path> files = Files.list(jars)) {
-      StringBuilder stamp = new StringBuilder();
-      for (Path jar : files.sorted(Comparator.comparing(Path::toString)).toList()) {
-        stamp
-            .append(jar.getFileName())
-            .append(' ')
-            .append(Files.size(jar))
-            .append(' ')
-            .append(Files.getLastModifiedTime(jar).to(TimeUnit.SECONDS))
-            .append('\n');
+    ProcessBuilder builder =
+        new ProcessBuilder(script.toString(), "cache-stamp").redirectErrorStream(true);
+    builder.command().addAll(jars);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Process process = builder.start();
+    try {
+      if (!process.waitFor(STAMP_SECONDS, TimeUnit.SECONDS)) {
+        throw new IOException(script + " took too long to compute the stamp of the jars");
       }
-      return stamp.toString();
+      String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+      if (process.exitValue() != 0) {
+        throw new IOException(script + " cannot compute the stamp of the jars: " + output.strip());
+      }
+      return output;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      process.destroyForcibly();
     }
   }
 
-  /**
-   * Stores two files next to the caches: the {@linkplain #stamp() stamp} of the jars from which the
-   * caches were made, and a copy of the file that describes the JDK. With these files, {@code
-   * bin/toyctl} detects caches that were made from other jars or with another JDK.
-   */
+  /** Stores the {@linkplain #stamp() stamp} from the time when the training began. */
   public void writeStamp(String stamp) throws IOException {
-    Path jdk = jdkRelease();
-    if (Files.exists(jdk)) {
-      Files.copy(jdk, directory.resolve(RELEASE), StandardCopyOption.REPLACE_EXISTING);
-    }
-    Files.writeString(stampFile(), stamp, UTF_8);
+    DurableFiles.replaceShared(stampFile(), stamp.getBytes(UTF_8));
   }
 
-  /**
-   * Deletes the stamp, and the checksums with which {@code bin/toyctl} recognizes copies of the
-   * same jars. No process then starts from these caches or from the merged jar.
-   */
+  /** Deletes the stamp. No process then starts from these caches. */
   public void deleteStamp() throws IOException {
-    Files.deleteIfExists(directory.resolve("checksums"));
     Files.deleteIfExists(stampFile());
   }
 
-  // The JVM ignores a cache that it cannot use, so these options switch off its warnings.
-  private static List<String> silently(String option) {
-    return List.of(option, "-Xlog:aot*=off", "-Xlog:cds*=off");
+  private static List<String> withCommonOptions(String option) {
+    return List.of(
+        option,
+        // JDK 25 would store machine code, and run it on a CPU that lacks its instructions.
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-AOTAdapterCaching",
+        // The JVM ignores a cache that it cannot use, so its warnings help nobody.
+        "-Xlog:aot*=off",
+        "-Xlog:cds*=off");
   }
 
   private Path file(String name) {
@@ -178,7 +153,7 @@ public record AotCaches(Path directory, Path mergedJar, List<Path> jars, Use use
     if (Files.size(written(name)) == 0) {
       throw new IOException("the JVM has not written the AOT cache " + written(name));
     }
-DurableFiles.syncAll(written(name));
-DurableFiles.rename(written(name), file(name));
+    DurableFiles.syncAll(written(name));
+    DurableFiles.rename(written(name), file(name));
   }
 }

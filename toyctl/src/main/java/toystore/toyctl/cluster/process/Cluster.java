@@ -1,9 +1,11 @@
 package toystore.toyctl.cluster.process;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +17,12 @@ import toystore.client.cluster.ProbeResult;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.protocol.api.FailureText;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFile;
@@ -39,7 +43,7 @@ public final class Cluster {
   private final NodeClient client;
   private final WaitMonitor monitor;
   private final NodeStopper stopper;
-  private final LockedLauncher launcher;
+  private final Supplier<NodeLauncher> launcher;
   private final SupervisorProcess supervisor;
 
   public Cluster(
@@ -64,44 +68,81 @@ public final class Cluster {
     this.client = client;
     this.monitor = new WaitMonitor(config, runs, client, notices);
     this.stopper = new NodeStopper(runs);
-    this.launcher = new LockedLauncher(config, data, runs, launcher, stopper);
+    this.launcher = launcher;
     this.supervisor = new SupervisorProcess(runs, launcher);
   }
 
   /**
-   * Starts the nodes, except those that already run. This method does not wait until the nodes are
-   * ready. If a node cannot be started, this method stops the nodes that it has started.
+   * Starts the nodes, except those that already run. If a user is stopping a node, this method
+   * first waits until the node has ended. This method does not wait until the nodes are ready. If a
+   * node cannot be started, this method stops the nodes that it has started.
    *
    * @param catalog the file with the products of a new catalog, or null for the shipped file
    * @return the processes that this method started
    */
   public List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, Deadline deadline)
       throws InterruptedException {
-    return launch(nodes, catalog, DetachedProcess::start, deadline);
+    return launch(nodes, catalog, false, deadline);
   }
 
-  /** Does the same as {@link #launch(List, Path, Deadline)}, but with the given starter. */
-  public List<NodeProcess> launch(
-      List<Node> nodes, @Nullable Path catalog, ProcessStarter starter, Deadline deadline)
+  private List<NodeProcess> launch(
+      List<Node> nodes, @Nullable Path catalog, boolean heal, Deadline deadline)
       throws InterruptedException {
-    return launcher.launch(nodes, catalog, false, starter, deadline);
+    stopper.awaitStopping(nodes.stream().map(Node::name).toList(), deadline);
+    List<NodeProcess> started = new ArrayList<>();
+    try (Closeable _ = runs.lock(deadline)) {
+      List<Node> missing =
+          nodes.stream().filter(node -> runs.process(node.name()).isEmpty()).toList();
+      NodePorts.requireFree(config, missing);
+      NodeLauncher processes = launcher.get();
+      ClusterFile.claim(data, config);
+      for (Node node : missing) {
+        NodeProcess process = processes.launch(node, catalog, heal);
+        started.add(process);
+        runs.write(runFile(process));
+      }
+      return started;
+    } catch (InterruptedException | RuntimeException e) {
+      stopper.undo(started, e);
+      throw e;
+    } catch (IOException e) {
+      stopper.undo(started, e);
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "data directory " + data,
+          "the directory cannot be used: " + FailureText.reasonWithPath(e),
+          "toyctl --data OTHER_DIRECTORY up",
+          e);
+    }
+  }
+
+  private RunFile runFile(NodeProcess process) {
+    return RunFile.of(
+        process.node().name(),
+        process.process().toHandle(),
+        config.url(process.node()),
+        process.logStart());
+  }
+
+  /** Starts the nodes, except those that already run. Returns when all the nodes have caught up. */
+  public List<ReadyNode> start(List<Node> nodes, Deadline deadline) throws InterruptedException {
+    return awaitCaughtUp(nodes, launch(nodes, null, deadline), deadline);
   }
 
   /**
    * Heals a stopped node: starts the node so that it rejoins its group and copies lost data from
    * other members.
    */
-  NodeProcess launchToHeal(Node node, Deadline deadline) throws InterruptedException {
+  public ReadyNode heal(Node node, Deadline deadline) throws InterruptedException {
     if (runs.process(node.name()).isPresent()) {
       throw running(node);
     }
     HealPrecondition.requireOtherReplicas(config, node, client, this::exitReason, deadline);
-    List<NodeProcess> started =
-        launcher.launch(List.of(node), null, true, DetachedProcess::start, deadline);
+    List<NodeProcess> started = launch(List.of(node), null, true, deadline);
     if (started.isEmpty()) {
       throw running(node);
     }
-    return started.getFirst();
+    return awaitCaughtUp(List.of(node), started, deadline).getFirst();
   }
 
   private @Nullable String exitReason(String node) {
@@ -117,9 +158,31 @@ public final class Cluster {
         "toyctl stop " + node.name());
   }
 
+  /**
+   * Restarts a node whose process ended, unless a user has stopped or started the node since then.
+   *
+   * @param ended the run file of the process that ended
+   * @return whether the node was restarted
+   */
   boolean restart(RunFile ended, @Nullable Path catalog, Deadline deadline)
       throws IOException, InterruptedException {
-    return launcher.restart(ended, catalog, deadline);
+    Node node = config.node(ended.node());
+    try (Closeable _ = runs.lock(deadline)) {
+      if (!runs.read(node.name()).filter(ended::equals).isPresent()
+          || ended.process().isPresent()) {
+        return false;
+      }
+      NodePorts.requireFree(config, List.of(node));
+      NodeProcess process = launcher.get().launch(node, catalog, false);
+      try {
+        runs.write(runFile(process).withRestarts(ended.restarts() + 1));
+      } catch (IOException e) {
+        // Without a run file, no command would find the process.
+        stopper.end(List.of(process));
+        throw e;
+      }
+      return true;
+    }
   }
 
   /**
@@ -165,10 +228,28 @@ public final class Cluster {
     endedProcesses.requireRunning(node);
   }
 
-  /** Waits until a replica has caught up with the leader of its group. */
-  NodeStatus awaitCaughtUp(Node node, NodeStatus status, Deadline deadline)
-      throws InterruptedException {
-    return new CatchUpWait(config, endedProcesses, client).await(node, status, deadline);
+  /** Waits until the nodes are ready, and each replica has caught up with its leader. */
+  private List<ReadyNode> awaitCaughtUp(
+      List<Node> nodes, List<NodeProcess> started, Deadline deadline) throws InterruptedException {
+    List<String> names = started.stream().map(process -> process.node().name()).toList();
+    Map<Node, NodeStatus> statuses = awaitReady(nodes, started, deadline);
+    List<ReadyNode> readyNodes = new ArrayList<>();
+    for (Map.Entry<Node, NodeStatus> entry : statuses.entrySet()) {
+      Node node = entry.getKey();
+      NodeStatus status =
+          node.role() != Role.FRONTEND
+              ? new CatchUpWait(config, endedProcesses, client)
+                  .await(node, entry.getValue(), deadline)
+              : entry.getValue();
+      readyNodes.add(
+          new ReadyNode(
+              node.name(),
+              status.state(),
+              status.pid(),
+              names.contains(node.name()),
+              status.missed()));
+    }
+    return List.copyOf(readyNodes);
   }
 
   /**

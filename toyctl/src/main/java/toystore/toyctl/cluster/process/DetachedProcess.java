@@ -48,7 +48,7 @@ public final class DetachedProcess {
   }
 
   /** Makes the changes to the environment variables that every started process needs. */
-  static void prepare(Map<String, String> environment) {
+  private static void prepare(Map<String, String> environment) {
     // By default, the C library keeps several memory arenas for each core, which costs each JVM
     // much memory.
     environment.putIfAbsent("MALLOC_ARENA_MAX", "2");

@@ -1,12 +1,22 @@
 package toystore.toyctl.cluster.process;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import toystore.config.ReplicationSettings;
 import toystore.config.Role;
+import toystore.db.log.files.DurableFiles;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -36,15 +46,7 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
 
   /** The JVM options of toyctl. {@code bin/toyctl} has the same options and explains each. */
   public static final List<String> JVM =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-XX:Tier0InvokeNotifyFreqLog=11",
-          "-XX:+UseSerialGC",
-          "-XX:-UsePerfData",
-          "--enable-native-access=ALL-UNNAMED",
-          "-Djdk.reflect.useNativeAccessorOnly=true",
-          "-Dpicocli.disable.closures=true",
-          "-Dpicocli.converters.excludes=java.sql..+,java.time..+");
+      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED");
 
   public Distribution {
     mains = Map.copyOf(mains);
@@ -68,8 +70,56 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   /** The class path of a process that has no engine, and starts with these caches. */
   public String classPathWith(AotCaches caches) {
     return caches.use() != AotCaches.Use.NEITHER && hasOnlyItsJars()
-        ? caches.mergedJar().toString()
+        ? classPathJar().toString()
         : classPath;
+  }
+
+  private Path classPathJar() {
+    return directory(home).resolve("aot/classpath.jar");
+  }
+
+  /**
+   * Writes a jar whose manifest lists all jars of {@link #lib}. A JVM accepts an AOT cache only if
+   * the class path has the same order as in the training, and the order of {@code lib/*} can change
+   * when the distribution is copied.
+   */
+  public void writeClassPathJar() throws IOException {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+    try (Stream<Path> jars = Files.list(lib())) {
+      List<String> paths =
+          jars.map(jar -> "../lib/" + jar.getFileName())
+              .filter(path -> path.endsWith(".jar"))
+              .sorted()
+              .toList();
+      manifest.getMainAttributes().putValue("Class-Path", String.join(" ", paths));
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
+      ZipEntry entry = new ZipEntry(JarFile.MANIFEST_NAME);
+      // The same jars result in the same bytes, so the caches of other engines stay valid.
+      entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+      jar.putNextEntry(entry);
+      manifest.write(jar);
+    }
+    DurableFiles.replaceShared(classPathJar(), bytes.toByteArray());
+  }
+
+  /**
+   * The command line of a JVM that runs classes of toyctl, without the main class.
+   *
+   * @return a list that the caller can extend
+   */
+  public List<String> toyctlJvm(AotCaches caches) {
+    List<String> command = new ArrayList<>(List.of(javaExecutable()));
+    command.addAll(JVM);
+    command.addAll(caches.options(AotCaches.TOYCTL));
+    command.addAll(List.of("-D" + HOME + "=" + home, "-cp", classPathWith(caches)));
+    return command;
+  }
+
+  static String javaExecutable() {
+    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
   private boolean hasOnlyItsJars() {
@@ -118,8 +168,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     Path caches = directory(home).resolve("aot");
     return new AotCaches(
         caches,
-        caches.resolve("merged.jar"),
-        List.of(lib()),
+        home.resolve("bin/toyctl"),
+        List.of("lib"),
         hasOnlyItsJars() ? AotCaches.Use.START_FROM : AotCaches.Use.NEITHER);
   }
 
@@ -135,8 +185,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
       case RATIS ->
           new AotCaches(
               common.directory().resolve("ratis"),
-              common.mergedJar(),
-              List.of(lib(), ratisLib()),
+              common.script(),
+              List.of("lib", "ratis"),
               common.use());
     };
   }
@@ -152,11 +202,6 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   /** The file with the products of a new catalog. */
   public Path shippedCatalog() {
     return home.resolve("config").resolve("catalog.csv");
-  }
-
-  /** The file that tells a JVM to compile less of the code that a node needs only at its start. */
-  Path startOnlyCode() {
-    return home.resolve("config").resolve("start-only-code.txt");
   }
 
   Path loggingConfig() {

@@ -78,28 +78,21 @@ public final class NodeLauncher {
    * @param catalog the file with the products of a new catalog, or null for the shipped file
    * @param heal whether to heal the node, so that it rejoins its group and copies lost data
    */
-  NodeProcess launch(Node node, @Nullable Path catalog, boolean heal, ProcessStarter starter)
-      throws IOException {
-    return launch(node, catalog, heal ? List.of("--heal", "yes") : List.of(), starter);
+  NodeProcess launch(Node node, @Nullable Path catalog, boolean heal) throws IOException {
+    return launch(node, catalog, heal ? List.of("--heal", "yes") : List.of());
   }
 
   /** Starts a process that moves the log of a stopped node to another engine and then ends. */
   public NodeProcess launchMove(Node node, Engine target) throws IOException {
-    return launch(
-        node, null, List.of("--convert-to", EngineChange.name(target)), DetachedProcess::start);
+    return launch(node, null, List.of("--convert-to", EngineChange.name(target)));
   }
 
   /** Starts a process that creates the files of a node from a backup and then ends. */
   public NodeProcess launchRestore(Node node, Path backup) throws IOException {
-    return launch(
-        node,
-        null,
-        List.of("--restore", backup.toAbsolutePath().toString()),
-        DetachedProcess::start);
+    return launch(node, null, List.of("--restore", backup.toAbsolutePath().toString()));
   }
 
-  private NodeProcess launch(
-      Node node, @Nullable Path catalog, List<String> arguments, ProcessStarter starter)
+  private NodeProcess launch(Node node, @Nullable Path catalog, List<String> arguments)
       throws IOException {
     Path log = NodeLog.path(data, node.name()).toAbsolutePath();
     List<String> command = command(node, catalog);
@@ -110,7 +103,7 @@ public final class NodeLauncher {
     long logStart = output.end();
     NodeLog.reserve(log);
     Process process =
-        starter.start(
+        DetachedProcess.start(
             command,
             log,
             environment -> {
@@ -121,7 +114,6 @@ public final class NodeLauncher {
               environment.put(END_FILE, NodeLog.reservePath(log).toString());
               environment.put(OutputRotation.LOG_FILE, log.toString());
             });
-    CompilerPriority.lowerSoon(process.toHandle(), commands.profile().compilerNice());
     return new NodeProcess(node, process, log, logStart);
   }
 

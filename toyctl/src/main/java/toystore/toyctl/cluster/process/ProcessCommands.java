@@ -47,10 +47,6 @@ final class ProcessCommands {
             : caches;
   }
 
-  JvmProfile profile() {
-    return profile;
-  }
-
   /**
    * The command line of a node.
    *
@@ -58,7 +54,7 @@ final class ProcessCommands {
    */
   List<String> node(Node node, @Nullable Path catalog) {
     List<String> command = new ArrayList<>();
-    command.add(javaExecutable());
+    command.add(Distribution.javaExecutable());
     addJvmOptions(command, node);
     command.addAll(settingsProperties());
     command.addAll(List.of("-cp", classPath(node), mainClass(node)));
@@ -79,13 +75,6 @@ final class ProcessCommands {
     // An AOT cache is valid only for the class path of the distribution.
     if (overrides.classes(node).isEmpty()) {
       command.addAll(cacheOptions(node.role()));
-      // Ratis may start from a cache that lacks its classes. The JVM then needs its class file
-      // library for hundreds of lambdas.
-      if (caches.use() == AotCaches.Use.START_FROM
-          && config.replication().engine() == ReplicationSettings.Engine.BUILTIN
-          && Files.isRegularFile(distribution.startOnlyCode())) {
-        command.add("-XX:CompileCommandFile=" + distribution.startOnlyCode());
-      }
     }
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
@@ -129,14 +118,10 @@ final class ProcessCommands {
    * @param catalog the file with the products of a new catalog, or null for the shipped file
    */
   List<String> supervisor(@Nullable Path catalog) {
-    List<String> command = new ArrayList<>();
-    command.add(javaExecutable());
-    command.addAll(Distribution.JVM);
-    command.add("-Xmx48m");
-    command.addAll(caches.options("toyctl"));
-    command.addAll(List.of("-Xlog:disable", "-D" + Distribution.HOME + "=" + distribution.home()));
+    List<String> command = distribution.toyctlJvm(caches);
+    command.addAll(List.of("-Xmx48m", "-Xlog:disable"));
     command.addAll(settingsProperties());
-    command.addAll(List.of("-cp", distribution.classPathWith(caches), Distribution.TOYCTL_MAIN));
+    command.add(Distribution.TOYCTL_MAIN);
     command.addAll(List.of("--data", data.toAbsolutePath().toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
     // If a store has a supervisor, all its nodes have the same settings file.
@@ -169,10 +154,6 @@ final class ProcessCommands {
     Stream<String> own =
         configured.entrySet().stream().map(e -> "-D" + e.getKey() + "=" + e.getValue());
     return Stream.concat(inherited, own).toList();
-  }
-
-  private static String javaExecutable() {
-    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
   /** The name of a role: "catalog", "order" or "frontend". */

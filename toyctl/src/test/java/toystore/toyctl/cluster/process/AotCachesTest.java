@@ -7,40 +7,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import toystore.config.ReplicationSettings.Engine;
 
 class AotCachesTest {
-  private static final Instant BUILT = Instant.parse("2026-01-01T00:00:00Z");
-
   @TempDir private Path home = Path.of("");
   private Path jar = Path.of("");
 
   @BeforeEach
   void aDistribution() throws IOException {
-    Path lib = Files.createDirectories(home.resolve("toyctl/target/dist/lib"));
-    Path aot = Files.createDirectories(home.resolve("toyctl/target/dist/aot"));
-    jar = Files.createFile(lib.resolve("store.jar"));
-    changed(jar, 0);
-    Files.createFile(aot.resolve("order.aot"));
-    Files.createFile(aot.resolve("merged.jar"));
-    distribution("").aotCaches().writeStamp(AotCaches.stamp(lib));
-  }
-
-  private static void changed(Path file, int secondsAfterBuild) throws IOException {
-    Files.setLastModifiedTime(file, FileTime.from(BUILT.plusSeconds(secondsAfterBuild)));
+    TestDistribution.create(home);
+    jar = home.resolve("toyctl/target/dist/lib/store.jar");
   }
 
   private Distribution distribution(String before) {
-    return new Distribution(
-        home, before + home.resolve("toyctl/target/dist/lib") + "/*", Map.of());
+    return new Distribution(home, before + home.resolve("toyctl/target/dist/lib") + "/*", Map.of());
   }
 
   @Test
@@ -49,61 +34,50 @@ class AotCachesTest {
     assertThat(distribution("").aotCaches().ifCurrent().options("order")).contains(option());
   }
 
-  @ParameterizedTest
-  @DisplayName("A cache is not used if the modification time of a jar has changed")
-  @ValueSource(ints = {-1, 1})
-  void cacheMadeFromOtherJarsIsNotUsed(int seconds) throws IOException {
-    changed(jar, seconds);
+  @Test
+  @DisplayName("A cache is not used if a jar has changed, even if its time is the same")
+  void cacheMadeFromOtherJarsIsNotUsed() throws IOException {
+    FileTime time = Files.getLastModifiedTime(jar);
+    Files.setLastModifiedTime(Files.writeString(jar, "changed"), time);
     assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
   }
 
   @Test
   @DisplayName("A cache is not used if a jar was added")
   void cacheOlderThanANewJarIsNotUsed() throws IOException {
-    changed(Files.createFile(jar.resolveSibling("another.jar")), 0);
+    Files.createFile(jar.resolveSibling("another.jar"));
     assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
   }
 
   @Test
   @DisplayName("A cache is not used if the stamp of its jars is missing")
   void cacheWithoutStampIsNotUsed() throws IOException {
-    Files.delete(home.resolve("toyctl/target/dist/aot/jars"));
+    Files.delete(home.resolve("toyctl/target/dist/aot/stamp"));
     assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
   }
 
   @Test
-  @DisplayName("A cache is not used if another JDK has made it")
-  void cacheOfAnotherJdkIsNotUsed() throws IOException {
-    Files.writeString(home.resolve("toyctl/target/dist/aot/release"), "JAVA_VERSION=24");
+  @DisplayName("The training stores no machine code, so that a cache also runs on another CPU")
+  void trainingStoresNoMachineCode() {
+    assertThat(distribution("").aotCaches().training().options("order"))
+        .containsSequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
+  }
+
+  @Test
+  @DisplayName("A cache is not used if the class path jar is missing")
+  void cacheWithoutClassPathJarIsNotUsed() throws IOException {
+    Files.delete(home.resolve("toyctl/target/dist/aot/classpath.jar"));
     assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
   }
 
   @Test
-  @DisplayName("The checksums of earlier jars are deleted together with their stamp")
-  void checksumsAreDeletedWithTheStamp() throws IOException {
-    Path checksums = Files.createFile(home.resolve("toyctl/target/dist/aot/checksums"));
-
-    distribution("").aotCaches().deleteStamp();
-
-    assertThat(checksums).doesNotExist();
-    assertThat(distribution("").aotCaches().areCurrent()).isFalse();
-  }
-
-  @Test
-  @DisplayName("A cache is not used if the merged jar is missing")
-  void cacheWithoutMergedJarIsNotUsed() throws IOException {
-    Files.delete(home.resolve("toyctl/target/dist/aot/merged.jar"));
-    assertThat(distribution("").aotCaches().ifCurrent().options("order")).isEmpty();
-  }
-
-  @Test
-  @DisplayName("A process uses the merged jar only while it was made from the present jars")
-  void outdatedMergedJarIsNotUsed() throws IOException {
+  @DisplayName("A process uses the class path jar only while it was made from the present jars")
+  void outdatedClassPathJarIsNotUsed() throws IOException {
     Distribution distribution = distribution("");
     assertThat(distribution.classPathWith(distribution.aotCaches().ifCurrent()))
-        .endsWith("/aot/merged.jar");
+        .endsWith("/aot/classpath.jar");
 
-    changed(jar, 1);
+    Files.writeString(jar, "changed");
     assertThat(distribution.classPathWith(distribution.aotCaches().ifCurrent())).endsWith("/lib/*");
   }
 
@@ -137,7 +111,7 @@ class AotCachesTest {
   @DisplayName("Ratis needs a cache of its own, unless the distribution was built without caches")
   void ratisNeedsItsOwnCache() throws IOException {
     Path lib = Files.createDirectories(home.resolve("toyctl/target/dist/ratis"));
-    changed(Files.createFile(lib.resolve("ratis.jar")), 0);
+    Files.createFile(lib.resolve("ratis.jar"));
     Distribution distribution = distribution("");
     assertThat(distribution.lacksAotCaches(Engine.BUILTIN)).isFalse();
     assertThat(distribution.lacksAotCaches(Engine.RATIS)).isTrue();
@@ -147,10 +121,10 @@ class AotCachesTest {
     caches.writeStamp(caches.stamp());
     assertThat(distribution.lacksAotCaches(Engine.RATIS)).isFalse();
 
-    changed(lib.resolve("ratis.jar"), 1);
+    Files.writeString(lib.resolve("ratis.jar"), "changed");
     assertThat(distribution.lacksAotCaches(Engine.RATIS)).isTrue();
 
-    Files.delete(home.resolve("toyctl/target/dist/aot/jars"));
+    Files.delete(home.resolve("toyctl/target/dist/aot/stamp"));
     assertThat(distribution.lacksAotCaches(Engine.RATIS)).isFalse();
   }
 

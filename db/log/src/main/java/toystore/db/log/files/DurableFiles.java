@@ -1,7 +1,7 @@
 package toystore.db.log.files;
 
-import java.io.UncheckedIOException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -53,8 +53,13 @@ public final class DurableFiles {
 
   static void replace(Path file, byte[] content, Path temporary, Sync disk) throws IOException {
     try {
-      try (UninterruptibleFile opened = UninterruptibleFile.open(temporary, StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+      try (UninterruptibleFile opened =
+          UninterruptibleFile.open(
+              temporary,
+              StandardOpenOption.CREATE,
+              StandardOpenOption.TRUNCATE_EXISTING,
+              StandardOpenOption.WRITE,
+              LinkOption.NOFOLLOW_LINKS)) {
         opened.write(ByteBuffer.wrap(content), 0);
         // Without this sync, a power loss after the renaming could leave an empty file.
         disk.sync(temporary, opened);
@@ -72,12 +77,15 @@ public final class DurableFiles {
 
   /** Replaces a file that several processes can replace at the same time. */
   public static void replaceShared(Path file, byte[] content) throws IOException {
-    replace(file, content, file.resolveSibling(file.getFileName() + ".tmp" + ProcessHandle.current().pid()));
+    replace(
+        file,
+        content,
+        file.resolveSibling(file.getFileName() + ".tmp" + ProcessHandle.current().pid()));
   }
 
   /**
-   * Renames a file or directory in one step, and makes the new name durable. A file that already has the new name
-   * is replaced. The caller syncs the content first.
+   * Renames a file or directory in one step, and makes the new name durable. A file that already
+   * has the new name is replaced. The caller syncs the content first.
    */
   public static void rename(Path from, Path to) throws IOException {
     rename(from, to, DISK);

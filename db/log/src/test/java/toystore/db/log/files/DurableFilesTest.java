@@ -1,8 +1,8 @@
 package toystore.db.log.files;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,8 @@ class DurableFilesTest {
     DurableFiles.replace(
         file,
         "new".getBytes(UTF_8),
-        directory.resolve("file.tmp"), (path, _) ->
+        directory.resolve("file.tmp"),
+        (path, _) ->
             synced.add(
                 (Files.isDirectory(path) ? "directory" : Files.readString(path))
                     + " while the file is "
@@ -57,9 +58,13 @@ class DurableFilesTest {
   void failureLeavesTheOldContent() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "old");
     Path temporary = directory.resolve("file.tmp");
-    DurableFiles.Sync failing = (_, _) -> { throw new IOException("the disk is full"); };
+    DurableFiles.Sync failing =
+        (_, _) -> {
+          throw new IOException("the disk is full");
+        };
 
-    assertThatThrownBy(() -> DurableFiles.replace(file, new byte[1], temporary, failing)).hasMessage("the disk is full");
+    assertThatThrownBy(() -> DurableFiles.replace(file, new byte[1], temporary, failing))
+        .hasMessage("the disk is full");
 
     assertThat(file).hasContent("old");
     assertThat(temporary).doesNotExist();

@@ -37,19 +37,6 @@ public record MemberList(LogPosition position, List<Member> members) {
     members = List.copyOf(sorted);
   }
 
-  /** This method is written by hand to make each start faster, as {@link LogPosition} explains. */
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof MemberList list
-        && position.equals(list.position)
-        && members.equals(list.members);
-  }
-
-  @Override
-  public int hashCode() {
-    return position.hashCode();
-  }
-
   private static boolean isWord(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isWhitespace(text.charAt(i))) {

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -113,8 +112,8 @@ final class SegmentFile {
   /** Renames the file within its directory; the new name is durable. */
   void rename(String name) throws IOException {
     Path renamed = path.resolveSibling(name);
-DurableFiles.rename(path, renamed);
-path = renamed;
+    DurableFiles.rename(path, renamed);
+    path = renamed;
   }
 
   /** Closes and deletes the file; the deletion is durable. */

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import toystore.db.log.LogContent;
 import toystore.db.log.LogPosition;
@@ -120,5 +118,4 @@ final class RaftDirectoryWriter {
     DurableFiles.syncDirectory(directory.resolve(group.toString()));
     DurableFiles.syncDirectory(directory);
   }
-
 }
