@@ -18,11 +18,11 @@ import toystore.node.replica.Replica;
 import toystore.node.rpc.LeaderClient;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderProposer;
-import toystore.order.log.OrderRow;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ArchivedOrders;
+import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeReply;
 
 /**
@@ -92,8 +92,8 @@ record ArchiveRoutes(
       throw new ApiException(409, "the store must keep its newest order");
     }
     // The row is missing only if another request has dropped it in the meantime.
-    OrderRow last = replica.state().lookup().byNumber(end - 1);
-    if (last != null && !last.hash().toString().equals(hash)) {
+    LoggedOrder last = replica.state().lookup().byNumber(end - 1);
+    if (last != null && !last.hash().equals(hash)) {
       throw new ApiException(
           409, "order " + (end - 1) + " has another running hash in the store than in the archive");
     }

@@ -100,12 +100,7 @@ public final class OrderMain {
         () -> {
           LogPrefix head = log.head();
           return replica.status(
-              true,
-              "leader",
-              "follower",
-              head.orders(),
-              head.hash().toString(),
-              catchUpReport.get());
+              true, "leader", "follower", head.orders(), head.hash(), catchUpReport.get());
         });
   }
 

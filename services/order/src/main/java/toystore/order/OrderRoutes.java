@@ -19,7 +19,6 @@ import toystore.order.log.OrderHistoryReader;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderPage;
 import toystore.order.log.OrderProposer;
-import toystore.order.log.OrderRow;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
@@ -101,7 +100,7 @@ final class OrderRoutes {
         listings.run(
             () ->
                 after(since.from() - 1, OrdersSince.MAX_SALES).stream()
-                    .map(OrderRow::sale)
+                    .map(LoggedOrder::sale)
                     .toList());
     return new OrdersSince.Page(sales, count);
   }
@@ -111,14 +110,14 @@ final class OrderRoutes {
    *
    * @throws ApiException with status 410 if the first of them is archived
    */
-  private List<OrderRow> after(long number, int limit) {
-    List<OrderRow> rows = log.lookup().after(number, limit);
+  private List<LoggedOrder> after(long number, int limit) {
+    List<LoggedOrder> rows = log.lookup().after(number, limit);
     log.lookup().requireKept(number + 1);
     return rows;
   }
 
   /** Like {@link #after}, but begins with the first order that is not archived if necessary. */
-  private List<OrderRow> keptAfter(long number, int limit) {
+  private List<LoggedOrder> keptAfter(long number, int limit) {
     return log.lookup().after(Math.max(number, log.archived() - 1), limit);
   }
 
@@ -135,7 +134,8 @@ final class OrderRoutes {
   private void order(ServerRequest request, ServerResponse response) throws Exception {
     long number =
         RequestParameters.number("order number", request.path().pathParameters().get("number"));
-    OrderRow row = replica.readGuard().findImmutable(() -> log.lookup().byNumber(number), timeout);
+    LoggedOrder row =
+        replica.readGuard().findImmutable(() -> log.lookup().byNumber(number), timeout);
     log.lookup().requireKept(number);
     if (row == null) {
       throw ApiException.notFound("order not found", Long.toString(number), null);
@@ -156,7 +156,7 @@ final class OrderRoutes {
                 Json.toJson(
                     new ApiResponses.Data(
                         (namesFirst ? after(after, limit) : keptAfter(after, limit))
-                            .stream().map(OrderRow::order).toList())));
+                            .stream().map(LoggedOrder::order).toList())));
     ApiResponses.sendEncoded(request, response, listing);
   }
 
@@ -169,11 +169,7 @@ final class OrderRoutes {
     long after = RequestParameters.after(request);
     int limit = RequestParameters.limit(request, MAX_ROWS);
     byte[] page =
-        listings.run(
-            () ->
-                Json.toJson(
-                    new LoggedOrder.Page(
-                        applied, after(after, limit).stream().map(OrderRow::logged).toList())));
+        listings.run(() -> Json.toJson(new LoggedOrder.Page(applied, after(after, limit))));
     ApiResponses.sendEncoded(request, response, page);
   }
 

@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import toystore.client.Deadline;
 import toystore.node.metrics.DurationHistogram;
 import toystore.node.metrics.PurchaseStages;
-import toystore.order.archive.PlacedOrder;
 import toystore.order.log.OrderLookup;
 import toystore.order.log.OrderNumbering;
 import toystore.order.log.OrderProposer;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
 /**

@@ -9,73 +9,76 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
- * The SQL scripts that create and migrate the schema of a node's H2 file. The script with number n
- * migrates schema version n − 1 to version n. A file whose version is higher than the number of
- * scripts is rejected. A released script must never be changed.
+ * The SQL scripts that create and migrate the schema of a node's H2 file. The file records the
+ * number of each script that has run, and the highest one is its schema version. A file whose
+ * version is higher than the number of scripts is rejected. A released script must never be
+ * changed.
  *
  * @param owner a class in the package that contains the scripts as resources
  * @param scripts the resource names of the scripts, in the order of their versions
- * @param required the version that each file gets when it is opened. Later scripts run only when a
- *     node first needs their tables ({@link #applyAll}). Until then, a program that does not know
- *     these scripts can still open the file
- * @param newFileScript a script that runs on a new file before the others, or null. It may only do
- *     a part of their work in a faster way, and must be safe to repeat
+ * @param deferred the scripts that run only when a node first needs their tables ({@link
+ *     #applyDeferred}), and not when a file is opened. Until then, such a script does not keep an
+ *     older program from opening the file. Later scripts run without it, so they must not use its
+ *     tables
  */
-public record Migrations(
-    Class<?> owner, List<String> scripts, int required, @Nullable String newFileScript) {
+public record Migrations(Class<?> owner, List<String> scripts, Set<String> deferred) {
   public Migrations {
     scripts = List.copyOf(scripts);
+    deferred = Set.copyOf(deferred);
+    if (!scripts.containsAll(deferred)) {
+      throw new IllegalArgumentException(deferred + " are not all among " + scripts);
+    }
   }
 
   /** Migrations whose scripts all run when a file is opened. */
   public Migrations(Class<?> owner, List<String> scripts) {
-    this(owner, scripts, scripts.size());
-  }
-
-  /** Migrations without a script for new files. */
-  public Migrations(Class<?> owner, List<String> scripts, int required) {
-    this(owner, scripts, required, null);
-  }
-
-  /** Returns these migrations with a {@linkplain #newFileScript script for new files}. */
-  public Migrations withNewFileScript(String script) {
-    return new Migrations(owner, scripts, required, script);
+    this(owner, scripts, Set.of());
   }
 
   /**
-   * Runs the required scripts whose versions are newer than the schema version of the file.
+   * Runs a deferred script, unless it has run. A script commits, so this call must be the only work
+   * of its transaction.
+   *
+   * @return whether the script ran now
+   */
+  public boolean applyDeferred(Connection connection, String script) throws SQLException {
+    if (isApplied(connection, script)) {
+      return false;
+    }
+    run(connection, version(script), script);
+    return true;
+  }
+
+  /** Whether a script has run on the file. */
+  public boolean isApplied(Connection connection, String script) throws SQLException {
+    return applied(connection).contains(version(script));
+  }
+
+  private int version(String script) {
+    if (!scripts.contains(script)) {
+      throw new IllegalArgumentException(script + " is not among " + scripts);
+    }
+    return scripts.indexOf(script) + 1;
+  }
+
+  /**
+   * Runs the scripts that the file lacks, except for the deferred ones.
    *
    * @return the number of scripts that ran
    */
   int apply(Connection connection) throws SQLException {
-    return applyUpTo(connection, required);
-  }
-
-  /**
-   * Runs all scripts whose versions are newer than the schema version of the file. A script
-   * commits, so this call must be the only work of its transaction.
-   *
-   * @return the number of scripts that ran
-   */
-  public int applyAll(Connection connection) throws SQLException {
-    return applyUpTo(connection, scripts.size());
-  }
-
-  /** Whether all scripts have run on the file. */
-  public boolean areAllApplied(Connection connection) throws SQLException {
-    return currentVersion(connection) == scripts.size();
-  }
-
-  private int applyUpTo(Connection connection, int wanted) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE TABLE IF NOT EXISTS schema_version(version INT PRIMARY KEY, script VARCHAR)");
     }
-    int current = currentVersion(connection);
+    Set<Integer> applied = applied(connection);
+    int current = applied.isEmpty() ? 0 : Collections.max(applied);
     if (current > scripts.size()) {
       throw new StorageException(
           "the file has schema version "
@@ -83,27 +86,29 @@ public record Migrations(
               + ", but this program knows only versions up to "
               + scripts.size());
     }
-    if (current == 0 && newFileScript != null) {
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(read(newFileScript));
+    int ran = 0;
+    for (int version = 1; version <= scripts.size(); version++) {
+      String script = scripts.get(version - 1);
+      if (!applied.contains(version) && !deferred.contains(script)) {
+        run(connection, version, script);
+        ran++;
       }
     }
-    for (int version = current + 1; version <= wanted; version++) {
-      apply(connection, version, scripts.get(version - 1));
-    }
-    return Math.max(0, wanted - current);
+    return ran;
   }
 
-  private static int currentVersion(Connection connection) throws SQLException {
+  private static Set<Integer> applied(Connection connection) throws SQLException {
+    Set<Integer> versions = new HashSet<>();
     try (Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery("SELECT COALESCE(MAX(version), 0) FROM schema_version")) {
-      rows.next();
-      return rows.getInt(1);
+        ResultSet rows = statement.executeQuery("SELECT version FROM schema_version")) {
+      while (rows.next()) {
+        versions.add(rows.getInt(1));
+      }
     }
+    return versions;
   }
 
-  private void apply(Connection connection, int version, String script) throws SQLException {
+  private void run(Connection connection, int version, String script) throws SQLException {
     // H2 commits before each DDL statement, so a crash can interrupt a script halfway. The row with
     // the version is inserted last, so the interrupted script runs again from its beginning. The
     // statements of a script therefore use IF NOT EXISTS.

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,26 @@ class MigrationsTest {
     assertThatThrownBy(() -> open(TestSchemas.of("entries.sql", "nowhere.sql")).close())
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("nowhere.sql");
+  }
+
+  @Test
+  @DisplayName("A later script does not force a deferred one, which can still run afterwards")
+  void laterScriptLeavesDeferredOneOut() {
+    Migrations migrations =
+        new Migrations(
+            TestSchemas.class,
+            List.of("entries.sql", "extras.sql", "entries-note.sql"),
+            Set.of("extras.sql"));
+    open(migrations).close();
+    try (Database database = open(migrations)) {
+      assertThat(strings(database, "SHOW TABLES")).contains("ENTRIES").doesNotContain("EXTRAS");
+      assertThat(strings(database, "SELECT COUNT(note) FROM entries")).containsExactly("0");
+      assertThat(database.write(c -> migrations.applyDeferred(c, "extras.sql")).join()).isTrue();
+    }
+    try (Database database = open(migrations)) {
+      assertThat(strings(database, "SHOW TABLES")).contains("EXTRAS");
+      assertThat(database.write(c -> migrations.applyDeferred(c, "extras.sql")).join()).isFalse();
+    }
   }
 
   private Database open(Migrations migrations) {

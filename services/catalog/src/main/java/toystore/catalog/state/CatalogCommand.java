@@ -11,8 +11,10 @@ import toystore.config.ProductCsv;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
-import toystore.protocol.codec.CborValue;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
@@ -21,7 +23,7 @@ import toystore.protocol.message.ProductChanges;
  * The commands of the catalog's log. The leader that proposes a command puts the times and prices
  * into it, so that all replicas apply the same values.
  */
-public sealed interface CatalogCommand extends CborValue {
+public sealed interface CatalogCommand extends CborRecord {
   /**
    * The time of the log when the leader proposed the command, as the leader estimated it, in
    * milliseconds since 1970 ({@link toystore.node.replica.LogClock}).
@@ -36,24 +38,15 @@ public sealed interface CatalogCommand extends CborValue {
    * @param position the position of the first product of this part. The part with the last products
    *     is the first to be imported, and the part with position 0 completes the import
    */
+  @CborTag(9)
   record Import(long timeMs, int total, int position, List<Line> lines) implements CatalogCommand {
     public Import {
       lines = List.copyOf(lines);
     }
 
-    @Override
-    public void write(CborWriter out) {
-      out.array(4).number(timeMs).number(total).number(position).list(lines);
-    }
-
-    private static Import read(CborReader in) throws IOException {
-      return in.array(
-          4, i -> new Import(i.number(), i.intNumber(), i.intNumber(), i.list(Line::read)));
-    }
-
     /** Reads the command with which older versions imported all products at once. */
     private static Import readWhole(CborReader in) throws IOException {
-      return in.array(2, i -> whole(i.number(), i.list(Line::read)));
+      return in.array(2, i -> whole(i.number(), i.records(Line.class)));
     }
 
     /** An import of all products with one command. */
@@ -63,15 +56,7 @@ public sealed interface CatalogCommand extends CborValue {
   }
 
   /** One product of an import. */
-  record Line(String name, long priceCents, long quantity) implements CborValue {
-    @Override
-    public void write(CborWriter out) {
-      out.array(3).text(name).number(priceCents).number(quantity);
-    }
-
-    private static Line read(CborReader in) throws IOException {
-      return in.array(3, i -> new Line(i.text(), i.number(), i.number()));
-    }
+  record Line(String name, long priceCents, long quantity) implements CborRecord {
 
     public static Line of(ProductCsv.Item item) {
       return new Line(item.name(), item.price().cents(), item.quantity());
@@ -83,16 +68,8 @@ public sealed interface CatalogCommand extends CborValue {
    * versions of the catalog stored names in other forms, and their log entries contain these names.
    * So the names must change at the same entry on all replicas.
    */
-  record Rename(long timeMs) implements CatalogCommand {
-    @Override
-    public void write(CborWriter out) {
-      out.array(1).number(timeMs);
-    }
-
-    private static Rename read(CborReader in) throws IOException {
-      return in.array(1, i -> new Rename(i.number()));
-    }
-  }
+  @CborTag(11)
+  record Rename(long timeMs) implements CatalogCommand {}
 
   /**
    * Outcomes of earlier holds, and new holds.
@@ -100,26 +77,17 @@ public sealed interface CatalogCommand extends CborValue {
    * @param ordersBelow before this command, the stock accounts for all orders with numbers below
    *     this value; 0 if the leader does not know, and in logs of older versions
    */
+  @CborTag(7)
   record Change(long timeMs, List<Hold> holds, Hold.Outcomes outcomes, long ordersBelow)
       implements CatalogCommand {
     public Change {
       holds = List.copyOf(holds);
     }
 
-    @Override
-    public void write(CborWriter out) {
-      outcomes.write(out.array(4).number(timeMs).list(holds));
-      out.number(ordersBelow);
-    }
-
-    private static Change read(CborReader in) throws IOException {
-      return in.array(
-          4, i -> new Change(i.number(), i.list(Hold::read), Hold.Outcomes.read(i), i.number()));
-    }
-
     /** Reads a command that an older version of the store wrote, without order numbers. */
     private static Change readWithoutNumbers(CborReader in) throws IOException {
-      return in.array(3, i -> new Change(i.number(), i.list(Hold::read), Hold.Outcomes.read(i), 0));
+      return in.array(
+          3, i -> new Change(i.number(), i.records(Hold.class), i.record(Hold.Outcomes.class), 0));
     }
 
     /** Reads a command that an older version of the store wrote, without order ids. */
@@ -131,7 +99,7 @@ public sealed interface CatalogCommand extends CborValue {
                   i.number(),
                   i.list(
                       hold -> hold.array(3, h -> new Hold(h.id(), h.text(), h.intNumber(), null))),
-                  Hold.Outcomes.read(i),
+                  i.record(Hold.Outcomes.class),
                   0));
     }
   }
@@ -144,19 +112,11 @@ public sealed interface CatalogCommand extends CborValue {
    * @param ordersBelow after this command, the stock accounts for all orders with numbers below
    *     this value
    */
+  @CborTag(8)
   record Account(long timeMs, List<OrdersSince.Sale> sales, long ordersBelow)
       implements CatalogCommand {
     public Account {
       sales = List.copyOf(sales);
-    }
-
-    @Override
-    public void write(CborWriter out) {
-      out.array(3).number(timeMs).list(sales).number(ordersBelow);
-    }
-
-    private static Account read(CborReader in) throws IOException {
-      return in.array(3, i -> new Account(i.number(), i.list(OrdersSince.Sale::read), i.number()));
     }
   }
 
@@ -165,20 +125,11 @@ public sealed interface CatalogCommand extends CborValue {
    *
    * @param id the id of the request; a repeated request has no further effect
    */
+  @CborTag(13)
   record Edit(long timeMs, UUID id, String user, List<ProductChanges.Change> changes)
       implements CatalogCommand {
     public Edit {
       changes = List.copyOf(changes);
-    }
-
-    @Override
-    public void write(CborWriter out) {
-      out.array(4).number(timeMs).id(id).text(user).list(changes);
-    }
-
-    private static Edit read(CborReader in) throws IOException {
-      return in.array(
-          4, i -> new Edit(i.number(), i.id(), i.text(), i.list(ProductChanges.Change::read)));
     }
   }
 
@@ -189,15 +140,8 @@ public sealed interface CatalogCommand extends CborValue {
    * @param limit the largest number of products to restock, so that one log entry does not change
    *     too many products
    */
+  @CborTag(10)
   record Restock(long timeMs, long wanted, int limit) implements CatalogCommand {
-    @Override
-    public void write(CborWriter out) {
-      out.array(3).number(timeMs).number(wanted).number(limit);
-    }
-
-    private static Restock read(CborReader in) throws IOException {
-      return in.array(3, i -> new Restock(i.number(), i.number(), i.intNumber()));
-    }
 
     /** Reads a restock in the format of older versions, which always restocked all products. */
     private static Restock readWithoutLimit(CborReader in) throws IOException {
@@ -210,28 +154,12 @@ public sealed interface CatalogCommand extends CborValue {
    * command, every hold that was requested before that time counts as ended, unless it is still
    * open.
    */
-  record Prune(long timeMs, long beforeMs) implements CatalogCommand {
-    @Override
-    public void write(CborWriter out) {
-      out.array(2).number(timeMs).number(beforeMs);
-    }
-
-    private static Prune read(CborReader in) throws IOException {
-      return in.array(2, i -> new Prune(i.number(), i.number()));
-    }
-  }
+  @CborTag(4)
+  record Prune(long timeMs, long beforeMs) implements CatalogCommand {}
 
   /** Every replica keeps a copy of its stock at this index, so that replicas can be compared. */
-  record Fence(long timeMs) implements CatalogCommand {
-    @Override
-    public void write(CborWriter out) {
-      out.array(1).number(timeMs);
-    }
-
-    private static Fence read(CborReader in) throws IOException {
-      return in.array(1, i -> new Fence(i.number()));
-    }
-  }
+  @CborTag(5)
+  record Fence(long timeMs) implements CatalogCommand {}
 
   /**
    * Says whether front ends may have cache leases. A catalog that becomes leader need not wait for
@@ -241,6 +169,7 @@ public sealed interface CatalogCommand extends CborValue {
    *     front ends may have leases again. The command has no effect in another term, because that
    *     leader cannot know the leases of others
    */
+  @CborTag(12)
   record Leases(long timeMs, long endedInTerm) implements CatalogCommand {
     /** The value of {@code endedInTerm} if front ends may have leases. */
     static final long POSSIBLE = 0;
@@ -248,15 +177,6 @@ public sealed interface CatalogCommand extends CborValue {
     /** Front ends may have leases from now on. */
     public static Leases possible(long timeMs) {
       return new Leases(timeMs, POSSIBLE);
-    }
-
-    @Override
-    public void write(CborWriter out) {
-      out.array(2).number(timeMs).number(endedInTerm);
-    }
-
-    private static Leases read(CborReader in) throws IOException {
-      return in.array(2, i -> new Leases(i.number(), i.number()));
     }
   }
 
@@ -296,23 +216,9 @@ public sealed interface CatalogCommand extends CborValue {
     }
   }
 
-  private static byte tag(CatalogCommand command) {
-    return switch (command) {
-      case Prune prune -> 4;
-      case Fence fence -> 5;
-      case Change change -> 7;
-      case Account account -> 8;
-      case Import part -> 9;
-      case Restock restock -> 10;
-      case Rename rename -> 11;
-      case Leases leases -> 12;
-      case Edit edit -> 13;
-    };
-  }
-
   /** One byte for the kind of command, then CBOR. */
   default byte[] encode() {
-    return CborWriter.bytes(tag(this), this);
+    return CborWriter.bytes(RecordCodec.tag(getClass()), this);
   }
 
   /**
@@ -320,6 +226,8 @@ public sealed interface CatalogCommand extends CborValue {
    *
    * @throws IllegalArgumentException if only a newer version knows this command; the replica must
    *     then stop
+   * @throws UncheckedIOException if the bytes are damaged, or have a value in a field that only a
+   *     newer version knows; the replica must stop as well
    */
   static CatalogCommand decode(byte[] bytes) {
     CborDecoder<? extends CatalogCommand> reading =
@@ -327,22 +235,17 @@ public sealed interface CatalogCommand extends CborValue {
           case 1 -> Import::readWhole;
           case 2 -> Change::readWithoutOrders;
           case 3 -> Restock::readWithoutLimit;
-          case 4 -> Prune::read;
-          case 5 -> Fence::read;
           case 6 -> Change::readWithoutNumbers;
-          case 7 -> Change::read;
-          case 8 -> Account::read;
-          case 9 -> Import::read;
-          case 10 -> Restock::read;
-          case 11 -> Rename::read;
-          case 12 -> Leases::read;
-          case 13 -> Edit::read;
-          default -> throw new IllegalArgumentException("unknown catalog command " + bytes[0]);
+          default -> RecordCodec.decoder(CatalogCommand.class, bytes[0]);
         };
+    if (reading == null) {
+      throw new IllegalArgumentException("unknown catalog command " + bytes[0]);
+    }
     try {
       return CborReader.read(bytes, 1, reading);
     } catch (IOException e) {
-      throw new UncheckedIOException("a catalog command in the log cannot be decoded", e);
+      throw new UncheckedIOException(
+          "a catalog command in the log cannot be decoded: " + e.getMessage(), e);
     }
   }
 }

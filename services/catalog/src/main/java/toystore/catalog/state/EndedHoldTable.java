@@ -4,18 +4,15 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.db.storage.BulkInsert;
+import toystore.node.replica.RecordTable;
 
 /** The SQL of the holds that were settled or released. */
 final class EndedHoldTable {
-  private static final String COLUMNS = "hold_id, settled, log_index";
-  private static final String FROM_TABLE = COLUMNS + " FROM ended_holds";
-  private static final BulkInsert<EndedHold> INSERT =
-      new BulkInsert<>("ended_holds", COLUMNS, EndedHoldTable::bind);
+  private static final RecordTable<EndedHold> TABLE =
+      new RecordTable<>("ended_holds", EndedHold.class);
 
   private EndedHoldTable() {}
 
@@ -28,27 +25,10 @@ final class EndedHoldTable {
    */
   static void write(Connection transaction, List<EndedHold> ended) throws SQLException {
     long lastPresent = lastLogIndex(transaction);
-    List<EndedHold> absent = new ArrayList<>(ended.size());
-    try (PreparedStatement merge =
-        transaction.prepareStatement("MERGE INTO ended_holds KEY(hold_id) VALUES (?, ?, ?)")) {
-      for (EndedHold hold : ended) {
-        if (hold.logIndex() > lastPresent) {
-          absent.add(hold);
-        } else {
-          bind(merge, 1, hold);
-          merge.addBatch();
-        }
-      }
-      merge.executeBatch();
-    }
-    INSERT.write(transaction, absent);
-  }
-
-  private static void bind(PreparedStatement statement, int first, EndedHold hold)
-      throws SQLException {
-    statement.setObject(first, hold.holdId());
-    statement.setBoolean(first + 1, hold.settled());
-    statement.setLong(first + 2, hold.logIndex());
+    TABLE.merge(
+        transaction, ended.stream().filter(hold -> hold.logIndex() <= lastPresent).toList());
+    TABLE.insert(
+        transaction, ended.stream().filter(hold -> hold.logIndex() > lastPresent).toList());
   }
 
   /** The index of the last entry that ended a hold in the table, or -1 if the table is empty. */
@@ -63,13 +43,7 @@ final class EndedHoldTable {
 
   /** The ended hold with this id, or null. */
   static @Nullable EndedHold find(Connection connection, UUID holdId) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement("SELECT " + FROM_TABLE + " WHERE hold_id = ?")) {
-      select.setObject(1, holdId);
-      try (ResultSet rows = select.executeQuery()) {
-        return rows.next() ? read(rows) : null;
-      }
-    }
+    return TABLE.find(connection, "WHERE hold_id = ?", holdId);
   }
 
   /**
@@ -79,29 +53,15 @@ final class EndedHoldTable {
    */
   static List<EndedHold> after(Connection connection, EndedHoldKey key, long maxLogIndex, int limit)
       throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT "
-                + FROM_TABLE
-                + " WHERE log_index BETWEEN ? AND ? AND (log_index > ? OR hold_id > ?)"
-                + " ORDER BY log_index, hold_id LIMIT ?")) {
-      select.setLong(1, key.logIndex());
-      select.setLong(2, maxLogIndex);
-      select.setLong(3, key.logIndex());
-      select.setObject(4, key.holdId());
-      select.setInt(5, limit);
-      List<EndedHold> found = new ArrayList<>();
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          found.add(read(rows));
-        }
-      }
-      return found;
-    }
-  }
-
-  private static EndedHold read(ResultSet rows) throws SQLException {
-    return new EndedHold(rows.getObject(1, UUID.class), rows.getBoolean(2), rows.getLong(3));
+    return TABLE.select(
+        connection,
+        "WHERE log_index BETWEEN ? AND ? AND (log_index > ? OR hold_id > ?)"
+            + " ORDER BY log_index, hold_id LIMIT ?",
+        key.logIndex(),
+        maxLogIndex,
+        key.logIndex(),
+        key.holdId(),
+        limit);
   }
 
   /**

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import toystore.db.storage.RunningHash;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.Stock;
 

@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
+import toystore.node.replica.RecordTable;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.message.ArchivedOrders;
 
 /** The SQL of archived orders. The tables exist only after the first orders were archived. */
 public final class ArchiveTables {
-  private static final String SELECT =
-      "SELECT number, order_id, product_version, hold_digest, purchase_digest"
-          + " FROM archived_orders ";
+  private static final RecordTable<ArchivedOrder> ORDERS =
+      new RecordTable<>("archived_orders", ArchivedOrder.class);
   private static final String SELECT_RANGES =
       "SELECT end_number, first_number, hash, quantities, checksum FROM archived_ranges ";
 
@@ -31,18 +31,7 @@ public final class ArchiveTables {
   /** Inserts what remains of orders. */
   public static void writeOrders(Connection transaction, List<ArchivedOrder> orders)
       throws SQLException {
-    try (PreparedStatement insert =
-        transaction.prepareStatement("INSERT INTO archived_orders VALUES (?, ?, ?, ?, ?)")) {
-      for (ArchivedOrder order : orders) {
-        insert.setLong(1, order.number());
-        insert.setObject(2, order.orderId());
-        insert.setLong(3, order.productVersion());
-        insert.setLong(4, order.holdDigest());
-        insert.setLong(5, order.purchaseDigest());
-        insert.addBatch();
-      }
-      insert.executeBatch();
-    }
+    ORDERS.insert(transaction, orders);
   }
 
   /** Inserts a range without its orders, and deletes the full rows of these orders. */
@@ -65,8 +54,7 @@ public final class ArchiveTables {
 
   public static @Nullable ArchivedOrder byOrderId(Connection connection, UUID orderId)
       throws SQLException {
-    List<ArchivedOrder> found = orders(connection, "WHERE order_id = ?", orderId);
-    return found.isEmpty() ? null : found.getFirst();
+    return ORDERS.find(connection, "WHERE order_id = ?", orderId);
   }
 
   /** Returns those of the given holds to which an archived order refers. Reads all rows. */
@@ -76,7 +64,7 @@ public final class ArchiveTables {
     holds.forEach(hold -> byDigest.put(ArchivedOrder.digestOfHold(hold), hold));
     Object digests = byDigest.keySet().toArray(Long[]::new);
     Set<UUID> named = new HashSet<>();
-    for (ArchivedOrder order : orders(connection, "WHERE hold_digest = ANY(?)", digests)) {
+    for (ArchivedOrder order : ORDERS.select(connection, "WHERE hold_digest = ANY(?)", digests)) {
       named.add(byDigest.get(order.holdDigest()));
     }
     return named;
@@ -85,30 +73,8 @@ public final class ArchiveTables {
   /** Whether the index of order ids leads to each order of a range. */
   public static boolean isIndexed(Connection connection, ArchivedRange range) throws SQLException {
     Object ids = range.orders().stream().map(ArchivedOrder::orderId).toArray(UUID[]::new);
-    return new HashSet<>(orders(connection, "WHERE order_id = ANY(?)", ids))
+    return new HashSet<>(ORDERS.select(connection, "WHERE order_id = ANY(?)", ids))
         .containsAll(range.orders());
-  }
-
-  private static List<ArchivedOrder> orders(
-      Connection connection, String condition, Object... parameters) throws SQLException {
-    List<ArchivedOrder> found = new ArrayList<>();
-    try (PreparedStatement select = connection.prepareStatement(SELECT + condition)) {
-      for (int i = 0; i < parameters.length; i++) {
-        select.setObject(i + 1, parameters[i]);
-      }
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          found.add(
-              new ArchivedOrder(
-                  rows.getLong(1),
-                  rows.getObject(2, UUID.class),
-                  rows.getLong(3),
-                  rows.getLong(4),
-                  rows.getLong(5)));
-        }
-      }
-    }
-    return found;
   }
 
   /** The first {@code limit} ranges that end after an order number, in ascending order. */
@@ -124,7 +90,7 @@ public final class ArchiveTables {
         while (rows.next()) {
           long first = rows.getLong(2);
           List<ArchivedOrder> orders =
-              orders(
+              ORDERS.select(
                   connection,
                   "WHERE number >= ? AND number < ? ORDER BY number",
                   first,
@@ -159,7 +125,7 @@ public final class ArchiveTables {
 
   private static List<ArchivedRange.Quantity> quantities(ResultSet range) throws SQLException {
     try {
-      return CborReader.read(range.getBytes(4), 0, in -> in.list(ArchivedRange.Quantity::read));
+      return CborReader.read(range.getBytes(4), 0, in -> in.records(ArchivedRange.Quantity.class));
     } catch (IOException e) {
       // An IOException as the cause would count as a failure of the disk, and not as damage.
       throw new DamagedFileException(

@@ -1,25 +1,27 @@
 package toystore.order.archive;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import toystore.db.storage.RunningHash;
-import toystore.protocol.api.ProductName;
-import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborValue;
 import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
+import toystore.protocol.message.PurchaseRequest;
 
 /**
  * What remains of an archived order. A digest has 64 bits of a SHA-256 hash. That is enough,
  * because a digest is compared only with the holds and purchases that have the same order id.
  *
  * @param holdDigest the digest of the id of the hold
- * @param purchaseDigest the digest of the canonical name of the product and the quantity
+ * @param purchaseDigest the digest of the canonical name of the product, the quantity and the added
+ *     fields of the purchase
  */
 public record ArchivedOrder(
     long number, UUID orderId, long productVersion, long holdDigest, long purchaseDigest)
-    implements PlacedOrder, CborValue {
+    implements PlacedOrder, CborRecord {
 
   static ArchivedOrder of(LoggedOrder order) {
     return new ArchivedOrder(
@@ -27,7 +29,7 @@ public record ArchivedOrder(
         order.orderId(),
         order.productVersion(),
         digestOfHold(order.holdId()),
-        digestOfPurchase(ProductName.canonical(order.name()), order.quantity()));
+        digestOfPurchase(order.purchase()));
   }
 
   @Override
@@ -36,31 +38,27 @@ public record ArchivedOrder(
   }
 
   @Override
-  public boolean matches(String wantedName, int wantedQuantity) {
-    return purchaseDigest == digestOfPurchase(wantedName, wantedQuantity);
+  public boolean matches(PurchaseRequest purchase) {
+    return purchaseDigest == digestOfPurchase(purchase);
   }
 
   static long digestOfHold(UUID hold) {
     return digest(out -> out.id(hold));
   }
 
-  private static long digestOfPurchase(String name, int quantity) {
-    return digest(out -> out.text(name).number(quantity));
+  private static long digestOfPurchase(PurchaseRequest purchase) {
+    byte[] required =
+        CborWriter.bytes(out -> out.text(purchase.name()).number(purchase.quantity()));
+    byte[] added = RecordCodec.addedBytes(purchase);
+    return digest(
+        ByteBuffer.allocate(required.length + added.length).put(required).put(added).flip());
   }
 
   static long digest(CborValue value) {
-    ByteBuffer bytes = ByteBuffer.wrap(CborWriter.bytes(value));
+    return digest(ByteBuffer.wrap(CborWriter.bytes(value)));
+  }
+
+  private static long digest(ByteBuffer bytes) {
     return ByteBuffer.wrap(new RunningHash().next(RunningHash.initial(), bytes)).getLong();
-  }
-
-  @Override
-  public void write(CborWriter out) {
-    out.array(5).number(number).id(orderId).number(productVersion);
-    out.number(holdDigest).number(purchaseDigest);
-  }
-
-  static ArchivedOrder read(CborReader in) throws IOException {
-    return in.array(
-        5, i -> new ArchivedOrder(i.number(), i.id(), i.number(), i.number(), i.number()));
   }
 }

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
 import toystore.protocol.backup.OrderChain;
-import toystore.protocol.codec.CborReader;
-import toystore.protocol.codec.CborValue;
-import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.CborRecord;
 import toystore.protocol.message.LoggedOrder;
 
 /**
@@ -21,19 +19,10 @@ import toystore.protocol.message.LoggedOrder;
  */
 public record ArchivedRange(
     long first, String hash, List<Quantity> quantities, List<ArchivedOrder> orders, long checksum)
-    implements CborValue {
+    implements CborRecord {
 
   /** The sum of the orders of one product. */
-  public record Quantity(String name, long pieces) implements CborValue {
-    @Override
-    public void write(CborWriter out) {
-      out.array(2).text(name).number(pieces);
-    }
-
-    static Quantity read(CborReader in) throws IOException {
-      return in.array(2, i -> new Quantity(i.text(), i.number()));
-    }
-  }
+  public record Quantity(String name, long pieces) implements CborRecord {}
 
   public ArchivedRange {
     quantities = List.copyOf(quantities);
@@ -73,23 +62,5 @@ public record ArchivedRange(
   /** Whether this range matches its checksum. */
   public boolean isIntact() {
     return checksum == checksum(first, hash, quantities, orders);
-  }
-
-  @Override
-  public void write(CborWriter out) {
-    out.array(5).number(first).text(hash).list(quantities).list(orders).number(checksum);
-  }
-
-  /** Reads the encoding that {@link #write} produces. */
-  public static ArchivedRange read(CborReader in) throws IOException {
-    return in.array(
-        5,
-        i ->
-            new ArchivedRange(
-                i.number(),
-                i.text(),
-                i.list(Quantity::read),
-                i.list(ArchivedOrder::read),
-                i.number()));
   }
 }

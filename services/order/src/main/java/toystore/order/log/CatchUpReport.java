@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * Reports which orders a replica had missed when it started, and whether they came as rows from
@@ -53,8 +54,8 @@ public final class CatchUpReport implements Runnable {
   private long firstAfterOwnLog(long from, long end) {
     long number = from;
     while (number < end) {
-      List<OrderRow> rows = log.lookup().after(number - 1, PAGE_ROWS);
-      for (OrderRow row : rows) {
+      List<LoggedOrder> rows = log.lookup().after(number - 1, PAGE_ROWS);
+      for (LoggedOrder row : rows) {
         if (row.logIndex() > logEnd) {
           return row.number();
         }

@@ -1,7 +1,8 @@
 package toystore.order.log;
 
-import toystore.db.storage.RunningHash;
 import toystore.order.archive.ArchivedRange;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * The first orders of the log.
@@ -9,17 +10,17 @@ import toystore.order.archive.ArchivedRange;
  * @param orders how many orders the prefix contains; the last one has the number {@code orders - 1}
  * @param hash the running hash of the last order
  */
-public record LogPrefix(long orders, OrderRow.Hash hash) {
-  static final LogPrefix EMPTY = new LogPrefix(0, OrderRow.Hash.START);
+public record LogPrefix(long orders, String hash) {
+  static final LogPrefix EMPTY = new LogPrefix(0, RunningHash.START);
 
   /** Whether a row is the next order and has the right running hash. */
-  boolean isContinuedBy(RunningHash hasher, OrderRow row) {
+  boolean isContinuedBy(RunningHash hasher, LoggedOrder row) {
     return row.number() == orders && row.hashAfter(hasher, hash).equals(row.hash());
   }
 
   /** The orders up to the end of an archived range. */
   static LogPrefix upTo(ArchivedRange range) {
-    return new LogPrefix(range.end(), OrderRow.Hash.parse(range.hash()));
+    return new LogPrefix(range.end(), range.hash());
   }
 
   /** The longer one of two prefixes of the same log. */
@@ -28,7 +29,7 @@ public record LogPrefix(long orders, OrderRow.Hash hash) {
   }
 
   /** The orders up to and including a row. */
-  static LogPrefix upTo(OrderRow row) {
+  static LogPrefix upTo(LoggedOrder row) {
     return new LogPrefix(row.number() + 1, row.hash());
   }
 }

@@ -10,6 +10,7 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 
 /**
@@ -37,13 +38,13 @@ public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Ke
     OrderFileReader rows = reader == null ? backup.orders() : reader;
     reader = rows;
     long end = Math.min(expected.count(), known.orders() + MissedStateFetcher.PAGE_ROWS);
-    List<OrderRow> page = new ArrayList<>(MissedStateFetcher.PAGE_ROWS);
+    List<LoggedOrder> page = new ArrayList<>(MissedStateFetcher.PAGE_ROWS);
     for (long number = known.orders(); number < end; number++) {
       LoggedOrder row = rows.next();
       if (row == null) {
         throw new IOException(directory + " lacks order " + number);
       }
-      page.add(OrderRow.of(row));
+      page.add(row);
     }
     boolean complete = end == expected.count();
     if (complete) {
@@ -62,9 +63,10 @@ public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Ke
         new OrderPage.Key(0, end));
   }
 
-  private void requireLast(List<OrderRow> page, BackupManifest.Orders expected) throws IOException {
-    OrderRow.Hash last = page.isEmpty() ? OrderRow.Hash.START : page.getLast().hash();
-    if (!last.toString().equals(expected.hash())) {
+  private void requireLast(List<LoggedOrder> page, BackupManifest.Orders expected)
+      throws IOException {
+    String last = page.isEmpty() ? RunningHash.START : page.getLast().hash();
+    if (!last.equals(expected.hash())) {
       throw new IOException(
           directory
               + " ends with an order whose running hash is "

@@ -1,6 +1,7 @@
 package toystore.order.log;
 
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
 import toystore.protocol.message.OrderHistory.Arrival;
 import toystore.protocol.message.OrderHistory.Way;
@@ -33,7 +34,7 @@ public final class OrderHistoryReader {
    */
   public OrderHistory read(long number) {
     long orders = log.head().orders();
-    OrderRow row = log.lookup().byNumber(number);
+    LoggedOrder row = log.lookup().byNumber(number);
     log.lookup().requireKept(number);
     if (row == null) {
       return new OrderHistory(node, orders, null, null, null, null);
@@ -42,13 +43,13 @@ public final class OrderHistoryReader {
     return new OrderHistory(
         node,
         orders,
-        row.logged(),
+        row,
         term == null ? null : term.term(),
         term == null ? null : term.leader(),
         arrival(row));
   }
 
-  private Arrival arrival(OrderRow row) {
+  private Arrival arrival(LoggedOrder row) {
     String member = fetchedFrom(row.number());
     if (member != null) {
       return new Arrival(Way.FETCHED, null, member);

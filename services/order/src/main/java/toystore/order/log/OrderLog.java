@@ -16,6 +16,7 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
 import toystore.protocol.message.ArchivedOrders;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * The order log of one replica: consecutively numbered orders, and tombstones of holds to which no
@@ -151,7 +152,7 @@ public final class OrderLog implements ReplicatedState {
     }
     // This read needs no lock, because these rows never change. The log can apply entries
     // meanwhile. Such an entry can drop rows, so the check for archived orders comes afterwards.
-    List<OrderRow> rows =
+    List<LoggedOrder> rows =
         last == number || archived() > known.archived()
             ? List.of()
             : lookup().after(number, (int) (last - number));

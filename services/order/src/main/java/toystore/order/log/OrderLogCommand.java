@@ -4,20 +4,26 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.order.archive.PlacedOrder;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
-import toystore.protocol.codec.CborValue;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
+import toystore.protocol.message.PurchaseRequest;
 
 /**
  * The commands of the order log. The leader that proposes a command puts everything into it that
  * the log itself does not determine (ids, prices, times), so that all replicas make the same
  * change.
  */
-public sealed interface OrderLogCommand extends CborValue {
+public sealed interface OrderLogCommand extends CborRecord {
   /**
    * The time of the log when the leader proposed the command, as the leader estimated it, in
    * milliseconds since 1970 ({@link toystore.node.replica.LogClock}).
@@ -37,19 +43,41 @@ public sealed interface OrderLogCommand extends CborValue {
       long unitPriceCents,
       long productVersion,
       long askedAtMs)
-      implements CborValue {
-    @Override
-    public void write(CborWriter out) {
-      out.array(7).id(orderId).id(holdId).text(name).number(quantity).number(unitPriceCents);
-      out.number(productVersion).number(askedAtMs);
+      implements CborRecord {
+    /** The entry for a purchase whose hold the catalog has granted. */
+    public static Entry of(
+        PurchaseRequest purchase, UUID holdId, Hold.Granted granted, long askedAtMs) {
+      return new Entry(
+          purchase.orderId(),
+          holdId,
+          purchase.name(),
+          purchase.quantity(),
+          granted.unitPriceCents(),
+          granted.version(),
+          askedAtMs);
     }
 
-    private static Entry read(CborReader in) throws IOException {
-      return in.array(
-          7,
-          i ->
-              new Entry(
-                  i.id(), i.id(), i.text(), i.intNumber(), i.number(), i.number(), i.number()));
+    /**
+     * The order that this entry becomes.
+     *
+     * @param before the running hash of the previous order
+     */
+    LoggedOrder order(
+        RunningHash hasher, long number, String before, long placedAtMs, long logIndex) {
+      Function<String, LoggedOrder> withHash =
+          hash ->
+              new LoggedOrder(
+                  number,
+                  orderId,
+                  holdId,
+                  name,
+                  quantity,
+                  unitPriceCents,
+                  productVersion,
+                  placedAtMs,
+                  logIndex,
+                  hash);
+      return withHash.apply(withHash.apply("").hashAfter(hasher, before));
     }
   }
 
@@ -60,6 +88,7 @@ public sealed interface OrderLogCommand extends CborValue {
    * @param placedAtMs the time of the leader's wall clock, which the orders show to clients; null
    *     if an older version wrote this entry; its orders then show the time of the log
    */
+  @CborTag(6)
   record Place(long timeMs, @Nullable Long placedAtMs, List<Entry> entries)
       implements OrderLogCommand {
     public Place {
@@ -67,20 +96,14 @@ public sealed interface OrderLogCommand extends CborValue {
     }
 
     @Override
-    public void write(CborWriter out) {
-      if (placedAtMs == null) {
-        out.array(2).number(timeMs).list(entries);
-      } else {
-        out.array(3).number(timeMs).number(placedAtMs).list(entries);
-      }
-    }
-
-    private static Place read(CborReader in) throws IOException {
-      return in.array(3, i -> new Place(i.number(), i.number(), i.list(Entry::read)));
+    public byte[] encode() {
+      return placedAtMs == null
+          ? CborWriter.bytes((byte) 1, out -> out.array(2).number(timeMs).list(entries))
+          : OrderLogCommand.super.encode();
     }
 
     private static Place readWithoutClock(CborReader in) throws IOException {
-      return in.array(2, i -> new Place(i.number(), null, i.list(Entry::read)));
+      return in.array(2, i -> new Place(i.number(), null, i.records(Entry.class)));
     }
   }
 
@@ -88,18 +111,10 @@ public sealed interface OrderLogCommand extends CborValue {
    * Decides the outcomes of doubtful holds (holds whose outcome the catalog does not know). The
    * result is a {@link Hold.Report}.
    */
+  @CborTag(5)
   record Resolve(long timeMs, List<Hold.InDoubt> holds) implements OrderLogCommand {
     public Resolve {
       holds = List.copyOf(holds);
-    }
-
-    @Override
-    public void write(CborWriter out) {
-      out.array(2).number(timeMs).list(holds);
-    }
-
-    private static Resolve read(CborReader in) throws IOException {
-      return in.array(2, i -> new Resolve(i.number(), i.list(Hold.InDoubt::read)));
     }
 
     /** Reads a command without order ids, which an older version of the store wrote. */
@@ -114,31 +129,15 @@ public sealed interface OrderLogCommand extends CborValue {
    * From then on, the log voids each entry whose hold was requested before the horizon. The result
    * is the new prune horizon in milliseconds since 1970.
    */
-  record Prune(long timeMs, long beforeMs) implements OrderLogCommand {
-    @Override
-    public void write(CborWriter out) {
-      out.array(2).number(timeMs).number(beforeMs);
-    }
-
-    private static Prune read(CborReader in) throws IOException {
-      return in.array(2, i -> new Prune(i.number(), i.number()));
-    }
-  }
+  @CborTag(3)
+  record Prune(long timeMs, long beforeMs) implements OrderLogCommand {}
 
   /**
    * Changes nothing. Replicas can be compared at the index of this entry. The result is the number
    * of orders in the log before this entry.
    */
-  record Fence(long timeMs) implements OrderLogCommand {
-    @Override
-    public void write(CborWriter out) {
-      out.array(1).number(timeMs);
-    }
-
-    private static Fence read(CborReader in) throws IOException {
-      return in.array(1, i -> new Fence(i.number()));
-    }
-  }
+  @CborTag(4)
+  record Fence(long timeMs) implements OrderLogCommand {}
 
   /**
    * Drops the orders from {@code first} up to {@code end}, exclusively, which an operator has
@@ -148,16 +147,8 @@ public sealed interface OrderLogCommand extends CborValue {
    *
    * @param hash the running hash of this order in the archive, in lower-case hex
    */
-  record Archive(long timeMs, long first, long end, String hash) implements OrderLogCommand {
-    @Override
-    public void write(CborWriter out) {
-      out.array(4).number(timeMs).number(first).number(end).text(hash);
-    }
-
-    private static Archive read(CborReader in) throws IOException {
-      return in.array(4, i -> new Archive(i.number(), i.number(), i.number(), i.text()));
-    }
-  }
+  @CborTag(7)
+  record Archive(long timeMs, long first, long end, String hash) implements OrderLogCommand {}
 
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}
@@ -171,19 +162,9 @@ public sealed interface OrderLogCommand extends CborValue {
   /** The hold was released earlier, and no order can ever refer to it. */
   record Voided() implements Outcome {}
 
-  private static byte tag(OrderLogCommand command) {
-    return switch (command) {
-      case Place place -> (byte) (place.placedAtMs() == null ? 1 : 6);
-      case Prune prune -> 3;
-      case Fence fence -> 4;
-      case Resolve resolve -> 5;
-      case Archive archive -> 7;
-    };
-  }
-
   /** One byte for the kind of command, then CBOR. */
   default byte[] encode() {
-    return CborWriter.bytes(tag(this), this);
+    return CborWriter.bytes(RecordCodec.tag(getClass()), this);
   }
 
   /**
@@ -191,23 +172,24 @@ public sealed interface OrderLogCommand extends CborValue {
    *
    * @throws IllegalArgumentException if only a newer version knows this command; the replica must
    *     then stop
+   * @throws UncheckedIOException if the bytes are damaged, or have a value in a field that only a
+   *     newer version knows; the replica must stop as well
    */
   static OrderLogCommand decode(byte[] bytes) {
     CborDecoder<? extends OrderLogCommand> reading =
         switch (bytes[0]) {
           case 1 -> Place::readWithoutClock;
           case 2 -> Resolve::readWithoutOrders;
-          case 3 -> Prune::read;
-          case 4 -> Fence::read;
-          case 5 -> Resolve::read;
-          case 6 -> Place::read;
-          case 7 -> Archive::read;
-          default -> throw new IllegalArgumentException("unknown order command " + bytes[0]);
+          default -> RecordCodec.decoder(OrderLogCommand.class, bytes[0]);
         };
+    if (reading == null) {
+      throw new IllegalArgumentException("unknown order command " + bytes[0]);
+    }
     try {
       return CborReader.read(bytes, 1, reading);
     } catch (IOException e) {
-      throw new UncheckedIOException("an order command in the log cannot be decoded", e);
+      throw new UncheckedIOException(
+          "an order command in the log cannot be decoded: " + e.getMessage(), e);
     }
   }
 }

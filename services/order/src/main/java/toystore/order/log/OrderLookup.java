@@ -17,8 +17,9 @@ import toystore.db.storage.Database;
 import toystore.node.replica.NewIdFilter;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
-import toystore.order.archive.PlacedOrder;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
 
 /**
  * Reads orders for any number of threads while the log applies entries. Each read first searches
@@ -54,8 +55,8 @@ public final class OrderLookup {
   }
 
   /** Returns null if the order does not exist, or if H2 has dropped it. */
-  public @Nullable OrderRow byNumber(long number) {
-    OrderRow row = unwritten.byNumber(number);
+  public @Nullable LoggedOrder byNumber(long number) {
+    LoggedOrder row = unwritten.byNumber(number);
     return row != null || number >= orders.getAsLong()
         ? row
         : database.read(c -> Optional.ofNullable(OrderTables.byNumber(c, number))).orElse(null);
@@ -66,8 +67,8 @@ public final class OrderLookup {
    * interrupts the thread that installs orders, and this would end a wait for the pool with an
    * error.
    */
-  @Nullable OrderRow byNumberForLog(long number) {
-    OrderRow row = unwritten.byNumber(number);
+  @Nullable LoggedOrder byNumberForLog(long number) {
+    LoggedOrder row = unwritten.byNumber(number);
     return row != null
         ? row
         : database
@@ -76,12 +77,12 @@ public final class OrderLookup {
   }
 
   @Nullable PlacedOrder byOrderId(UUID orderId) {
-    OrderRow row = unwritten.byOrderId(orderId);
+    LoggedOrder row = unwritten.byOrderId(orderId);
     return row != null ? row : database.read(c -> inFile(c, orderId)).orElse(null);
   }
 
   private Optional<PlacedOrder> inFile(Connection connection, UUID orderId) throws SQLException {
-    OrderRow row = OrderTables.byOrderId(connection, orderId);
+    LoggedOrder row = OrderTables.byOrderId(connection, orderId);
     return Optional.ofNullable(
         row != null || archived.getAsLong() == 0
             ? row
@@ -93,7 +94,7 @@ public final class OrderLookup {
    * reserved for that thread.
    */
   @Nullable PlacedOrder byOrderIdForLog(UUID orderId) {
-    OrderRow row = unwritten.byOrderId(orderId);
+    LoggedOrder row = unwritten.byOrderId(orderId);
     return row != null || orderIds.isNew(orderId)
         ? row
         : database.readForLog(c -> inFile(c, orderId)).orElse(null);
@@ -119,13 +120,13 @@ public final class OrderLookup {
    * The orders after a number, at most {@code limit}, in ascending order and without gaps. Archived
    * orders can be missing at the beginning; {@link #requireKept} tells this afterwards.
    */
-  public List<OrderRow> after(long number, int limit) {
+  public List<LoggedOrder> after(long number, int limit) {
     if (number >= orders.getAsLong() - 1) {
       // No newer order exists. A starting catalog waits for this answer, and the first query of H2
       // would be slow.
       return List.of();
     }
-    List<OrderRow> newest = unwritten.after(number);
+    List<LoggedOrder> newest = unwritten.after(number);
     return merged(database.read(c -> OrderTables.after(c, number, limit)), newest, number, limit);
   }
 
@@ -152,19 +153,16 @@ public final class OrderLookup {
    */
   ArchivedRange rangeForLog(LogPrefix before, int count) {
     long number = before.orders() - 1;
-    List<OrderRow> newest = unwritten.after(number);
+    List<LoggedOrder> newest = unwritten.after(number);
     return database.readForLog(
         connection -> {
-          List<OrderRow> rows =
+          List<LoggedOrder> rows =
               merged(OrderTables.after(connection, number, count), newest, number, count);
           try {
             if (rows.size() < count) {
               throw new IOException("an order before " + (before.orders() + count) + " is missing");
             }
-            return ArchivedRange.of(
-                before.orders(),
-                before.hash().toString(),
-                rows.stream().map(OrderRow::logged).toList());
+            return ArchivedRange.of(before.orders(), before.hash(), rows);
           } catch (IOException e) {
             // In this form, the database records the damage, so the next start rebuilds the file.
             // An IOException among the causes would count as a failure of the disk instead.
@@ -173,11 +171,11 @@ public final class OrderLookup {
         });
   }
 
-  private static List<OrderRow> merged(
-      List<OrderRow> written, List<OrderRow> newest, long number, int limit) {
-    List<OrderRow> rows = new ArrayList<>(written);
+  private static List<LoggedOrder> merged(
+      List<LoggedOrder> written, List<LoggedOrder> newest, long number, int limit) {
+    List<LoggedOrder> rows = new ArrayList<>(written);
     long last = rows.isEmpty() ? number : rows.getLast().number();
-    for (OrderRow row : newest) {
+    for (LoggedOrder row : newest) {
       if (row.number() > last && rows.size() < limit) {
         rows.add(row);
       }
@@ -190,7 +188,7 @@ public final class OrderLookup {
     Map<UUID, PlacedOrder> found = new HashMap<>();
     List<UUID> perhapsInFile = new ArrayList<>();
     for (UUID orderId : wanted) {
-      OrderRow row = unwritten.byOrderId(orderId);
+      LoggedOrder row = unwritten.byOrderId(orderId);
       if (row != null) {
         found.put(orderId, row);
       } else if (!orderIds.isNew(orderId)) {

@@ -2,7 +2,7 @@ package toystore.order.log;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.order.archive.PlacedOrder;
+import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
 /**
@@ -73,7 +73,7 @@ public final class OrderNumbering {
 
   /** The answer to a purchase whose order id the log already contains. */
   public static PurchaseRequest.Answer replay(PlacedOrder row, PurchaseRequest purchase) {
-    return row.matches(purchase.name(), purchase.quantity())
+    return row.matches(purchase)
         ? new PurchaseRequest.Placed(row.number(), row.productVersion(), true)
         : new PurchaseRequest.OrderIdReused(row.number());
   }

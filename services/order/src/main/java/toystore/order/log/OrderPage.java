@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.archive.ArchivedRange;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * A page of the orders that a replica missed and fetches from another replica.
@@ -22,7 +23,7 @@ public record OrderPage(
     OrderRowChange.Time time,
     boolean complete,
     List<ArchivedRange> ranges,
-    List<OrderRow> rows,
+    List<LoggedOrder> rows,
     List<OrderRowChange.Tombstoned> tombstones,
     Key next)
     implements MissedStateFetcher.Page<OrderPage.Key> {

@@ -1,6 +1,7 @@
 package toystore.order.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,26 +10,43 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
-import toystore.db.storage.RunningHash;
 import toystore.order.archive.ArchivedRange;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.codec.RecordShape;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * The binary form of an {@link OrderPage}: one version byte, then about 110 bytes for each row. A
  * store without archived orders uses version 1, which older versions of the store can read.
+ * Versions 1 and 2 never change. A page that uses an added field anywhere has version 3, which is
+ * its record as CBOR.
  */
 final class OrderPageCodec {
   private static final int VERSION = 1;
   private static final int VERSION_WITH_ARCHIVE = 2;
+  private static final byte VERSION_AS_RECORD = 3;
+  private static final RecordShape ROW = RecordShape.of(LoggedOrder.class);
   private static final int MAX_NAME_BYTES = 1_024;
 
   private OrderPageCodec() {}
 
   static byte[] encode(OrderPage page) {
+    return RecordShape.usesAddedFields(page) ? encodeAsRecord(page) : encodeFixed(page);
+  }
+
+  static byte[] encodeAsRecord(OrderPage page) {
+    return CborWriter.bytes(VERSION_AS_RECORD, out -> RecordCodec.write(out, page));
+  }
+
+  private static byte[] encodeFixed(OrderPage page) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(128 * (page.rows().size() + 1));
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       boolean withArchive = page.next().archived() > 0;
@@ -39,7 +57,7 @@ final class OrderPageCodec {
       out.writeLong(page.time().prunedBeforeMs());
       out.writeBoolean(page.complete());
       out.writeInt(page.rows().size());
-      for (OrderRow row : page.rows()) {
+      for (LoggedOrder row : page.rows()) {
         writeRow(out, row);
       }
       out.writeInt(page.tombstones().size());
@@ -69,18 +87,21 @@ final class OrderPageCodec {
   static OrderPage decode(byte[] bytes) throws IOException {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int version = in.readByte();
+      if (version == VERSION_AS_RECORD) {
+        return CborReader.read(bytes, 1, cbor -> cbor.record(OrderPage.class));
+      }
       if (version != VERSION && version != VERSION_WITH_ARCHIVE) {
         throw new IOException(
             "a page of missed orders has version "
                 + version
                 + ", this node reads up to "
-                + VERSION_WITH_ARCHIVE);
+                + VERSION_AS_RECORD);
       }
       LogPosition position = new LogPosition(in.readLong(), in.readLong());
       OrderRowChange.Time time = new OrderRowChange.Time(in.readLong(), in.readLong());
       boolean complete = in.readBoolean();
       int rowCount = readCount(in, bytes.length);
-      List<OrderRow> rows = new ArrayList<>(rowCount);
+      List<LoggedOrder> rows = new ArrayList<>(rowCount);
       for (int i = 0; i < rowCount; i++) {
         rows.add(readRow(in));
       }
@@ -93,7 +114,7 @@ final class OrderPageCodec {
       List<ArchivedRange> ranges = List.of();
       if (version == VERSION_WITH_ARCHIVE) {
         next = new OrderPage.Key(in.readLong(), in.readLong());
-        ranges = CborReader.read(in.readAllBytes(), 0, cbor -> cbor.list(ArchivedRange::read));
+        ranges = CborReader.read(in.readAllBytes(), 0, cbor -> cbor.records(ArchivedRange.class));
       }
       if (in.read() >= 0) {
         throw new IOException("a page of missed orders is damaged: bytes follow its end");
@@ -111,33 +132,39 @@ final class OrderPageCodec {
     return count;
   }
 
-  private static void writeRow(DataOutputStream out, OrderRow row) throws IOException {
-    byte[] name = row.name().getBytes(UTF_8);
-    out.writeLong(row.number());
-    writeUuid(out, row.orderId());
-    writeUuid(out, row.holdId());
-    out.writeShort(name.length);
-    out.write(name);
-    out.writeInt(row.quantity());
-    out.writeLong(row.unitPriceCents());
-    out.writeLong(row.productVersion());
-    out.writeLong(row.placedAtMs());
-    out.writeLong(row.logIndex());
-    out.write(row.hash().bytes());
+  private static void writeRow(DataOutputStream out, LoggedOrder row) throws IOException {
+    for (RecordShape.Field field : ROW.fields().subList(0, ROW.required())) {
+      switch (requireNonNull(field.of(row))) {
+        case Long number -> out.writeLong(number);
+        case Integer number -> out.writeInt(number);
+        case UUID id -> writeUuid(out, id);
+        case String hash when field.column().equals("hash") ->
+            out.write(HexFormat.of().parseHex(hash));
+        case Object name -> {
+          byte[] text = ((String) name).getBytes(UTF_8);
+          out.writeShort(text.length);
+          out.write(text);
+        }
+      }
+    }
   }
 
-  private static OrderRow readRow(DataInputStream in) throws IOException {
-    return new OrderRow(
-        in.readLong(),
-        readUuid(in),
-        readUuid(in),
-        readName(in),
-        in.readInt(),
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        in.readLong(),
-        new OrderRow.Hash(in.readNBytes(RunningHash.BYTES)));
+  private static LoggedOrder readRow(DataInputStream in) throws IOException {
+    @Nullable Object[] values = new Object[ROW.fields().size()];
+    for (int i = 0; i < ROW.required(); i++) {
+      RecordShape.Field field = ROW.fields().get(i);
+      values[i] =
+          switch (field.type()) {
+            case Class<?> c when c == long.class -> in.readLong();
+            case Class<?> c when c == int.class -> in.readInt();
+            case Class<?> c when c == UUID.class -> readUuid(in);
+            default ->
+                field.column().equals("hash")
+                    ? RunningHash.hex(in.readNBytes(RunningHash.BYTES))
+                    : readName(in);
+          };
+    }
+    return (LoggedOrder) ROW.create(values);
   }
 
   private static String readName(DataInputStream in) throws IOException {

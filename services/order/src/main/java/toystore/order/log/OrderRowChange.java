@@ -4,11 +4,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.order.archive.ArchivedOrder;
 import toystore.order.archive.ArchivedRange;
+import toystore.protocol.message.LoggedOrder;
 
 /** A change of a row that is to be written to H2. */
 sealed interface OrderRowChange {
   /** A new order. */
-  record Placed(OrderRow row) implements OrderRowChange {}
+  record Placed(LoggedOrder row) implements OrderRowChange {}
 
   /**
    * What remains of a dropped order. Each order is a change of its own, so that the limit for

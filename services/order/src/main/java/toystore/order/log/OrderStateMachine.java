@@ -9,12 +9,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
-import toystore.db.storage.RunningHash;
 import toystore.node.replica.NewIdFilter;
 import toystore.order.archive.ArchivedRange;
-import toystore.order.archive.PlacedOrder;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
 
 /**
  * Applies the commands of the order log in memory and collects the changes of rows that they make.
@@ -153,7 +154,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
             case OrderNumbering.Repeat repeat -> new OrderLogCommand.Duplicate(repeat.row());
             case OrderNumbering.Refuse refuse -> new OrderLogCommand.Voided();
             case OrderNumbering.Append append -> {
-              OrderRow row = append(append.number(), entry, placedAtMs, position);
+              LoggedOrder row = append(append.number(), entry, placedAtMs, position);
               changes.add(new OrderRowChange.Placed(row));
               yield new OrderLogCommand.Numbered(row.number());
             }
@@ -162,10 +163,9 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     return outcomes;
   }
 
-  private OrderRow append(
+  private LoggedOrder append(
       long number, OrderLogCommand.Entry entry, long placedAtMs, LogPosition position) {
-    OrderRow row =
-        OrderRow.next(hasher, number, prefix.hash(), entry, placedAtMs, position.index());
+    LoggedOrder row = entry.order(hasher, number, prefix.hash(), placedAtMs, position.index());
     unwritten.add(row);
     orderIds.add(row.orderId());
     prefix = LogPrefix.upTo(row);
@@ -226,7 +226,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   private void drop(ArchivedRange range, List<OrderRowChange> changes) {
     if (range.first() == 0) {
       // Readers use the tables as soon as an order counts as archived.
-      var _ = database.write(OrderTables.MIGRATIONS::applyAll).join();
+      var _ = database.write(OrderTables::createArchive).join();
     }
     range.orders().forEach(order -> changes.add(new OrderRowChange.Remains(order)));
     changes.add(new OrderRowChange.Dropped(range));
@@ -262,7 +262,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     List<OrderRowChange> changes = new ArrayList<>(page.rows().size() + 1);
     LogPrefix dropped = prepareRanges(page.ranges(), changes);
     LogPrefix after = prefix.orLonger(dropped);
-    for (OrderRow row : page.rows()) {
+    for (LoggedOrder row : page.rows()) {
       // This replica continued to apply entries while it fetched the page, so it may already have
       // some of the rows.
       if (row.number() >= after.orders()) {
@@ -296,10 +296,10 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     for (ArchivedRange range : ranges) {
       // A damaged range can seem to end early. If it were skipped, the fetch would never end.
       if (range.end() > dropped.orders() || !range.isIntact()) {
-        OrderRow own = lookup.byNumberForLog(range.end() - 1);
+        LoggedOrder own = lookup.byNumberForLog(range.end() - 1);
         if (range.first() != dropped.orders()
             || !range.isIntact()
-            || (own != null && !own.hash().toString().equals(range.hash()))) {
+            || (own != null && !own.hash().equals(range.hash()))) {
           throw new IOException(
               "the archived orders from "
                   + range.first()

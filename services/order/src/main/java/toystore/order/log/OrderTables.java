@@ -7,70 +7,73 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.db.storage.BulkInsert;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Migrations;
+import toystore.node.replica.RecordTable;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedOrder;
 import toystore.order.archive.ArchivedRange;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
 
 /** The SQL of the order log. */
 public final class OrderTables {
-  /** The last script runs when the first orders are archived. */
+  /**
+   * This script runs when the first orders are archived. A version that does not know archives
+   * would take the dropped orders for damage, so it must refuse the file from then on, but not
+   * earlier.
+   */
+  private static final String ARCHIVE = "V4__archive.sql";
+
   public static final Migrations MIGRATIONS =
       new Migrations(
           OrderTables.class,
-          List.of(
-              "V1__order_log.sql",
-              "V2__holds_by_order.sql",
-              "V3__log_terms.sql",
-              "V4__archive.sql"),
-          3);
+          List.of("V1__order_log.sql", "V2__holds_by_order.sql", "V3__log_terms.sql", ARCHIVE),
+          Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */
   static final int MAX_TERMS = 1_000;
 
-  private static final String SELECT = "SELECT " + OrderRow.COLUMNS + " FROM orders ";
-
   /** The number of rows that one query of a full scan reads. */
   private static final int SCAN_ROWS = 1_000;
 
-  private static final BulkInsert<OrderRow> INSERT_ORDERS =
-      new BulkInsert<>("orders", OrderRow.COLUMNS, OrderTables::bindOrder);
+  private static final RecordTable<LoggedOrder> ORDERS =
+      new RecordTable<>("orders", LoggedOrder.class).withBinary("hash");
+  private static final RecordTable<OrderRowChange.Tombstoned> TOMBSTONES =
+      new RecordTable<>("tombstones", OrderRowChange.Tombstoned.class);
+  private static final RecordTable<OrderRowChange.TermStarted> TERMS =
+      new RecordTable<>("log_terms", OrderRowChange.TermStarted.class);
+  private static final RecordTable<OrderRowChange.Time> TIME =
+      new RecordTable<>("log_time", OrderRowChange.Time.class);
 
   private OrderTables() {}
 
   /** Writes changes. Inserting the new orders takes most of the time. */
   static void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
     OrderRowChange.Time time = null;
-    List<OrderRow> orders = new ArrayList<>();
+    List<LoggedOrder> orders = new ArrayList<>();
     List<ArchivedOrder> remains = new ArrayList<>();
     List<ArchivedRange> dropped = new ArrayList<>();
-    try (PreparedStatement tombstone =
-        transaction.prepareStatement("MERGE INTO tombstones KEY(hold_id) VALUES (?, ?, ?)")) {
-      for (OrderRowChange change : changes) {
-        switch (change) {
-          case OrderRowChange.Placed placed -> orders.add(placed.row());
-          case OrderRowChange.Tombstoned t -> {
-            tombstone.setObject(1, t.holdId());
-            tombstone.setLong(2, t.timeMs());
-            tombstone.setLong(3, t.logIndex());
-            tombstone.addBatch();
-          }
-          case OrderRowChange.Remains r -> remains.add(r.order());
-          case OrderRowChange.Dropped d -> dropped.add(d.range());
-          case OrderRowChange.Time latest -> time = latest;
-          case OrderRowChange.TermStarted term -> writeTerm(transaction, term);
-        }
+    List<OrderRowChange.Tombstoned> tombstones = new ArrayList<>();
+    for (OrderRowChange change : changes) {
+      switch (change) {
+        case OrderRowChange.Placed placed -> orders.add(placed.row());
+        case OrderRowChange.Tombstoned t -> tombstones.add(t);
+        case OrderRowChange.Remains r -> remains.add(r.order());
+        case OrderRowChange.Dropped d -> dropped.add(d.range());
+        case OrderRowChange.Time latest -> time = latest;
+        case OrderRowChange.TermStarted term -> writeTerm(transaction, term);
       }
-      tombstone.executeBatch();
     }
-    INSERT_ORDERS.write(transaction, orders);
+    TOMBSTONES.merge(transaction, tombstones);
+    ORDERS.insert(transaction, orders);
     // The same transaction may have inserted the rows that are dropped, so this step comes later.
     if (!dropped.isEmpty()) {
       ArchiveTables.writeOrders(transaction, remains);
@@ -83,18 +86,9 @@ public final class OrderTables {
     }
   }
 
-  private static void bindOrder(PreparedStatement insert, int first, OrderRow row)
-      throws SQLException {
-    insert.setLong(first, row.number());
-    insert.setObject(first + 1, row.orderId());
-    insert.setObject(first + 2, row.holdId());
-    insert.setString(first + 3, row.name());
-    insert.setInt(first + 4, row.quantity());
-    insert.setLong(first + 5, row.unitPriceCents());
-    insert.setLong(first + 6, row.productVersion());
-    insert.setLong(first + 7, row.placedAtMs());
-    insert.setLong(first + 8, row.logIndex());
-    insert.setBytes(first + 9, row.hash().bytes());
+  /** Creates the tables of archived orders, and returns false if they exist already. */
+  static boolean createArchive(Connection transaction) throws SQLException {
+    return MIGRATIONS.applyDeferred(transaction, ARCHIVE);
   }
 
   private static void writeTime(Connection transaction, OrderRowChange.Time time)
@@ -114,16 +108,11 @@ public final class OrderTables {
   /** Writes the start of a term, and deletes the oldest terms. */
   private static void writeTerm(Connection transaction, OrderRowChange.TermStarted term)
       throws SQLException {
-    try (PreparedStatement merge =
-            transaction.prepareStatement("MERGE INTO log_terms KEY(first_index) VALUES (?, ?, ?)");
-        PreparedStatement delete =
-            transaction.prepareStatement(
-                "DELETE FROM log_terms WHERE first_index <= (SELECT first_index FROM log_terms"
-                    + " ORDER BY first_index DESC LIMIT 1 OFFSET ?)")) {
-      merge.setLong(1, term.firstIndex());
-      merge.setLong(2, term.term());
-      merge.setString(3, term.leader());
-      merge.executeUpdate();
+    TERMS.merge(transaction, List.of(term));
+    try (PreparedStatement delete =
+        transaction.prepareStatement(
+            "DELETE FROM log_terms WHERE first_index <= (SELECT first_index FROM log_terms"
+                + " ORDER BY first_index DESC LIMIT 1 OFFSET ?)")) {
       delete.setInt(1, MAX_TERMS);
       delete.executeUpdate();
     }
@@ -131,47 +120,23 @@ public final class OrderTables {
 
   /** The terms that this replica remembers, oldest first. */
   static List<OrderRowChange.TermStarted> terms(Connection connection) throws SQLException {
-    List<OrderRowChange.TermStarted> terms = new ArrayList<>();
-    try (PreparedStatement select =
-            connection.prepareStatement(
-                "SELECT first_index, term, leader FROM log_terms ORDER BY first_index");
-        ResultSet rows = select.executeQuery()) {
-      while (rows.next()) {
-        terms.add(
-            new OrderRowChange.TermStarted(rows.getLong(1), rows.getLong(2), rows.getString(3)));
-      }
-    }
-    return terms;
+    return TERMS.select(connection, "ORDER BY first_index");
   }
 
   static OrderRowChange.Time time(Connection connection) throws SQLException {
-    try (PreparedStatement select =
-            connection.prepareStatement("SELECT now_ms, pruned_before_ms FROM log_time");
-        ResultSet rows = select.executeQuery()) {
-      return rows.next()
-          ? new OrderRowChange.Time(rows.getLong(1), rows.getLong(2))
-          : new OrderRowChange.Time(0, 0);
-    }
+    return Objects.requireNonNullElse(TIME.find(connection, ""), new OrderRowChange.Time(0, 0));
   }
 
   static Map<UUID, OrderRowChange.Tombstoned> tombstones(Connection connection)
       throws SQLException {
     Map<UUID, OrderRowChange.Tombstoned> tombstones = new HashMap<>();
-    try (PreparedStatement select =
-            connection.prepareStatement("SELECT hold_id, time_ms, log_index FROM tombstones");
-        ResultSet rows = select.executeQuery()) {
-      while (rows.next()) {
-        UUID holdId = rows.getObject(1, UUID.class);
-        tombstones.put(
-            holdId, new OrderRowChange.Tombstoned(holdId, rows.getLong(2), rows.getLong(3)));
-      }
-    }
+    TOMBSTONES.select(connection, "").forEach(row -> tombstones.put(row.holdId(), row));
     return tombstones;
   }
 
   /** The archived orders of the file. */
   static LogPrefix archived(Connection connection) throws SQLException {
-    if (!MIGRATIONS.areAllApplied(connection)) {
+    if (!MIGRATIONS.isApplied(connection, ARCHIVE)) {
       return LogPrefix.EMPTY;
     }
     try (PreparedStatement select =
@@ -184,9 +149,9 @@ public final class OrderTables {
     }
   }
 
-  private static OrderRow.Hash hash(String hex) {
+  private static String hash(String hex) {
     try {
-      return OrderRow.Hash.parse(hex);
+      return RunningHash.hex(HexFormat.of().parseHex(hex));
     } catch (IllegalArgumentException e) {
       throw new DamagedFileException("the hash of the archived orders is unreadable", e);
     }
@@ -194,20 +159,20 @@ public final class OrderTables {
 
   /** All orders of the file, archived or not. */
   static LogPrefix all(Connection connection) throws SQLException {
-    OrderRow last = last(connection);
+    LoggedOrder last = last(connection);
     return last == null ? archived(connection) : LogPrefix.upTo(last);
   }
 
-  static @Nullable OrderRow last(Connection connection) throws SQLException {
-    return one(connection, SELECT + "ORDER BY number DESC LIMIT 1", null);
+  static @Nullable LoggedOrder last(Connection connection) throws SQLException {
+    return ORDERS.find(connection, "ORDER BY number DESC LIMIT 1");
   }
 
-  static @Nullable OrderRow byNumber(Connection connection, long number) throws SQLException {
-    return one(connection, SELECT + "WHERE number = ?", number);
+  static @Nullable LoggedOrder byNumber(Connection connection, long number) throws SQLException {
+    return ORDERS.find(connection, "WHERE number = ?", number);
   }
 
-  static @Nullable OrderRow byOrderId(Connection connection, UUID orderId) throws SQLException {
-    return one(connection, SELECT + "WHERE order_id = ?", orderId);
+  static @Nullable LoggedOrder byOrderId(Connection connection, UUID orderId) throws SQLException {
+    return ORDERS.find(connection, "WHERE order_id = ?", orderId);
   }
 
   /** Returns those of the given holds to which an order refers. Reads all rows. */
@@ -239,46 +204,16 @@ public final class OrderTables {
     return named;
   }
 
-  private static @Nullable OrderRow one(
-      Connection connection, String sql, @Nullable Object parameter) throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(sql)) {
-      if (parameter != null) {
-        select.setObject(1, parameter);
-      }
-      try (ResultSet rows = select.executeQuery()) {
-        return rows.next() ? OrderRow.read(rows) : null;
-      }
-    }
-  }
-
   /** The first {@code limit} rows after an order number, in ascending order. */
-  static List<OrderRow> after(Connection connection, long number, int limit) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(SELECT + "WHERE number > ? ORDER BY number LIMIT ?")) {
-      select.setLong(1, number);
-      select.setInt(2, limit);
-      return rows(select);
-    }
+  static List<LoggedOrder> after(Connection connection, long number, int limit)
+      throws SQLException {
+    return ORDERS.select(connection, "WHERE number > ? ORDER BY number LIMIT ?", number, limit);
   }
 
   /**
    * The rows that H2 finds for these ids through the index of order ids. The rows are not sorted.
    */
-  static List<OrderRow> byOrderIds(Connection connection, UUID[] orderIds) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(SELECT + "WHERE order_id = ANY(?)")) {
-      select.setObject(1, orderIds);
-      return rows(select);
-    }
-  }
-
-  private static List<OrderRow> rows(PreparedStatement select) throws SQLException {
-    List<OrderRow> found = new ArrayList<>();
-    try (ResultSet rows = select.executeQuery()) {
-      while (rows.next()) {
-        found.add(OrderRow.read(rows));
-      }
-    }
-    return found;
+  static List<LoggedOrder> byOrderIds(Connection connection, UUID[] orderIds) throws SQLException {
+    return ORDERS.select(connection, "WHERE order_id = ANY(?)", (Object) orderIds);
   }
 }

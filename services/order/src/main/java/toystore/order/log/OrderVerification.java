@@ -5,15 +5,17 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
-import toystore.db.storage.RunningHash;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * Checks the rows of the order log against their running hash: the newest rows at each start, and
@@ -114,7 +116,7 @@ public final class OrderVerification {
       select.setInt(1, id);
       try (ResultSet rows = select.executeQuery()) {
         return rows.next()
-            ? new LogPrefix(rows.getLong(1), new OrderRow.Hash(rows.getBytes(2)))
+            ? new LogPrefix(rows.getLong(1), RunningHash.hex(rows.getBytes(2)))
             : LogPrefix.EMPTY;
       }
     }
@@ -126,7 +128,7 @@ public final class OrderVerification {
         transaction.prepareStatement("MERGE INTO verified KEY(id) VALUES (?, ?, ?)")) {
       merge.setInt(1, id);
       merge.setLong(2, verified.orders());
-      merge.setBytes(3, verified.hash().bytes());
+      merge.setBytes(3, HexFormat.of().parseHex(verified.hash()));
       merge.executeUpdate();
       return verified;
     }
@@ -147,7 +149,7 @@ public final class OrderVerification {
     if (end - verified.orders() <= maxRows) {
       return verified;
     }
-    OrderRow before = OrderTables.byNumber(connection, end - maxRows - 1);
+    LoggedOrder before = OrderTables.byNumber(connection, end - maxRows - 1);
     if (before == null) {
       throw new DamagedFileException("order " + (end - maxRows - 1) + " is missing");
     }
@@ -166,12 +168,12 @@ public final class OrderVerification {
     RunningHash hasher = new RunningHash();
     LogPrefix reached = from;
     while (reached.orders() - from.orders() < maxRows) {
-      List<OrderRow> rows =
+      List<LoggedOrder> rows =
           OrderTables.after(connection, reached.orders() - 1, Math.min(PAGE_ROWS, maxRows));
       if (rows.isEmpty()) {
         return reached;
       }
-      for (OrderRow row : rows) {
+      for (LoggedOrder row : rows) {
         verifyRow(hasher, reached, row);
         reached = LogPrefix.upTo(row);
       }
@@ -182,7 +184,7 @@ public final class OrderVerification {
     return reached;
   }
 
-  private static void verifyRow(RunningHash hasher, LogPrefix before, OrderRow row) {
+  private static void verifyRow(RunningHash hasher, LogPrefix before, LoggedOrder row) {
     if (row.number() != before.orders()) {
       throw new DamagedFileException(
           "order " + before.orders() + " is missing; the next is " + row.number());
@@ -200,10 +202,11 @@ public final class OrderVerification {
    *
    * @param rows at most 65,536, the maximum length of an array in H2
    */
-  private static void verifyIndex(Connection connection, List<OrderRow> rows) throws SQLException {
-    UUID[] ids = rows.stream().map(OrderRow::orderId).toArray(UUID[]::new);
-    Set<OrderRow> found = new HashSet<>(OrderTables.byOrderIds(connection, ids));
-    for (OrderRow row : rows) {
+  private static void verifyIndex(Connection connection, List<LoggedOrder> rows)
+      throws SQLException {
+    UUID[] ids = rows.stream().map(LoggedOrder::orderId).toArray(UUID[]::new);
+    Set<LoggedOrder> found = new HashSet<>(OrderTables.byOrderIds(connection, ids));
+    for (LoggedOrder row : rows) {
       if (!found.contains(row)) {
         throw new DamagedFileException(
             "the index of order ids lacks order " + row.number() + ": the file is damaged");

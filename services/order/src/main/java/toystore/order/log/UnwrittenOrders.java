@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * The orders that were applied but are not in H2 yet. Readers look here first and in H2 second. A
@@ -16,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread adds rows, one thread removes them, and any number of threads read them.
  */
 final class UnwrittenOrders {
-  private final ConcurrentHashMap<Long, OrderRow> byNumber = new ConcurrentHashMap<>();
-  private final ConcurrentHashMap<UUID, OrderRow> byOrderId = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<Long, LoggedOrder> byNumber = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<UUID, LoggedOrder> byOrderId = new ConcurrentHashMap<>();
 
   /** The number of each row is at least {@code first} and less than {@code end}. */
   private volatile long first;
 
   private volatile long end;
 
-  void add(OrderRow row) {
+  void add(LoggedOrder row) {
     if (byNumber.isEmpty()) {
       first = row.number();
     }
@@ -33,18 +34,18 @@ final class UnwrittenOrders {
     end = row.number() + 1;
   }
 
-  @Nullable OrderRow byNumber(long number) {
+  @Nullable LoggedOrder byNumber(long number) {
     return byNumber.get(number);
   }
 
-  @Nullable OrderRow byOrderId(UUID orderId) {
+  @Nullable LoggedOrder byOrderId(UUID orderId) {
     return byOrderId.get(orderId);
   }
 
   /** Returns those of the given holds to which an unwritten order refers. Reads all rows. */
   Set<UUID> withOrder(Set<UUID> holds) {
     return byNumber.values().stream()
-        .map(OrderRow::holdId)
+        .map(LoggedOrder::holdId)
         .filter(holds::contains)
         .collect(Collectors.toCollection(HashSet::new));
   }
@@ -53,11 +54,11 @@ final class UnwrittenOrders {
    * Returns the unwritten orders with numbers above {@code number}, in ascending order. Numbers can
    * be missing, because orders that were fetched from another member are written directly to H2.
    */
-  List<OrderRow> after(long number) {
-    List<OrderRow> rows = new ArrayList<>();
+  List<LoggedOrder> after(long number) {
+    List<LoggedOrder> rows = new ArrayList<>();
     long last = end;
     for (long next = Math.max(number + 1, first); next < last; next++) {
-      OrderRow row = byNumber.get(next);
+      LoggedOrder row = byNumber.get(next);
       if (row != null) {
         rows.add(row);
       }
@@ -68,7 +69,7 @@ final class UnwrittenOrders {
   /** Removes the rows of all entries up to this log index, because H2 has committed these rows. */
   void persisted(long logIndex) {
     for (long next = first; next < end; next++) {
-      OrderRow row = byNumber.get(next);
+      LoggedOrder row = byNumber.get(next);
       if (row != null) {
         if (row.logIndex() > logIndex) {
           return;

@@ -25,12 +25,13 @@ import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.order.archive.PlacedOrder;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
 /** Drops archived orders from real files. The test itself is the replicated log. */
@@ -88,7 +89,7 @@ class OrderArchiveTest {
     }
 
     String hash(long number) {
-      return Objects.requireNonNull(log.lookup().byNumber(number)).hash().toString();
+      return Objects.requireNonNull(log.lookup().byNumber(number)).hash();
     }
 
     Object archive(long end) {
@@ -192,7 +193,7 @@ class OrderArchiveTest {
         .isEqualTo(new ArchivedOrders(7, hash, summary.checksum(), Map.of("Tux", 28L)));
     assertThat(restarted.log.archiveSummary()).isEqualTo(summary);
     assertThat(restarted.log.lookup().after(-1, 100))
-        .extracting(OrderRow::number)
+        .extracting(LoggedOrder::number)
         .containsExactly(7L, 8L, 9L, 10L);
     assertThat(restarted.scrub()).isEqualTo(restarted.log.head());
     assertThatThrownBy(() -> restarted.log.lookup().requireKept(6))

@@ -14,13 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
-import toystore.db.storage.RunningHash;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
 
 /** Restores the order log of a replica from a backup. */
 class OrderBackupTest {
@@ -31,14 +32,14 @@ class OrderBackupTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private static List<OrderRow> rows(int count) {
+  private static List<LoggedOrder> rows(int count) {
     RunningHash hasher = new RunningHash();
-    List<OrderRow> rows = new ArrayList<>();
-    OrderRow.Hash hash = OrderRow.Hash.START;
+    List<LoggedOrder> rows = new ArrayList<>();
+    String hash = RunningHash.START;
     for (int number = 0; number < count; number++) {
       OrderLogCommand.Entry entry =
           new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 3, 1599, 2, 1);
-      OrderRow row = OrderRow.next(hasher, number, hash, entry, 1_800_000_000_000L, number / 10);
+      LoggedOrder row = entry.order(hasher, number, hash, 1_800_000_000_000L, number / 10);
       rows.add(row);
       hash = row.hash();
     }
@@ -46,12 +47,12 @@ class OrderBackupTest {
   }
 
   /** Writes a backup of these rows, whose manifest states this number of orders. */
-  private void writeBackup(List<OrderRow> rows, long count, String hash) throws IOException {
+  private void writeBackup(List<LoggedOrder> rows, long count, String hash) throws IOException {
     List<BackupManifest.OrderFile> files = new ArrayList<>();
     if (!rows.isEmpty()) {
       try (OrderFileWriter file = new OrderFileWriter(directory, 0)) {
-        for (OrderRow row : rows) {
-          file.write(row.logged());
+        for (LoggedOrder row : rows) {
+          file.write(row);
         }
         files.add(file.finish());
       }
@@ -91,8 +92,8 @@ class OrderBackupTest {
   @Test
   @DisplayName("A restored replica has the same rows, and continues their numbers")
   void restoresEqualRows() throws IOException {
-    List<OrderRow> rows = rows(ORDERS);
-    writeBackup(rows, ORDERS, rows.getLast().hash().toString());
+    List<LoggedOrder> rows = rows(ORDERS);
+    writeBackup(rows, ORDERS, rows.getLast().hash());
 
     restore(
         log -> {
@@ -116,14 +117,14 @@ class OrderBackupTest {
   @Test
   @DisplayName("A backup with a changed, a missing or an additional order is refused")
   void refusesAnotherHistory() throws IOException {
-    List<OrderRow> rows = rows(20);
-    String hash = rows.getLast().hash().toString();
+    List<LoggedOrder> rows = rows(20);
+    String hash = rows.getLast().hash();
 
-    List<OrderRow> changed = new ArrayList<>(rows);
-    OrderRow before = rows.get(7);
+    List<LoggedOrder> changed = new ArrayList<>(rows);
+    LoggedOrder before = rows.get(7);
     changed.set(
         7,
-        new OrderRow(
+        new LoggedOrder(
             7,
             before.orderId(),
             before.holdId(),

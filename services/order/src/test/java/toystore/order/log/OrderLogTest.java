@@ -36,7 +36,6 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.Migrations;
-import toystore.db.storage.RunningHash;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
@@ -46,7 +45,9 @@ import toystore.order.log.OrderLogCommand.Numbered;
 import toystore.order.log.OrderLogCommand.Outcome;
 import toystore.order.log.OrderLogCommand.Voided;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.LoggedOrder;
 
 class OrderLogTest {
   private static final long NOW = 1_800_000_000_000L;
@@ -206,7 +207,7 @@ class OrderLogTest {
 
     assertThat(orders().placeOne(fresh())).isEqualTo(new Numbered(3));
     assertThat(orders().log.lookup().after(-1, 100))
-        .extracting(OrderRow::number)
+        .extracting(LoggedOrder::number)
         .containsExactly(0L, 1L, 2L, 3L);
   }
 
@@ -232,7 +233,7 @@ class OrderLogTest {
     if (written) {
       reopen();
     }
-    OrderRow row = Objects.requireNonNull(orders().log.lookup().byNumber(0));
+    LoggedOrder row = Objects.requireNonNull(orders().log.lookup().byNumber(0));
 
     assertThat(orders().placeOne(entry)).isEqualTo(new Duplicate(row));
     assertThat(orders().placeOne(entry(entry.orderId(), Uuids.fresh())))
@@ -357,7 +358,7 @@ class OrderLogTest {
         Database.open(directory.resolve("old"), before, new Database.Sizes(1024, 1), failure -> {});
     Entry entry = fresh();
     orders().placeOne(entry);
-    OrderRow row = Objects.requireNonNull(orders().log.lookup().byNumber(0));
+    LoggedOrder row = Objects.requireNonNull(orders().log.lookup().byNumber(0));
     old.write(
             transaction -> {
               OrderTables.write(transaction, List.of(new OrderRowChange.Placed(row)));
@@ -553,15 +554,15 @@ class OrderLogTest {
             new Entry(base.orderId(), base.holdId(), "Tux", 10, 1600, 2, NOW),
             new Entry(base.orderId(), base.holdId(), "Tux", 10, 1599, 3, NOW));
     RunningHash hasher = new RunningHash();
-    List<OrderRow.Hash> hashes =
+    List<String> hashes =
         new ArrayList<>(
             variants.stream()
-                .map(e -> OrderRow.next(hasher, 0, OrderRow.Hash.START, e, NOW, 0).hash())
+                .map(e -> e.order(hasher, 0, RunningHash.START, NOW, 0).hash())
                 .toList());
-    hashes.add(OrderRow.next(hasher, 1, OrderRow.Hash.START, base, NOW, 0).hash());
-    hashes.add(OrderRow.next(hasher, 0, OrderRow.Hash.START, base, NOW + 1, 0).hash());
-    hashes.add(OrderRow.next(hasher, 0, OrderRow.Hash.START, base, NOW, 1).hash());
-    hashes.add(OrderRow.next(hasher, 0, hashes.getFirst(), base, NOW, 0).hash());
+    hashes.add(base.order(hasher, 1, RunningHash.START, NOW, 0).hash());
+    hashes.add(base.order(hasher, 0, RunningHash.START, NOW + 1, 0).hash());
+    hashes.add(base.order(hasher, 0, RunningHash.START, NOW, 1).hash());
+    hashes.add(base.order(hasher, 0, hashes.getFirst(), NOW, 0).hash());
 
     assertThat(hashes).doesNotHaveDuplicates();
   }
@@ -965,13 +966,13 @@ class OrderLogTest {
       }
       long from = random.nextLong(orders) - 1;
       int limit = 1 + random.nextInt(200);
-      List<OrderRow> rows = log.lookup().after(from, limit);
+      List<LoggedOrder> rows = log.lookup().after(from, limit);
       assertThat((long) rows.size()).isGreaterThanOrEqualTo(Math.min(limit, orders - from - 1));
       for (int i = 0; i < rows.size(); i++) {
         assertThat(rows.get(i).number()).isEqualTo(from + 1 + i);
       }
       long number = random.nextLong(orders);
-      OrderRow row = log.lookup().byNumber(number);
+      LoggedOrder row = log.lookup().byNumber(number);
       assertThat(row).as("order %d of %d", number, orders).isNotNull();
       UUID id = Objects.requireNonNull(row).orderId();
       assertThat(log.lookup().byOrderId(id)).isEqualTo(row);

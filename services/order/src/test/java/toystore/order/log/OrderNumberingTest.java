@@ -8,15 +8,17 @@ import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.Hold;
+import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.PurchaseRequest;
 
 class OrderNumberingTest {
   private static final UUID ORDER = Uuids.fresh();
   private static final UUID HOLD = Uuids.fresh();
-  private static final OrderRow ROW =
-      new OrderRow(4, ORDER, HOLD, "Tux", 10, 1599, 17, 0, 9, OrderRow.Hash.START);
+  private static final LoggedOrder ROW =
+      new LoggedOrder(4, ORDER, HOLD, "Tux", 10, 1599, 17, 0, 9, RunningHash.START);
 
   @Test
   @DisplayName("A repeated purchase gets the number and product version of its order")
@@ -29,13 +31,13 @@ class OrderNumberingTest {
   @DisplayName(
       "A repeated purchase finds its order even if an older version did not normalize the name")
   void replaysAPurchaseWithAnOldName() {
-    OrderRow old =
-        new OrderRow(4, ORDER, HOLD, "Ba\u0308r ", 10, 1599, 17, 0, 9, OrderRow.Hash.START);
+    LoggedOrder old =
+        new LoggedOrder(4, ORDER, HOLD, "Ba\u0308r ", 10, 1599, 17, 0, 9, RunningHash.START);
 
     assertThat(OrderNumbering.replay(old, new PurchaseRequest(ORDER, "Bär", 10)))
         .isEqualTo(new PurchaseRequest.Placed(4, 17, true));
     assertThat(old.sale().name()).as("for the catalog").isEqualTo("Bär");
-    assertThat(old.logged().name()).as("under the hash").isEqualTo("Ba\u0308r ");
+    assertThat(old.name()).as("under the hash").isEqualTo("Ba\u0308r ");
   }
 
   @Test

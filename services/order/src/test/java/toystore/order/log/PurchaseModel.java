@@ -13,6 +13,8 @@ import toystore.order.log.OrderLogCommand.Voided;
 import toystore.order.log.OrderNumbering.Append;
 import toystore.order.log.OrderNumbering.Refuse;
 import toystore.order.log.OrderNumbering.Repeat;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
 import toystore.tests.models.ModelCatalog;
 import toystore.tests.models.ModelState;
 
@@ -56,7 +58,7 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
   private static final int MAX_HOLDS = 6;
   private static final UUID ORDER = new UUID(0x7000, 0);
   private static final UUID[] HOLD_IDS = new UUID[MAX_HOLDS];
-  private static final OrderRow[] ROWS = new OrderRow[MAX_HOLDS];
+  private static final LoggedOrder[] ROWS = new LoggedOrder[MAX_HOLDS];
 
   /**
    * Two possible entries for each hold: the first for a hold that the leader requested before the
@@ -72,7 +74,7 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
       HOLD_IDS[h] = new UUID(0x7000, h + 1);
       ENTRIES[h][0] = new Entry(ORDER, HOLD_IDS[h], "Tux", 1, 1599, 1, BEFORE_PRUNE_MS);
       ENTRIES[h][1] = new Entry(ORDER, HOLD_IDS[h], "Tux", 1, 1599, 1, AFTER_PRUNE_MS);
-      ROWS[h] = new OrderRow(0, ORDER, HOLD_IDS[h], "Tux", 1, 1599, 1, 0, 0, OrderRow.Hash.START);
+      ROWS[h] = new LoggedOrder(0, ORDER, HOLD_IDS[h], "Tux", 1, 1599, 1, 0, 0, RunningHash.START);
     }
   }
 
@@ -342,7 +344,7 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
   }
 
   @Override
-  public @Nullable OrderRow byOrderId(UUID orderId) {
+  public @Nullable LoggedOrder byOrderId(UUID orderId) {
     return named == 0 || setup.fault() == Fault.NO_DEDUPLICATION
         ? null
         : ROWS[Integer.numberOfTrailingZeros(named)];

@@ -1,14 +1,10 @@
 package toystore.protocol.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 
 /**
@@ -16,9 +12,7 @@ import toystore.protocol.message.LoggedOrder;
  * describes it, and adds up their quantities. Not thread-safe.
  */
 public final class OrderChain {
-  private static final int HASH_BYTES = 16;
-
-  private final MessageDigest digest = BackupFiles.sha256();
+  private final RunningHash hasher = new RunningHash();
   private final Map<String, Long> quantities = new HashMap<>();
   private long next;
   private String hash;
@@ -53,21 +47,7 @@ public final class OrderChain {
 
   /** The running hash that an order must have if it is the next one. */
   public String hashOf(LoggedOrder order) {
-    digest.update(HexFormat.of().parseHex(hash));
-    digest.update(
-        ByteBuffer.allocate(9 * Long.BYTES + Integer.BYTES)
-            .putLong(order.number())
-            .putLong(order.orderId().getMostSignificantBits())
-            .putLong(order.orderId().getLeastSignificantBits())
-            .putLong(order.holdId().getMostSignificantBits())
-            .putLong(order.holdId().getLeastSignificantBits())
-            .putLong(order.unitPriceCents())
-            .putLong(order.productVersion())
-            .putLong(order.placedAtMs())
-            .putLong(order.logIndex())
-            .putInt(order.quantity())
-            .flip());
-    return HexFormat.of().formatHex(digest.digest(order.name().getBytes(UTF_8)), 0, HASH_BYTES);
+    return order.hashAfter(hasher, hash);
   }
 
   /** The number that the next order must have. */

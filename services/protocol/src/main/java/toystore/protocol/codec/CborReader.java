@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads CBOR values one after the other. This class also accepts arrays of indefinite length, which
@@ -56,7 +55,7 @@ public final class CborReader {
       throw failure("an array of " + elements);
     }
     T value = decoder.read(this);
-    if (size < 0 && !isEnd()) {
+    if (size < 0 && !skipByte(BREAK)) {
       throw failure("the end of an array");
     }
     return value;
@@ -66,7 +65,7 @@ public final class CborReader {
    * Reads the head of an array. Returns the number of elements, or -1 if the array has an
    * indefinite length.
    */
-  private int size() throws IOException {
+  int size() throws IOException {
     int head = next();
     if (head == ((ARRAY << 5) | INDEFINITE)) {
       return -1;
@@ -115,13 +114,44 @@ public final class CborReader {
     return new UUID(unsigned(Long.BYTES), unsigned(Long.BYTES));
   }
 
-  /** Reads an id or null. */
-  public @Nullable UUID idOrNull() throws IOException {
-    if (at < bytes.length && (bytes[at] & 0xff) == NULL) {
-      at++;
-      return null;
+  /** Reads a record that is encoded as {@link CborRecord} describes. */
+  public <T> T record(Class<T> type) throws IOException {
+    return RecordCodec.read(this, type);
+  }
+
+  /** Reads a list of such records. */
+  public <T> List<T> records(Class<T> type) throws IOException {
+    return list(in -> in.record(type));
+  }
+
+  /** Reads the next value only if it is null. */
+  boolean skipNull() {
+    return skipByte(NULL);
+  }
+
+  /** Skips any value that {@link CborWriter} can write. Deep nesting needs no stack. */
+  void skip() throws IOException {
+    for (long left = 1; left > 0; left--) {
+      int head = next();
+      switch (head >> 5) {
+        case UNSIGNED, NEGATIVE -> argument(head);
+        case BYTES, TEXT -> {
+          int size = length(head, head >> 5, "a string");
+          at += size;
+        }
+        case ARRAY -> left += length(head, ARRAY, "an array");
+        default -> {
+          if (head != NULL && head != TRUE && head != FALSE) {
+            throw failure("a value");
+          }
+        }
+      }
     }
-    return id();
+  }
+
+  /** Whether an array of this {@link #size} has a further element after those that were read. */
+  boolean hasElement(int size, int read) {
+    return size < 0 ? !skipByte(BREAK) : read < size;
   }
 
   /** Reads an array of any length, and calls the decoder for each element. */
@@ -130,14 +160,14 @@ public final class CborReader {
     // Each element takes at least one byte, so a valid list has at most as many elements as there
     // are remaining bytes.
     List<T> values = new ArrayList<>(Math.min(Math.max(size, 0), bytes.length - at));
-    while (size < 0 ? !isEnd() : values.size() < size) {
+    while (hasElement(size, values.size())) {
       values.add(decoder.read(this));
     }
     return values;
   }
 
-  private boolean isEnd() {
-    if (at < bytes.length && (bytes[at] & 0xff) == BREAK) {
+  private boolean skipByte(int value) {
+    if (at < bytes.length && (bytes[at] & 0xff) == value) {
       at++;
       return true;
     }

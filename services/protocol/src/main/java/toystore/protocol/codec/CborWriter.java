@@ -15,7 +15,7 @@ import static toystore.protocol.codec.CborFormat.UNSIGNED;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
 
 /** Encodes values as CBOR, in the order in which the caller passes them. */
 public final class CborWriter {
@@ -61,10 +61,7 @@ public final class CborWriter {
     return this;
   }
 
-  public CborWriter id(@Nullable UUID value) {
-    if (value == null) {
-      return put(NULL);
-    }
+  public CborWriter id(UUID value) {
     return head(BYTES, ID_BYTES)
         .put(value.getMostSignificantBits(), Long.BYTES)
         .put(value.getLeastSignificantBits(), Long.BYTES);
@@ -72,20 +69,20 @@ public final class CborWriter {
 
   /** Writes an array of values. */
   public CborWriter list(List<? extends CborValue> values) {
+    return this.<CborValue>list(values, (out, value) -> value.write(out));
+  }
+
+  /** Writes an array, and calls the writer for each element. */
+  public <T> CborWriter list(List<? extends T> values, BiConsumer<CborWriter, T> writer) {
     array(values.size());
-    for (CborValue value : values) {
-      value.write(this);
+    for (T value : values) {
+      writer.accept(this, value);
     }
     return this;
   }
 
-  /** Writes an array of ids. */
-  public CborWriter ids(List<UUID> values) {
-    array(values.size());
-    for (UUID value : values) {
-      id(value);
-    }
-    return this;
+  void nothing() {
+    put(NULL);
   }
 
   private CborWriter head(int major, long value) {

@@ -138,7 +138,7 @@ public final class Json {
   }
 
   /** Lets Jackson reject null in lists, and for parameters that are not {@link Nullable}. */
-  private static final class DeclaredNulls extends JacksonAnnotationIntrospector {
+  public static final class DeclaredNulls extends JacksonAnnotationIntrospector {
     @Override
     public JsonSetter.Value findSetterInfo(Annotated member) {
       if (member instanceof AnnotatedParameter parameter

@@ -1,6 +1,7 @@
 package toystore.protocol.message;
 
 import java.util.Map;
+import toystore.protocol.codec.RunningHash;
 
 /**
  * What an order replica knows about the orders that were archived and dropped, as {@code GET
@@ -15,7 +16,7 @@ import java.util.Map;
  */
 public record ArchivedOrders(long count, String hash, long checksum, Map<String, Long> quantities) {
   /** The state of a replica that has all orders. */
-  public static final ArchivedOrders NONE = new ArchivedOrders(0, "0".repeat(32), 0, Map.of());
+  public static final ArchivedOrders NONE = new ArchivedOrders(0, RunningHash.START, 0, Map.of());
 
   /** The largest number of orders that one request, and so one log entry, may drop. */
   public static final int MAX_DROPPED = 1_000;

@@ -1,10 +1,19 @@
 package toystore.protocol.message;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import toystore.protocol.api.Order;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.codec.RunningHash;
 
 /**
- * A row of the order log with all columns, as {@code GET /log} of an order replica returns it.
+ * A row of the order log, which never changes. Its fields are the columns in H2 and in a backup,
+ * and what a page of missed orders and {@code GET /log} contain.
  *
  * @param placedAtMs the wall clock of the leader that proposed the order, in milliseconds since
  *     1970
@@ -21,7 +30,66 @@ public record LoggedOrder(
     long productVersion,
     long placedAtMs,
     long logIndex,
-    String hash) {
+    String hash)
+    implements PlacedOrder {
+
+  /**
+   * The running hash that this order must have, as {@code README.txt} of a backup describes it. It
+   * covers added fields without a change to this method.
+   *
+   * @param before the running hash of the previous order
+   */
+  public String hashAfter(RunningHash hasher, String before) {
+    byte[] text = name.getBytes(UTF_8);
+    byte[] added = RecordCodec.addedBytes(this);
+    ByteBuffer bytes =
+        ByteBuffer.allocate(9 * Long.BYTES + Integer.BYTES + text.length + added.length)
+            .putLong(number)
+            .putLong(orderId.getMostSignificantBits())
+            .putLong(orderId.getLeastSignificantBits())
+            .putLong(holdId.getMostSignificantBits())
+            .putLong(holdId.getLeastSignificantBits())
+            .putLong(unitPriceCents)
+            .putLong(productVersion)
+            .putLong(placedAtMs)
+            .putLong(logIndex)
+            .putInt(quantity)
+            .put(text)
+            .put(added)
+            .flip();
+    return RunningHash.hex(hasher.next(HexFormat.of().parseHex(before), bytes));
+  }
+
+  @Override
+  public boolean refersTo(UUID hold) {
+    return holdId.equals(hold);
+  }
+
+  @Override
+  public boolean matches(PurchaseRequest purchase) {
+    return purchase().equals(purchase);
+  }
+
+  /** The purchase that placed this order. */
+  public PurchaseRequest purchase() {
+    return new PurchaseRequest(orderId, canonicalName(), quantity);
+  }
+
+  /**
+   * The name that the catalog uses. Orders from older versions can contain names in other forms.
+   */
+  private String canonicalName() {
+    return ProductName.canonical(name);
+  }
+
+  public Order order() {
+    return new Order(number, name, quantity);
+  }
+
+  public OrdersSince.Sale sale() {
+    return new OrdersSince.Sale(
+        number, holdId, canonicalName(), quantity, unitPriceCents, productVersion);
+  }
 
   /**
    * A page of rows, sorted by order number. A page with fewer rows than the requested limit is the

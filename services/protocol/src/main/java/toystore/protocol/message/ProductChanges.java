@@ -1,17 +1,14 @@
 package toystore.protocol.message;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Price;
-import toystore.protocol.codec.CborReader;
-import toystore.protocol.codec.CborValue;
-import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.Coded;
 
 /**
  * Changes of products that a person has requested. The catalog makes either all of them or none. A
@@ -25,7 +22,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
   }
 
   /** What happens to the product. */
-  public enum Action {
+  public enum Action implements Coded {
     /** Adds a product, or sells a retired product again. */
     ADD(0),
     /** Changes the price. Purchases in progress keep the old price. */
@@ -41,14 +38,14 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       this.code = code;
     }
 
-    /** The number of the action in the log and in the H2 file. */
+    @Override
     public int code() {
       return code;
     }
 
     /** The action with this number, or empty if there is none. */
     public static Optional<Action> of(int code) {
-      return Arrays.stream(values()).filter(action -> action.code == code).findFirst();
+      return Coded.of(Action.class, code);
     }
 
     @Override
@@ -64,25 +61,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
    * @param quantity the number of additional units; 0 if the action does not change the stock
    */
   public record Change(Action action, String name, long priceCents, long quantity)
-      implements CborValue {
-    @Override
-    public void write(CborWriter out) {
-      out.array(4).number(action.code()).text(name).number(priceCents).number(quantity);
-    }
-
-    /** Reads the encoding that {@link #write} produces. */
-    public static Change read(CborReader in) throws IOException {
-      return in.array(
-          4,
-          i -> {
-            Optional<Action> action = Action.of(i.intNumber());
-            if (action.isEmpty()) {
-              throw i.failure("an action");
-            }
-            return new Change(action.get(), i.text(), i.number(), i.number());
-          });
-    }
-  }
+      implements CborRecord {}
 
   /** The states of the changed products after the changes. */
   public record Changed(List<State> products) {

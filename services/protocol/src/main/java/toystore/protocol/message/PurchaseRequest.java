@@ -4,23 +4,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborValue;
 import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RecordCodec;
 
 /**
  * A purchase that a front end requests from the order leader. A retry of the request has the same
  * order id, so that the purchase happens at most once.
  */
-public record PurchaseRequest(UUID orderId, String name, int quantity) implements CborValue {
-  @Override
-  public void write(CborWriter out) {
-    out.array(3).id(orderId).text(name).number(quantity);
-  }
-
-  /** Reads the encoding that {@link #write} produces. */
-  public static PurchaseRequest read(CborReader in) throws IOException {
-    return in.array(3, i -> new PurchaseRequest(i.id(), i.text(), i.intNumber()));
-  }
+public record PurchaseRequest(UUID orderId, String name, int quantity) implements CborRecord {
 
   /**
    * One call of a front end to the order leader with several purchases.
@@ -28,19 +22,9 @@ public record PurchaseRequest(UUID orderId, String name, int quantity) implement
    * @param budgetMs how long the front end will wait for the answers, in milliseconds. A time of
    *     day would be useless here, because the clocks of the hosts differ
    */
-  public record Batch(long budgetMs, List<PurchaseRequest> purchases) implements CborValue {
+  public record Batch(long budgetMs, List<PurchaseRequest> purchases) implements CborRecord {
     public Batch {
       purchases = List.copyOf(purchases);
-    }
-
-    @Override
-    public void write(CborWriter out) {
-      out.array(2).number(budgetMs).list(purchases);
-    }
-
-    /** Reads the encoding that {@link #write} produces. */
-    public static Batch read(CborReader in) throws IOException {
-      return in.array(2, i -> new Batch(i.number(), i.list(PurchaseRequest::read)));
     }
   }
 
@@ -52,12 +36,12 @@ public record PurchaseRequest(UUID orderId, String name, int quantity) implement
 
     @Override
     public void write(CborWriter out) {
-      out.list(answers);
+      out.list(answers, RecordCodec::writeTagged);
     }
 
     /** Reads the encoding that {@link #write} produces. */
     public static Answers read(CborReader in) throws IOException {
-      return new Answers(in.list(Answer::read));
+      return new Answers(in.list(i -> RecordCodec.readTagged(i, Answer.class)));
     }
   }
 
@@ -65,34 +49,7 @@ public record PurchaseRequest(UUID orderId, String name, int quantity) implement
    * The outcome of one purchase. The encoding of an outcome begins with a number that identifies
    * its type.
    */
-  public sealed interface Answer extends CborValue {
-    @Override
-    default void write(CborWriter out) {
-      switch (this) {
-        case Placed(long number, long version, boolean replayed) ->
-            out.array(2).number(0).array(3).number(number).number(version).flag(replayed);
-        case OutOfStock(long left) -> out.array(2).number(1).array(1).number(left);
-        case UnknownProduct() -> out.array(2).number(2).array(0);
-        case OrderIdReused(long number) -> out.array(2).number(3).array(1).number(number);
-        case Undecided(String why) -> out.array(2).number(4).array(1).text(why);
-      }
-    }
-
-    /** Reads the encoding that {@link #write} produces. */
-    static Answer read(CborReader in) throws IOException {
-      return in.array(
-          2,
-          i ->
-              switch (i.intNumber()) {
-                case 0 -> i.array(3, f -> new Placed(f.number(), f.number(), f.flag()));
-                case 1 -> i.array(1, f -> new OutOfStock(f.number()));
-                case 2 -> i.array(0, f -> new UnknownProduct());
-                case 3 -> i.array(1, f -> new OrderIdReused(f.number()));
-                case 4 -> i.array(1, f -> new Undecided(f.text()));
-                default -> throw i.failure("the answer to a purchase");
-              });
-    }
-  }
+  public sealed interface Answer extends CborRecord.Lenient {}
 
   /**
    * The order is committed.
@@ -101,6 +58,7 @@ public record PurchaseRequest(UUID orderId, String name, int quantity) implement
    *     order
    * @param replayed whether an earlier request with the same order id placed the order
    */
+  @CborTag(0)
   public record Placed(long number, long productVersion, boolean replayed) implements Answer {}
 
   /**
@@ -108,9 +66,11 @@ public record PurchaseRequest(UUID orderId, String name, int quantity) implement
    *
    * @param left the number of units that were in stock
    */
+  @CborTag(1)
   public record OutOfStock(long left) implements Answer {}
 
   /** The catalog has no such product, so nothing was bought. */
+  @CborTag(2)
   public record UnknownProduct() implements Answer {}
 
   /**
@@ -119,11 +79,13 @@ public record PurchaseRequest(UUID orderId, String name, int quantity) implement
    *
    * @param number the number of the earlier order
    */
+  @CborTag(3)
   public record OrderIdReused(long number) implements Answer {}
 
   /**
    * The leader does not know the outcome: the purchase may or may not be committed. Only a retry
    * with the same order id is safe.
    */
+  @CborTag(4)
   public record Undecided(String why) implements Answer {}
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
-import toystore.db.storage.RunningHash;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.codec.RunningHash;
 import toystore.tests.benchmarks.BenchmarkSettings;
 
 /**
@@ -44,10 +44,10 @@ public class OrderBenchmark extends BenchmarkSettings {
   /** Creates the rows and their running hashes, as each replica does. */
   @Benchmark
   public Object hashBatch() {
-    OrderRow.Hash hash = OrderRow.Hash.START;
+    String hash = RunningHash.START;
     long number = 0;
     for (OrderLogCommand.Entry entry : batch.entries()) {
-      hash = OrderRow.next(hasher, number++, hash, entry, 1, 1).hash();
+      hash = entry.order(hasher, number++, hash, 1, 1).hash();
     }
     return hash;
   }

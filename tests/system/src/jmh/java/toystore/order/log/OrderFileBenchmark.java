@@ -17,8 +17,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import toystore.db.storage.Database;
-import toystore.db.storage.RunningHash;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
 import toystore.tests.benchmarks.BenchmarkSettings;
 
 /**
@@ -35,7 +36,7 @@ public class OrderFileBenchmark extends BenchmarkSettings {
   private final Path directory;
   private final Database database;
   private long orders;
-  private OrderRow.Hash hash = OrderRow.Hash.START;
+  private String hash = RunningHash.START;
   private List<OrderRowChange> changes = List.of();
 
   /** Opens a new H2 file in a temporary directory. */
@@ -60,7 +61,7 @@ public class OrderFileBenchmark extends BenchmarkSettings {
     for (int i = 0; i < ROWS; i++) {
       OrderLogCommand.Entry entry =
           new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1599, orders, 1);
-      OrderRow row = OrderRow.next(hasher, orders++, hash, entry, 1, orders);
+      LoggedOrder row = entry.order(hasher, orders++, hash, 1, orders);
       hash = row.hash();
       changes.add(new OrderRowChange.Placed(row));
     }

@@ -1,4 +1,4 @@
-package toystore.db.storage;
+package toystore.protocol.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

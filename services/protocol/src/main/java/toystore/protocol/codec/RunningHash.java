@@ -1,4 +1,4 @@
-package toystore.db.storage;
+package toystore.protocol.codec;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -17,6 +17,9 @@ import java.util.HexFormat;
 public final class RunningHash {
   /** The length of one hash in bytes, which is enough to detect accidental damage. */
   public static final int BYTES = 16;
+
+  /** The hash of an empty log, in hex. */
+  public static final String START = "00".repeat(BYTES);
 
   private final MessageDigest digest;
 

@@ -1,4 +1,4 @@
-package toystore.order.archive;
+package toystore.protocol.message;
 
 import java.util.UUID;
 
@@ -12,10 +12,6 @@ public interface PlacedOrder {
   /** Whether this order refers to the hold. */
   boolean refersTo(UUID hold);
 
-  /**
-   * Whether this order has the given product and quantity.
-   *
-   * @param wantedName the canonical name of the product
-   */
-  boolean matches(String wantedName, int wantedQuantity);
+  /** Whether a purchase with the id of this order requests the same as the one that placed it. */
+  boolean matches(PurchaseRequest purchase);
 }

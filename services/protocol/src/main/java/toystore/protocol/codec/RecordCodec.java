@@ -1,0 +1,185 @@
+package toystore.protocol.codec;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes records as {@link CborRecord} describes. A field is an int, a long, a boolean, a text, an
+ * id, a {@link Coded} enum, a record, a sealed interface of records, or a list of these. A value of
+ * a sealed interface is an array of its {@link CborTag} and its record. No record may contain its
+ * own type.
+ */
+public final class RecordCodec {
+  /** No UTF-8 text contains this byte, and no CBOR value begins with it. */
+  private static final byte BEFORE_ADDED = (byte) 0xff;
+
+  private static final byte[] NOTHING = {};
+
+  private static final ClassValue<RecordCodec> CODECS =
+      new ClassValue<>() {
+        @Override
+        protected RecordCodec computeValue(Class<?> type) {
+          return new RecordCodec(type);
+        }
+      };
+
+  private static final ClassValue<Map<Integer, Class<?>>> KINDS =
+      new ClassValue<>() {
+        @Override
+        protected Map<Integer, Class<?>> computeValue(Class<?> type) {
+          return Stream.of(type.getPermittedSubclasses())
+              .collect(Collectors.toMap(kind -> (int) tag(kind), kind -> kind));
+        }
+      };
+
+  private record ValueCodec(BiConsumer<CborWriter, Object> writer, CborDecoder<?> reader) {}
+
+  private final Class<?> type;
+  private final RecordShape shape;
+  private final ValueCodec[] codecs;
+
+  private RecordCodec(Class<?> type) {
+    this.type = type;
+    this.shape = RecordShape.of(type);
+    this.codecs =
+        shape.fields().stream().map(field -> codec(field.type())).toArray(ValueCodec[]::new);
+  }
+
+  /** Writes a record without its tag. */
+  public static void write(CborWriter out, Object record) {
+    CODECS.get(record.getClass()).writeFrom(0, out, record);
+  }
+
+  /** Reads what {@link #write} wrote. */
+  public static <T> T read(CborReader in, Class<T> type) throws IOException {
+    return type.cast(CODECS.get(type).readFields(in));
+  }
+
+  /** Writes a value of a sealed interface. */
+  public static void writeTagged(CborWriter out, Object record) {
+    write(out.array(2).number(tag(record.getClass())), record);
+  }
+
+  /** Reads what {@link #writeTagged} wrote. */
+  public static <T> T readTagged(CborReader in, Class<T> sealed) throws IOException {
+    return in.array(
+        2,
+        _ -> {
+          CborDecoder<T> decoder = decoder(sealed, in.intNumber());
+          if (decoder == null) {
+            throw in.failure("a known kind of " + sealed.getSimpleName());
+          }
+          return decoder.read(in);
+        });
+  }
+
+  /** The {@link CborTag} of a record class. */
+  public static byte tag(Class<?> kind) {
+    return requireNonNull(kind.getAnnotation(CborTag.class), () -> kind + " has no @CborTag")
+        .value();
+  }
+
+  /** The decoder for the record of a sealed interface with this tag, or null if none has it. */
+  public static <T> @Nullable CborDecoder<T> decoder(Class<T> sealed, int tag) {
+    Class<?> kind = KINDS.get(sealed).get(tag);
+    return kind == null ? null : in -> sealed.cast(read(in, kind));
+  }
+
+  /**
+   * The bytes with which a hash covers the {@link Added} fields of a record: none if all are null,
+   * otherwise 0xff and an array of these fields up to the last one with a value.
+   */
+  public static byte[] addedBytes(Record record) {
+    RecordCodec codec = CODECS.get(record.getClass());
+    int required = codec.shape.required();
+    return codec.shape.used(record) == required
+        ? NOTHING
+        : CborWriter.bytes(BEFORE_ADDED, out -> codec.writeFrom(required, out, record));
+  }
+
+  private void writeFrom(int first, CborWriter out, Object record) {
+    int end = shape.used(record);
+    out.array(end - first);
+    for (int i = first; i < end; i++) {
+      RecordShape.Field field = shape.fields().get(i);
+      Object value = field.of(record);
+      if (value == null && field.nullable()) {
+        out.nothing();
+      } else {
+        codecs[i].writer().accept(out, requireNonNull(value, field.column()));
+      }
+    }
+  }
+
+  private Object readFields(CborReader in) throws IOException {
+    @Nullable Object[] values = new Object[codecs.length];
+    int size = in.size();
+    int count = 0;
+    for (; in.hasElement(size, count); count++) {
+      if (count < values.length) {
+        boolean absent = shape.fields().get(count).nullable() && in.skipNull();
+        values[count] = absent ? null : codecs[count].reader().read(in);
+      } else if (CborRecord.Lenient.class.isAssignableFrom(type)) {
+        in.skip();
+      } else if (!in.skipNull()) {
+        throw in.failure(
+            "the end of "
+                + type.getSimpleName()
+                + "; only a newer version of the store knows its field "
+                + (count + 1));
+      }
+    }
+    if (count < shape.required()) {
+      throw in.failure(shape.required() + " fields of " + type.getSimpleName());
+    }
+    try {
+      return shape.create(values);
+    } catch (RuntimeException e) {
+      throw (IOException) in.failure("a valid " + type.getSimpleName()).initCause(e);
+    }
+  }
+
+  private static ValueCodec codec(Type type) {
+    return switch (type) {
+      case Class<?> c when c == long.class || c == Long.class ->
+          new ValueCodec((out, value) -> out.number((Long) value), CborReader::number);
+      case Class<?> c when c == int.class || c == Integer.class ->
+          new ValueCodec((out, value) -> out.number((Integer) value), CborReader::intNumber);
+      case Class<?> c when c == boolean.class || c == Boolean.class ->
+          new ValueCodec((out, value) -> out.flag((Boolean) value), CborReader::flag);
+      case Class<?> c when c == String.class ->
+          new ValueCodec((out, value) -> out.text((String) value), CborReader::text);
+      case Class<?> c when c == UUID.class ->
+          new ValueCodec((out, value) -> out.id((UUID) value), CborReader::id);
+      case Class<?> c when Coded.class.isAssignableFrom(c) ->
+          new ValueCodec(
+              (out, value) -> out.number(((Coded) value).code()),
+              in ->
+                  Coded.of(c, in.intNumber())
+                      .orElseThrow(() -> in.failure("a known " + c.getSimpleName())));
+      case Class<?> c when c.isSealed() ->
+          new ValueCodec(RecordCodec::writeTagged, in -> readTagged(in, c));
+      case Class<?> c when c.isRecord() -> {
+        RecordCodec nested = CODECS.get(c);
+        yield new ValueCodec((out, value) -> nested.writeFrom(0, out, value), nested::readFields);
+      }
+      case ParameterizedType list when list.getRawType().equals(List.class) -> {
+        ValueCodec element = codec(list.getActualTypeArguments()[0]);
+        yield new ValueCodec(
+            (out, value) -> out.list((List<?>) value, element.writer()),
+            in -> in.list(element.reader()));
+      }
+      default -> throw new IllegalStateException("a field of " + type + " has no encoding");
+    };
+  }
+}
