@@ -84,7 +84,6 @@ public final class Node {
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(node::stop));
       assembly.assemble(node);
       ProcessMetrics.bindTo(node.metrics);
-      // This line also prompts toyctl to ask a front end whether it is ready.
       LOG.log(
           Level.INFO,
           "{0} started, pid {1}",

@@ -16,7 +16,6 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.GroupMembers;
 import toystore.protocol.message.NodeStatus;
-import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** Finds out which nodes are members of the replicated groups, and what they do. */
@@ -55,8 +54,7 @@ public final class GroupMemberReader {
   /** Reads the members of a group, ordered by id. */
   public List<GroupMember> read(Role role) throws InterruptedException {
     List<Node> nodes = config.nodes(role).reversed();
-    Map<Node, ProbeResult> probes =
-        ParallelTasks.forEach(nodes, node -> client.probe(node, TIMEOUT));
+    Map<Node, ProbeResult> probes = client.probeAll(nodes, TIMEOUT);
     String leader =
         LeaderFinder.claimed(probes.values().stream()).map(NodeStatus::node).orElse(null);
     List<String> voting = voting(nodes, leader);

@@ -18,7 +18,6 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -178,8 +177,7 @@ public final class LeadershipChange {
 
   private Map<Node, ProbeResult> probe(List<Node> members, Deadline deadline)
       throws InterruptedException {
-    return ParallelTasks.forEach(
-        members, node -> client.probe(node, deadline.atMost(PROBE_TIMEOUT)));
+    return client.probeAll(members, deadline.atMost(PROBE_TIMEOUT));
   }
 
   private void accept(Node node, Deadline deadline) throws InterruptedException {

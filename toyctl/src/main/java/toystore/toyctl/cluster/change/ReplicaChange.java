@@ -23,7 +23,6 @@ import toystore.protocol.message.GroupMembers;
 import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.change.GroupMemberReader.GroupMember;
 import toystore.toyctl.cluster.datadir.ClusterFile;
@@ -189,9 +188,7 @@ public final class ReplicaChange {
   }
 
   private List<Node> notReady(List<Node> nodes) throws InterruptedException {
-    return ParallelTasks.forEach(nodes, node -> client.probe(node, PROBE_TIMEOUT))
-        .entrySet()
-        .stream()
+    return client.probeAll(nodes, PROBE_TIMEOUT).entrySet().stream()
         .filter(
             probe ->
                 !(probe.getValue() instanceof ProbeResult.Answered answer)

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,7 +15,6 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
@@ -142,8 +141,7 @@ public final class RollingRestart {
   }
 
   private Map<Node, ProbeResult> notReady(List<Node> nodes) throws InterruptedException {
-    Map<Node, ProbeResult> probes =
-        new HashMap<>(ParallelTasks.forEach(nodes, node -> client.probe(node, PROBE_TIMEOUT)));
+    Map<Node, ProbeResult> probes = new LinkedHashMap<>(client.probeAll(nodes, PROBE_TIMEOUT));
     probes
         .values()
         .removeIf(probe -> probe instanceof ProbeResult.Answered answer && answer.status().ready());

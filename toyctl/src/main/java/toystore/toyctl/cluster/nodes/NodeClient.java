@@ -2,6 +2,8 @@ package toystore.toyctl.cluster.nodes;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import toystore.client.ApiHttpClient;
 import toystore.client.cluster.ProbeResult;
 import toystore.client.cluster.StatusClient;
@@ -11,6 +13,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.toyctl.cluster.ParallelTasks;
 
 /** Sends requests to individual nodes, over the HTTP interface that nodes use internally. */
 public final class NodeClient {
@@ -30,6 +33,12 @@ public final class NodeClient {
    */
   public ProbeResult probe(Node node, Duration limit) throws InterruptedException {
     return statuses.probe(node, limit);
+  }
+
+  /** Requests the status of all nodes at the same time. The results have the order of the nodes. */
+  public Map<Node, ProbeResult> probeAll(List<Node> nodes, Duration limit)
+      throws InterruptedException {
+    return ParallelTasks.forEach(nodes, node -> probe(node, limit));
   }
 
   /**

@@ -10,7 +10,6 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -72,10 +71,7 @@ final class CatchUpWait {
 
   private OptionalLong leaderCommitIndex(Role role, Deadline deadline) throws InterruptedException {
     return LeaderFinder.among(
-            ParallelTasks.forEach(
-                config.nodes(role), node -> client.probe(node, deadline.atMost(PROBE_TIMEOUT)))
-                .values()
-                .stream(),
+            client.probeAll(config.nodes(role), deadline.atMost(PROBE_TIMEOUT)).values().stream(),
             role)
         .map(NodeStatus::commitIndex)
         .map(OptionalLong::of)

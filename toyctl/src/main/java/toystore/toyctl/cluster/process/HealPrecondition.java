@@ -11,7 +11,6 @@ import toystore.client.cluster.ProbeResult;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
@@ -40,7 +39,8 @@ final class HealPrecondition {
         config.nodes(node.role()).reversed().stream().filter(other -> !other.equals(node)).toList();
     List<String> missing = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    ParallelTasks.forEach(others, other -> client.probe(other, deadline.atMost(PROBE_TIMEOUT)))
+    client
+        .probeAll(others, deadline.atMost(PROBE_TIMEOUT))
         .forEach(
             (other, probe) -> {
               if (probe instanceof ProbeResult.Refused) {

@@ -1,7 +1,6 @@
 package toystore.toyctl.cluster.process;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -16,20 +15,6 @@ import toystore.toyctl.cluster.datadir.ExitReason;
  *     processes of the node wrote the bytes before this offset
  */
 public record NodeProcess(Node node, Process process, Path log, long logStart) {
-  private static final Duration LOG_POLL = Duration.ofMillis(15);
-
-  /** The size of the log in bytes, or 0 if there is no log. */
-  long logSize() {
-    return log.toFile().length();
-  }
-
-  /** Waits until the size of the log differs from the given size, or until the deadline. */
-  void awaitLogChange(long size, Deadline deadline) throws InterruptedException {
-    while (logSize() == size && !deadline.passed()) {
-      deadline.pause(LOG_POLL);
-    }
-  }
-
   /** Why the process ended: the reason in its log, or its exit code if the log has no reason. */
   public String reason() {
     String reason = ExitReason.of(log, logStart);

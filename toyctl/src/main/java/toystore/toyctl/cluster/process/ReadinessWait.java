@@ -5,13 +5,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.cluster.ProbeResult;
-import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
@@ -23,10 +20,8 @@ import toystore.toyctl.cluster.nodes.WaitReason;
 
 /** Waits until nodes report that they are ready. */
 final class ReadinessWait {
-  private static final Duration POLL = Duration.ofMillis(30);
-
-  /** The poll interval while nothing suggests that a node has become ready. */
-  private static final Duration SLOW_POLL = Duration.ofMillis(300);
+  /** More frequent polls would take CPU time that the nodes need to start. */
+  private static final Duration POLL = Duration.ofMillis(150);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -53,11 +48,6 @@ final class ReadinessWait {
    * Waits until all nodes are ready. If one of the started processes ends, this method stops all
    * started processes. If the deadline passes, the started processes continue to run.
    *
-   * <p>A front end becomes ready only after the other nodes are ready. Therefore this method polls
-   * the other nodes rarely until all front ends are ready. If this program has started a front end,
-   * it polls this front end whenever its log grows, and otherwise rarely. Frequent polls would take
-   * much of the CPU time that the nodes need to start.
-   *
    * @param started the processes that this program has started; all other nodes were already
    *     running
    * @return the status of each node
@@ -67,16 +57,12 @@ final class ReadinessWait {
       throws InterruptedException {
     Map<Node, NodeProcess> processes =
         started.stream().collect(Collectors.toMap(NodeProcess::node, process -> process));
-    CountDownLatch frontEnds =
-        new CountDownLatch(
-            (int) nodes.stream().filter(node -> node.role() == Role.FRONTEND).count());
     boolean othersMayBeDown = processes.size() < config.nodes().size();
     Map<Node, ProbeResult> last;
     try {
       last =
           ParallelTasks.forEach(
-              nodes,
-              node -> await(node, processes.get(node), othersMayBeDown, frontEnds, deadline));
+              nodes, node -> await(node, processes.get(node), othersMayBeDown, deadline));
     } catch (RuntimeException e) {
       stopper.undo(started, e);
       throw e;
@@ -111,44 +97,26 @@ final class ReadinessWait {
    * Polls a node until the node is ready or the deadline passes.
    *
    * @param othersMayBeDown whether the store has nodes that this program has not started
-   * @param frontEnds the number of front ends that are still polled; this method decrements the
-   *     number when a front end is ready or the deadline has passed
    * @return the result of the last status request
    */
   private ProbeResult await(
-      Node node,
-      @Nullable NodeProcess process,
-      boolean othersMayBeDown,
-      CountDownLatch frontEnds,
-      Deadline deadline)
+      Node node, @Nullable NodeProcess process, boolean othersMayBeDown, Deadline deadline)
       throws InterruptedException {
-    boolean frontEnd = node.role() == Role.FRONTEND;
     ProbeResult last = new ProbeResult.Refused();
     while (true) {
-      long logSize = process == null ? 0 : process.logSize();
       if (NodePorts.listens(config, node, deadline.atMost(PROBE_TIMEOUT))) {
         ProbeResult next = client.probe(node, deadline.atMost(PROBE_TIMEOUT));
         // If the deadline cuts a request short, the result says nothing about the node.
         last = deadline.passed() && next instanceof ProbeResult.Silent ? last : next;
       }
       if (isReady(last, process) || deadline.passed()) {
-        if (frontEnd) {
-          frontEnds.countDown();
-        }
         return last;
       }
       requireAlive(node, process);
       if (othersMayBeDown && last instanceof ProbeResult.Answered answer) {
         monitor.check(node, answer.status());
       }
-      if (frontEnd && process != null) {
-        process.awaitLogChange(logSize, Deadline.in(deadline.atMost(SLOW_POLL)));
-      } else if (frontEnd || frontEnds.getCount() == 0) {
-        deadline.pause(POLL);
-      } else {
-        // This wait is short, so that the next poll soon notices if a process has ended.
-        var _ = frontEnds.await(deadline.atMost(SLOW_POLL).toNanos(), TimeUnit.NANOSECONDS);
-      }
+      deadline.pause(POLL);
     }
   }
 

@@ -13,7 +13,6 @@ import toystore.client.cluster.ProbeResult;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
-import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
@@ -66,7 +65,8 @@ final class WaitMonitor {
       // If a run file describes a live process, the node runs, and no request is needed.
       var _ = runs.process(other.name()).isPresent() ? running.add(other) : unknown.add(other);
     }
-    ParallelTasks.forEach(unknown, other -> client.probe(other, PROBE_TIMEOUT))
+    client
+        .probeAll(unknown, PROBE_TIMEOUT)
         .forEach(
             (other, probe) -> {
               if (probe instanceof ProbeResult.Answered) {

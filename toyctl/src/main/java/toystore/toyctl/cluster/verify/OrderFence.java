@@ -87,9 +87,7 @@ public record OrderFence(Node leader, LoggedOrder.Fence fence) {
   private static ToyctlException noReplicaRuns(StoreConfig config, NodeClient client)
       throws InterruptedException {
     boolean nothingRuns =
-        ParallelTasks.forEach(config.nodes(), node -> client.probe(node, PROBE_TIMEOUT))
-            .values()
-            .stream()
+        client.probeAll(config.nodes(), PROBE_TIMEOUT).values().stream()
             .allMatch(probe -> probe instanceof ProbeResult.Refused);
     return nothingRuns
         ? new ToyctlException(
