@@ -383,6 +383,7 @@ class LauncherTest {
     String toyctl = home.resolve("bin/toyctl").toString();
     Path earlier = Files.createDirectories(home.resolve("toyctl/cli")).resolve("target");
     Files.move(home.resolve("toyctl/target"), earlier);
+    setTimes(home.resolve("db"), Instant.now().plusSeconds(100));
     // Git leaves the build directory of a removed module behind.
     Files.createDirectories(home.resolve("services/removed/target"));
 
