@@ -86,6 +86,9 @@ public record Migrations(Class<?> owner, List<String> scripts, Set<String> defer
               + ", but this program knows only versions up to "
               + scripts.size());
     }
+    if (current > 0) {
+      TableCopies.repair(connection);
+    }
     int ran = 0;
     for (int version = 1; version <= scripts.size(); version++) {
       String script = scripts.get(version - 1);

@@ -1,19 +1,29 @@
 package toystore.db.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.h2.store.fs.FilePath;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.tests.disk.SimulatedDisk;
 
 class MigrationsTest {
   @TempDir Path directory;
@@ -97,6 +107,91 @@ class MigrationsTest {
     try (Database database = open(migrations)) {
       assertThat(strings(database, "SHOW TABLES")).contains("EXTRAS");
       assertThat(database.write(c -> migrations.applyDeferred(c, "extras.sql")).join()).isFalse();
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "A table keeps its rows and constraints if a crash interrupts the addition of a column")
+  void addedColumnSurvivesEachCrash() {
+    SimulatedDisk disk = new SimulatedDisk();
+    onDisk(
+        disk,
+        "old",
+        TestSchemas.ENTRIES,
+        c ->
+            execute(
+                c,
+                "CREATE UNIQUE INDEX by_index ON entries(index);"
+                    + " ALTER TABLE entries ADD CHECK (index > 0);"
+                    + " INSERT INTO entries SELECT x, x FROM SYSTEM_RANGE(1, 300)"));
+    List<Map<String, byte[]>> crashes = new ArrayList<>();
+    disk.beforeEachChange(() -> crashes.add(files(disk)));
+    onDisk(disk, "migrating", TestSchemas.ENTRIES_WITH_NOTE, _ -> true);
+
+    assertThat(crashes).hasSizeGreaterThan(5);
+    assertThat(IntStream.range(0, crashes.size()))
+        .allSatisfy(
+            crash -> {
+              SimulatedDisk left = new SimulatedDisk();
+              for (var file : crashes.get(crash).entrySet()) {
+                Files.write(left.root().resolve(file.getKey()), file.getValue());
+              }
+              onDisk(
+                  left,
+                  "crash" + crash,
+                  TestSchemas.ENTRIES_WITH_NOTE,
+                  c -> {
+                    assertThat(Database.queryNumber(c, "SELECT COUNT(note) FROM entries"))
+                        .isEqualTo(300);
+                    assertThat(
+                            Database.queryNumber(
+                                c,
+                                "SELECT COUNT(*) FROM information_schema.tables WHERE table_name LIKE 'ENTRIES%'"))
+                        .isOne();
+                    for (String row : List.of("1, 999", "999, 1", "999, 0")) {
+                      assertThatThrownBy(
+                              () ->
+                                  execute(
+                                      c, "INSERT INTO entries(number, index) VALUES (" + row + ")"))
+                          .hasMessageContaining("violation");
+                    }
+                    return execute(c, "DROP INDEX by_index");
+                  });
+            });
+  }
+
+  /** What a killed process leaves: all that it has written. */
+  private static Map<String, byte[]> files(SimulatedDisk disk) {
+    Map<String, byte[]> files = new HashMap<>();
+    try (Stream<Path> paths = Files.list(disk.root())) {
+      for (Path path : paths.toList()) {
+        files.put(path.toString(), Files.readAllBytes(path));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return files;
+  }
+
+  private void onDisk(
+      SimulatedDisk disk, String scheme, Migrations migrations, DatabaseWork<Boolean> work) {
+    FilePath root = SimulatedH2Path.register(scheme, disk);
+    H2File file = new H2File(disk.root().resolve("db"), scheme + ":/db", 1_024);
+    try {
+      assertThatCode(
+              () -> {
+                WriterThread writer = WriterThread.open(file, migrations, new FirstFailure(fatal));
+                try {
+                  writer.submit(work).join();
+                } finally {
+                  writer.close();
+                }
+              })
+          .as(scheme)
+          .doesNotThrowAnyException();
+    } finally {
+      FilePath.unregister(root);
     }
   }
 
