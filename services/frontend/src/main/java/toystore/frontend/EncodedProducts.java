@@ -1,9 +1,11 @@
 package toystore.frontend;
 
+import io.helidon.http.Header;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 import toystore.node.http.ApiResponses;
-import toystore.node.http.PreparedResponse;
 import toystore.protocol.api.Product;
 import toystore.protocol.codec.Json;
 
@@ -17,17 +19,21 @@ final class EncodedProducts {
 
   private final AtomicReferenceArray<@Nullable Encoded> slots = new AtomicReferenceArray<>(SLOTS);
 
-  private record Encoded(Product.Versioned state, PreparedResponse response) {}
+  /** The entity tag and the body of a response. Nobody may change the body. */
+  record Encoded(Product.Versioned state, Header tag, byte[] json) {}
 
-  PreparedResponse of(Product.Versioned state) {
+  Encoded of(Product.Versioned state) {
     int slot = Math.floorMod(state.product().name().hashCode(), SLOTS);
     Encoded known = slots.get(slot);
     if (known != null && known.state().equals(state)) {
-      return known.response();
+      return known;
     }
-    PreparedResponse response =
-        new PreparedResponse(state.version(), Json.toJson(new ApiResponses.Data(state.product())));
-    slots.set(slot, new Encoded(state, response));
-    return response;
+    Encoded encoded =
+        new Encoded(
+            state,
+            HeaderValues.createCached(HeaderNames.ETAG, "\"" + state.version() + "\""),
+            Json.toJson(new ApiResponses.Data(state.product())));
+    slots.set(slot, encoded);
+    return encoded;
   }
 }

@@ -15,12 +15,10 @@ import toystore.node.access.Access;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.ContentTag;
 import toystore.node.http.NodeRoutes;
-import toystore.node.http.PreparedResponse;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
-import toystore.protocol.api.Product;
 import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.NodeReply;
 import toystore.tls.PeerRole;
@@ -56,7 +54,6 @@ final class FrontendRoutes {
     return new NodeRoutes()
         .post(Access.BUY, ApiPaths.ORDERS, metrics.measured(purchases))
         .get(Access.READ, ApiPaths.PRODUCTS + "/{name}", this::product)
-        .prepared(ApiPaths.PRODUCTS + "/{name}", this::cachedProduct)
         .get(Access.READ, ApiPaths.ORDERS + "/{number}", this::order)
         .get(Access.READ, ApiPaths.PRODUCTS, this::products)
         .get(Access.READ, ApiPaths.ORDERS, this::orders)
@@ -70,16 +67,12 @@ final class FrontendRoutes {
   private void product(ServerRequest request, ServerResponse response) throws Exception {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
     ProductReader.Found found = products.product(name);
+    EncodedProducts.Encoded encoded = encodedProducts.of(found.product());
+    response.header(encoded.tag());
     if (found.age() != null) {
       response.header(HeaderNames.AGE, Long.toString(found.age().toSeconds()));
     }
-    encodedProducts.of(found.product()).send(request, response);
-  }
-
-  /** The cache contains only valid names in their canonical form, so a hit needs no check. */
-  private @Nullable PreparedResponse cachedProduct(String name) {
-    Product.Versioned product = products.ifCached(name);
-    return product == null ? null : encodedProducts.of(product);
+    ApiResponses.sendEncoded(request, response, encoded.json());
   }
 
   private void products(ServerRequest request, ServerResponse response) throws Exception {

@@ -91,13 +91,6 @@ final class ProductReader {
     return fresh(product, begunNanos);
   }
 
-  /** Returns the published state of a product if the cache can answer, otherwise null. */
-  Product.@Nullable Versioned ifCached(String name) {
-    long begunNanos = ticker.read();
-    Product.Versioned cached = cache == null ? null : cache.getIfHit(name);
-    return cached == null ? null : fresh(cached, begunNanos).product();
-  }
-
   /**
    * Returns the error for a name that no product has, or that a retired product has. Asks the
    * catalog for a similar name.

@@ -1,5 +1,6 @@
 package toystore.frontend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -27,10 +28,13 @@ class EncodedProductsTest {
     // "Aa" and "BB" have the same hash code. A restored catalog can use a version again.
     for (Product.Versioned state :
         List.of(state("Aa", 5, 1), state("Aa", 4, 1), state("Aa", 4, 2), state("BB", 4, 2))) {
-      assertThat(products.of(state).toString())
+      EncodedProducts.Encoded encoded = products.of(state);
+
+      assertThat(encoded.tag().get()).isEqualTo("\"%d\"", state.version());
+      assertThat(new String(encoded.json(), UTF_8))
           .isEqualTo(
-              "\"%d\" {\"data\":{\"name\":\"%s\",\"price\":15.99,\"quantity\":%d}}",
-              state.version(), state.product().name(), state.product().quantity());
+              "{\"data\":{\"name\":\"%s\",\"price\":15.99,\"quantity\":%d}}",
+              state.product().name(), state.product().quantity());
     }
   }
 }

@@ -114,15 +114,6 @@ public class ProductCache {
 
   /** Returns the product if it is cached under a valid lease, otherwise null. */
   public Product.@Nullable Versioned get(String name) {
-    Product.Versioned product = getIfHit(name);
-    if (product == null) {
-      misses.increment();
-    }
-    return product;
-  }
-
-  /** Does the same as {@link #get}, but counts only hits. After a miss, the caller calls get. */
-  public Product.@Nullable Versioned getIfHit(String name) {
     CacheContents current = session;
     Product.Versioned product = current.entries.get(name);
     // This method reads the entry first and the clock second (read step 1). If the lease is valid
@@ -131,6 +122,7 @@ public class ProductCache {
       hits.increment();
       return product;
     }
+    misses.increment();
     return null;
   }
 

@@ -15,14 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.config.SecuritySettings;
 import toystore.node.access.Access;
 import toystore.node.access.AccessControl;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
-import toystore.node.http.request.Shortcut;
 import toystore.node.rpc.MessageDispatcher;
 import toystore.node.rpc.MessageHandler;
 import toystore.protocol.api.ApiException;
@@ -42,16 +39,12 @@ import toystore.tls.PeerRole;
 public final class NodeRoutes {
   private static final HeaderName LEADER = HeaderNames.create(ApiPaths.LEADER);
 
-  /** The prepared responses of a route, by the value of its parameter. */
-  private record Prepared(String path, Function<String, @Nullable PreparedResponse> responses) {}
-
   /** A handler for one path and one HTTP method. */
   private record Endpoint(Access access, Handler handler) {}
 
   private final Map<String, Map<String, Endpoint>> byPath = new LinkedHashMap<>();
   private final MessageDispatcher messages = new MessageDispatcher();
-  private @Nullable Observer observer;
-  private @Nullable Prepared prepared;
+  private Observer observer = (route, handler) -> handler;
 
   /** Observes the requests of all routes, after the client has shown its permission. */
   @FunctionalInterface
@@ -74,48 +67,6 @@ public final class NodeRoutes {
 
   public NodeRoutes get(Access access, String path, Handler handler) {
     return add("GET", path, access, handler);
-  }
-
-  /**
-   * Lets the plain queries of one GET route bypass Helidon (see {@link Shortcut}). The handler of
-   * the route still answers all requests if the listener checks permissions or rates, or if the
-   * routes have an observer.
-   *
-   * @param path the path of the route, which ends with its parameter
-   * @param responses returns the response that the handler would send for a value of the parameter,
-   *     or null to leave the request to the handler; it must not wait
-   * @throws IllegalStateException if another route already has prepared responses
-   */
-  public NodeRoutes prepared(String path, Function<String, @Nullable PreparedResponse> responses) {
-    if (prepared != null) {
-      throw new IllegalStateException("only one route can have prepared responses");
-    }
-    prepared = new Prepared(path, responses);
-    return this;
-  }
-
-  /** Returns a shortcut to the prepared responses, unless it would bypass a check. */
-  Shortcut shortcut(SecuritySettings security, HttpMetrics metrics) {
-    Prepared route = prepared;
-    if (route == null
-        || observer != null
-        || security.encrypted()
-        || security.requestsPerClient() > 0) {
-      return Shortcut.NONE;
-    }
-    RoutePath path = new RoutePath(route.path());
-    HttpMetrics.Route measured = metrics.of("GET", route.path());
-    return (target, client) -> {
-      long begun = System.nanoTime();
-      String parameter = path.plainParameter(target);
-      PreparedResponse response = parameter == null ? null : route.responses().apply(parameter);
-      if (response == null) {
-        return false;
-      }
-      client.writeNow(response.encode());
-      measured.record(200, begun);
-      return true;
-    };
   }
 
   public NodeRoutes post(String path, Handler handler) {
@@ -167,7 +118,7 @@ public final class NodeRoutes {
           endpoints.forEach(
               (method, endpoint) -> {
                 Handler guarded =
-                    control.require(endpoint.access(), observed(path, endpoint.handler()));
+                    control.require(endpoint.access(), observer.observe(path, endpoint.handler()));
                 handlers.put(
                     method, metrics == null ? guarded : metrics.measured(method, path, guarded));
               });
@@ -179,10 +130,6 @@ public final class NodeRoutes {
           throw ApiException.notFound("there is nothing at this path", path, similarPath(path));
         });
     routing.error(Throwable.class, NodeRoutes::answerError);
-  }
-
-  private Handler observed(String path, Handler handler) {
-    return observer == null ? handler : observer.observe(path, handler);
   }
 
   /**

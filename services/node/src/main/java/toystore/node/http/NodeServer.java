@@ -24,7 +24,6 @@ import toystore.node.access.AccessControl;
 import toystore.node.access.ListenerEncryption;
 import toystore.node.failure.StartRefusedException;
 import toystore.node.http.request.CheckedHttpSelector;
-import toystore.node.http.request.Shortcut;
 import toystore.node.limit.ClientConnections;
 import toystore.node.limit.LimitedConnections;
 import toystore.node.rpc.MessageConnectionSelector;
@@ -92,8 +91,6 @@ public final class NodeServer implements AutoCloseable {
     AccessControl access = new AccessControl(security);
     boolean openToClients = node.role() == Role.FRONTEND;
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());
-    HttpMetrics httpMetrics = new HttpMetrics(metrics);
-    Shortcut shortcut = routes.shortcut(security, httpMetrics);
     WebServer server =
         builder(config, node, openToClients)
             .addConnectionSelector(
@@ -102,8 +99,7 @@ public final class NodeServer implements AutoCloseable {
                     new MessageConnectionSelector(
                         new CheckedHttpSelector(
                             new ClientConnections(
-                                openToClients ? security.connectionsPerClient() : 0),
-                            shortcut),
+                                openToClients ? security.connectionsPerClient() : 0)),
                         routes.messages())))
             .backlog(1024)
             .maxTcpConnections(maxConnections + LimitedConnections.MARGIN)
@@ -114,7 +110,7 @@ public final class NodeServer implements AutoCloseable {
                   if (openToClients && security.requestsPerClient() > 0) {
                     routing.addFilter(new RateFilter(security.requestsPerClient()));
                   }
-                  routes.addTo(routing, access, httpMetrics);
+                  routes.addTo(routing, access, new HttpMetrics(metrics));
                 })
             .putSocket(
                 OBSERVE,
@@ -169,8 +165,7 @@ public final class NodeServer implements AutoCloseable {
   /** Serves HTTP at a listener that has few clients. Idle connections make room for new ones. */
   private static LimitedConnections fewConnections() {
     return new LimitedConnections(
-        ConnectionLimit.OF_OBSERVE_LISTENER,
-        new CheckedHttpSelector(new ClientConnections(0), Shortcut.NONE));
+        ConnectionLimit.OF_OBSERVE_LISTENER, new CheckedHttpSelector(new ClientConnections(0)));
   }
 
   /** Begins to build a server with the API listener of a node. */

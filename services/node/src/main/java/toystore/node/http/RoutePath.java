@@ -80,19 +80,6 @@ final class RoutePath implements PathMatcher {
         : PathMatchers.MatchResult.notAccepted();
   }
 
-  /**
-   * Returns the parameter if the target of a request is the path of this route in its simplest
-   * form: nothing is encoded, and nothing follows the parameter. Otherwise returns null.
-   */
-  @Nullable String plainParameter(String target) {
-    if (parameter == null || !suffix.isEmpty() || !target.startsWith(fixed)) {
-      return null;
-    }
-    String value = target.substring(fixed.length());
-    boolean plain = value.indexOf('/') < 0 && value.indexOf('?') < 0 && value.indexOf('%') < 0;
-    return plain && !value.isEmpty() ? value : null;
-  }
-
   /** Whether the first {@code end} characters of a path equal {@link #fixed} after decoding. */
   private boolean isFixed(String raw, int end) {
     if (end == fixed.length() && raw.startsWith(fixed)) {

@@ -3,6 +3,7 @@ package toystore.node.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -37,16 +38,13 @@ class HttpRulesTest {
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final int PORT = CONFIG.httpPort(CONFIG.node("frontend"));
   private static final AtomicInteger PURCHASES = new AtomicInteger();
-  private static final PreparedResponse TOY =
-      new PreparedResponse(7, "{\"data\":{}}".getBytes(UTF_8));
   private static final NodeServer SERVER =
       NodeServer.start(
           CONFIG,
           CONFIG.node("frontend"),
           new NodeRoutes()
               .post("/buy", HttpRulesTest::buy)
-              .get("/toy/{name}", TOY::send)
-              .prepared("/toy/{name}", name -> TOY)
+              .get("/toy/{name}", HttpRulesTest::toy)
               .get("/next", (request, response) -> send(request, response, NEXT_STATUS)),
           new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
           () -> NodeServerTest.status("ready"));
@@ -60,6 +58,11 @@ class HttpRulesTest {
     RequestBody.read(request, 64);
     PURCHASES.incrementAndGet();
     send(request, response, 201);
+  }
+
+  private static void toy(ServerRequest request, ServerResponse response) {
+    response.header(HeaderNames.ETAG, "\"7\"");
+    ApiResponses.sendData(request, response, Map.of());
   }
 
   private static void send(ServerRequest request, ServerResponse response, int status) {

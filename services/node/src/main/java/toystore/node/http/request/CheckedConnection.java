@@ -30,15 +30,12 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
   private final ServerConnection helidon;
 
   CheckedConnection(
-      ConnectionContext context,
-      ServerConnectionSelector helidon,
-      ClientConnections clients,
-      Shortcut shortcut) {
+      ConnectionContext context, ServerConnectionSelector helidon, ClientConnections clients) {
     this.client = context.remotePeer().address();
     this.clients = clients;
     this.wait = new SlowClientTimeout(context);
     ResponseWriter responses = new ResponseWriter(context.dataWriter(), wait);
-    this.requests = new RequestSource(context, responses, wait, shortcut);
+    this.requests = new RequestSource(context, responses, wait);
     this.helidon = helidon.connection(new CheckedConnectionContext(context, requests, responses));
   }
 
@@ -86,9 +83,7 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
   }
 
   /**
-   * Ends the connection after the current request, or at once if the client is too slow. A
-   * connection in the {@link Shortcut} counts as idle and ends at once; its client can safely
-   * repeat the query.
+   * Ends the connection after the current request, or at once if the client is too slow.
    */
   @Override
   public void close(boolean interrupt) {

@@ -16,17 +16,14 @@ import toystore.node.limit.ClientConnections;
  */
 public final class CheckedHttpSelector implements ServerConnectionSelector {
   private final ClientConnections clients;
-  private final Shortcut shortcut;
   private final ServerConnectionSelector helidon =
       Http1ConnectionSelector.builder().config(config()).build();
 
   /**
    * @param clients limits the connections of each client
-   * @param shortcut answers the queries that need not reach Helidon
    */
-  public CheckedHttpSelector(ClientConnections clients, Shortcut shortcut) {
+  public CheckedHttpSelector(ClientConnections clients) {
     this.clients = clients;
-    this.shortcut = shortcut;
   }
 
   /** Switches off the checks that {@link RequestHead} has already made. */
@@ -62,6 +59,6 @@ public final class CheckedHttpSelector implements ServerConnectionSelector {
 
   @Override
   public ServerConnection connection(ConnectionContext context) {
-    return new CheckedConnection(context, helidon, clients, shortcut);
+    return new CheckedConnection(context, helidon, clients);
   }
 }

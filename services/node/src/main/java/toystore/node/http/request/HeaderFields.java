@@ -9,17 +9,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 final class HeaderFields {
   private static final int MAX_DIGITS = 18;
 
-  /** Common fields that have no effect on a successful response of the store. */
-  private static final String[] WITHOUT_EFFECT = {
-    "user-agent", "accept", "accept-encoding", "accept-language"
-  };
-
   private int hosts;
   private long contentLength = -1;
   private boolean transferEncoding;
   private boolean close;
   private boolean keepAlive;
-  private boolean plain = true;
 
   /**
    * Reads one field.
@@ -44,7 +38,6 @@ final class HeaderFields {
     while (begin < end && isBlank(bytes[end - 1])) {
       end--;
     }
-    plain &= hasNoEffect(bytes, from, colon, begin, end);
     // The four names have different lengths, so each field is compared with at most one name.
     switch (colon - from) {
       case 4 -> {
@@ -71,24 +64,6 @@ final class HeaderFields {
         // Other fields do not concern the body or the connection.
       }
     }
-  }
-
-  private static boolean hasNoEffect(byte[] bytes, int from, int colon, int begin, int end) {
-    if (is("host", bytes, from, colon)) {
-      return true;
-    }
-    for (String name : WITHOUT_EFFECT) {
-      if (is(name, bytes, from, colon)) {
-        return true;
-      }
-    }
-    // A connection of HTTP/1.1 stays open anyway.
-    return is("connection", bytes, from, colon)
-        && text(bytes, begin, end).equalsIgnoreCase("keep-alive");
-  }
-
-  private static boolean is(String name, byte[] bytes, int from, int to) {
-    return to - from == name.length() && isNamed(name, bytes, from);
   }
 
   private static boolean isBlank(byte c) {
@@ -180,11 +155,6 @@ final class HeaderFields {
           "a request must not have both Transfer-Encoding and Content-Length");
     }
     return RequestHead.CHUNKED;
-  }
-
-  /** Whether no field has an effect on a successful response. Any unknown field might have one. */
-  boolean arePlain() {
-    return plain;
   }
 
   /** Whether a client of HTTP/1.0 requests that the connection stays open. */

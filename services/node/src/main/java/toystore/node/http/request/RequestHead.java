@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param bodyLength the length of the body in bytes, or {@link #CHUNKED}
  * @param replacement the head that Helidon receives if it does not understand the original head;
  *     otherwise null
- * @param plainQuery the target of the request if it is a plain query (see {@link Shortcut});
- *     otherwise null
  */
-record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable String plainQuery) {
+record RequestHead(long bodyLength, byte @Nullable [] replacement) {
   /** The value of {@link #bodyLength} if the body is sent in chunks. */
   static final long CHUNKED = -1;
 
@@ -63,8 +61,7 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
     }
     long bodyLength = fields.bodyLength(http10);
     if (version.equals(VERSION) && target.equals(sent)) {
-      return new RequestHead(
-          bodyLength, null, method.equals("GET") && fields.arePlain() ? target : null);
+      return new RequestHead(bodyLength, null);
     }
     StringBuilder head = new StringBuilder(length + 32);
     head.append(method).append(' ').append(target).append(' ').append(VERSION).append("\r\n");
@@ -78,7 +75,7 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
     } else {
       head.append(others);
     }
-    return new RequestHead(bodyLength, head.append("\r\n").toString().getBytes(ISO_8859_1), null);
+    return new RequestHead(bodyLength, head.append("\r\n").toString().getBytes(ISO_8859_1));
   }
 
   private static int endOfLine(byte[] bytes, int from) {

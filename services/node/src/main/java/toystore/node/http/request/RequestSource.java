@@ -10,7 +10,6 @@ import io.helidon.http.RequestException;
 import io.helidon.http.Status;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.ConnectionContext;
-import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.node.limit.SlowClientTimeout;
@@ -30,11 +29,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   /** Of this number of consecutive queries, one is not followed by a yield. */
   private static final int YIELD_CYCLE = 8;
 
-  private static final byte[] HEAD = "HEAD ".getBytes(ISO_8859_1);
-
   private final boolean secure;
   private final ResponseWriter responses;
-  private final Shortcut shortcut;
   private final ReceivedBytes received;
   private final HeadScanner scanner = new HeadScanner();
 
@@ -50,16 +46,11 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   /**
    * Creates the source of the requests of one connection.
    *
-   * @param responses receives the responses to malformed heads, and those of the shortcut
+   * @param responses receives the responses to malformed heads
    */
-  RequestSource(
-      ConnectionContext context,
-      ResponseWriter responses,
-      SlowClientTimeout wait,
-      Shortcut shortcut) {
+  RequestSource(ConnectionContext context, ResponseWriter responses, SlowClientTimeout wait) {
     this.secure = context.isSecure();
     this.responses = responses;
-    this.shortcut = shortcut;
     this.received = new ReceivedBytes(context.dataReader(), wait);
   }
 
@@ -103,42 +94,31 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     return take(0);
   }
 
-  /** Answers requests through the shortcut, and returns the first head that Helidon must handle. */
   private byte @Nullable [] nextHead() {
+    yieldAfterQuery();
+    received.beginRequest();
     try {
-      while (true) {
-        yieldAfterQuery();
-        received.beginRequest();
-        int length = headLength();
-        if (length == 0) {
-          return null;
-        }
-        RequestHead head = RequestHead.parse(received.array(), received.from(), length, secure);
-        responses.beginResponse(isHeadRequest());
-        queries = head.bodyLength() == 0 ? queries + 1 : 0;
-        if (head.plainQuery() == null || !shortcut.answer(head.plainQuery(), responses)) {
-          return passOn(head, length);
-        }
-        received.skip(length);
+      int length = headLength();
+      if (length == 0) {
+        return null;
       }
+      RequestHead head = RequestHead.parse(received.array(), received.from(), length, secure);
+      responses.beginResponse(isHeadRequest());
+      queries = head.bodyLength() == 0 ? queries + 1 : 0;
+      if (head.bodyLength() == RequestHead.CHUNKED) {
+        chunks = new ChunkedBody(received);
+      } else {
+        leftOfBody = head.bodyLength();
+      }
+      if (head.replacement() == null) {
+        return take(length);
+      }
+      received.skip(length);
+      return head.replacement();
     } catch (InvalidRequestException e) {
       refuse(e);
       throw new CloseConnectionException("malformed request: " + e.reason());
     }
-  }
-
-  /** Removes a head of this length from the buffer, and returns the bytes for Helidon. */
-  private byte[] passOn(RequestHead head, int length) {
-    if (head.bodyLength() == RequestHead.CHUNKED) {
-      chunks = new ChunkedBody(received);
-    } else {
-      leftOfBody = head.bodyLength();
-    }
-    if (head.replacement() == null) {
-      return take(length);
-    }
-    received.skip(length);
-    return head.replacement();
   }
 
   /**
@@ -218,8 +198,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
 
   private boolean isHeadRequest() {
     int from = received.from();
-    return received.length() > HEAD.length
-        && Arrays.equals(received.array(), from, from + HEAD.length, HEAD, 0, HEAD.length);
+    return received.length() > 5
+        && new String(received.array(), from, 5, ISO_8859_1).equals("HEAD ");
   }
 
   /**
