@@ -46,7 +46,7 @@ final class CatalogReader implements AutoCloseable {
   CatalogReader(LeaderClient catalog, StoreConfig config, MeterRegistry metrics) {
     this.catalog = catalog;
     this.timeout = config.http().requestDeadline();
-    this.batchSizes = new BatchSizes(metrics, "product_reads");
+    this.batchSizes = new BatchSizes(metrics, "product_reads", "product_reads");
     int maxBatch = config.batch().maxSize();
     int maxQueued = config.batch().maxQueued();
     this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, LANES, new ProductBatches());

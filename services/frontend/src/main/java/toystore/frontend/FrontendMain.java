@@ -11,7 +11,6 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.frontend.stream.EventStreams;
 import toystore.node.Node;
-import toystore.node.access.Access;
 import toystore.node.http.ConnectionLimit;
 import toystore.node.http.NodeRoutes;
 import toystore.node.limit.HeapGrowthLimit;
@@ -19,7 +18,6 @@ import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.node.rpc.SocketNodeCaller;
-import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 
@@ -67,24 +65,17 @@ public final class FrontendMain {
         "toystore.streams.open",
         "Live streams with a reader.",
         streams::openStreams);
-    FrontendRoutes routes =
-        new FrontendRoutes(
-            products,
-            new PurchaseRoute(purchases, products, config.http().maxBodyBytes()),
-            orderReader,
-            cache,
-            requests);
-    ProductChangesRoute changes = new ProductChangesRoute(catalog, config.http());
+    streams.start();
     NodeRoutes all =
-        new PageRoutes()
-            .addTo(streams.addTo(routes.routes()))
-            .post(ApiPaths.PRODUCT_CHANGES, changes::change)
-            .get(ApiPaths.PRODUCT_CHANGES, changes::list)
-            .get(
-                Access.READ,
-                OrderOriginRoute.PATH,
-                new OrderOriginRoute(orders, config.http().requestDeadline()))
-            .get(Access.READ, OpenApiRoute.PATH, new OpenApiRoute());
+        new FrontendRoutes(
+                requests.measured(
+                    new PurchaseRoute(purchases, products, config.http().maxBodyBytes())),
+                new QueryRoutes(products, orderReader),
+                new OrderOriginRoute(orders, config.http().requestDeadline()),
+                new ProductChangesRoute(catalog, config.http()),
+                streams,
+                cache)
+            .routes(new ReadMetrics(node.metrics()));
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
     }

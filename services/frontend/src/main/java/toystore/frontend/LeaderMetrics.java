@@ -2,13 +2,13 @@ package toystore.frontend;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Supplier;
 import toystore.config.StoreConfig;
-import toystore.node.metrics.DurationHistogram;
-import toystore.node.metrics.DurationMetric;
 import toystore.node.metrics.Meters;
+import toystore.node.metrics.TimerBuckets;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 
@@ -21,7 +21,7 @@ final class LeaderMetrics implements LeaderObserver {
 
   private final Supplier<StoreConfig> settings;
   private final Counter changes;
-  private final DurationHistogram failoverGap;
+  private final Timer failoverGap;
 
   /** Whether this front end has ever known a leader. */
   private boolean knownBefore;
@@ -40,11 +40,10 @@ final class LeaderMetrics implements LeaderObserver {
             "toystore.leader.changes",
             "How often the front end has learned of another order leader.");
     this.failoverGap =
-        DurationMetric.single(
+        TimerBuckets.REQUEST.timer(
             metrics,
-            "toystore_failover_gap_seconds",
-            "Time that the first purchase after a leader change waited for the new leader.",
-            DurationMetric.Range.REQUEST);
+            "toystore.failover.gap.seconds",
+            "Time that the first purchase after a leader change waited for the new leader.");
   }
 
   /** Shows the leader that this client knows now. */
@@ -71,7 +70,7 @@ final class LeaderMetrics implements LeaderObserver {
   @Override
   public void leaderReached(String leader, Duration waited) {
     if (reachedBefore) {
-      failoverGap.record(waited.toNanos());
+      failoverGap.record(waited);
     }
     reachedBefore = true;
     // The JDK would load locale data to format a number, which would delay this purchase.

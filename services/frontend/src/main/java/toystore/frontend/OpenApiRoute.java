@@ -23,8 +23,6 @@ import toystore.protocol.codec.Json;
  * reads the file, so a front end whose description nobody reads does not pay for it.
  */
 final class OpenApiRoute implements Handler {
-  static final String PATH = "/openapi";
-
   private static final Header YAML =
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/yaml");
   private static final Header BY_ACCEPT = HeaderValues.createCached(HeaderNames.VARY, "Accept");

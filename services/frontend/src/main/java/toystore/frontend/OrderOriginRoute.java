@@ -18,8 +18,6 @@ import toystore.protocol.message.OrderHistory;
 
 /** Answers which replica placed an order, and where the order is in the Raft log. */
 final class OrderOriginRoute implements Handler {
-  static final String PATH = ApiPaths.ORDERS + "/{number}/origin";
-
   private final LeaderClient orders;
   private final Duration timeout;
 

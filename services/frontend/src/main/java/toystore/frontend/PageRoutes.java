@@ -7,9 +7,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.ArrayList;
 import java.util.List;
-import toystore.node.access.Access;
 import toystore.node.http.ApiResponses;
-import toystore.node.http.NodeRoutes;
 import toystore.page.PageFiles;
 import toystore.protocol.api.ApiException;
 
@@ -17,18 +15,11 @@ import toystore.protocol.api.ApiException;
 final class PageRoutes {
   private final PageFiles files = new PageFiles();
 
-  NodeRoutes addTo(NodeRoutes routes) {
-    return routes
-        .get(Access.READ, PageFiles.STORE, this::store)
-        .get(Access.READ, PageFiles.CONSOLE, this::file)
-        .get(Access.READ, PageFiles.FOLDER + "*", this::file);
-  }
-
   /**
    * Only clients that ask for HTML by name get the store's page. For clients of the API, the path
    * {@code /} does not exist, even if they accept any type.
    */
-  private void store(ServerRequest request, ServerResponse response) {
+  void store(ServerRequest request, ServerResponse response) {
     response.header(HeaderNames.VARY, "Accept");
     if (!request.headers().value(HeaderNames.ACCEPT).orElse("").contains("text/html")) {
       throw notFound(PageFiles.STORE);
@@ -36,7 +27,7 @@ final class PageRoutes {
     file(request, response);
   }
 
-  private void file(ServerRequest request, ServerResponse response) {
+  void file(ServerRequest request, ServerResponse response) {
     String path = request.prologue().uriPath().rawPath();
     PageFiles.Response file =
         files.find(path, request.headers().value(HeaderNames.ACCEPT_ENCODING).orElse(null));

@@ -1,6 +1,9 @@
 package toystore.frontend;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +13,6 @@ import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.node.failure.OverloadedException;
 import toystore.node.metrics.BatchSizes;
-import toystore.node.metrics.DurationHistogram;
 import toystore.node.metrics.PurchaseStages;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
@@ -33,14 +35,14 @@ final class PurchaseForwarder implements AutoCloseable {
   private final LeaderClient orders;
   private final Duration timeout;
   private final BatchSizes batchSizes;
-  private final DurationHistogram queueTime;
-  private final DurationHistogram leaderTime;
+  private final Timer queueTime;
+  private final Timer leaderTime;
   private final Batcher<DeadlineItem<PurchaseRequest>, PurchaseRequest.Answer> batches;
 
   PurchaseForwarder(LeaderClient orders, StoreConfig config, MeterRegistry metrics) {
     this.orders = orders;
     this.timeout = config.http().requestDeadline();
-    this.batchSizes = new BatchSizes(metrics, "purchases");
+    this.batchSizes = new BatchSizes(metrics, "purchases", "purchases");
     PurchaseStages stages = new PurchaseStages(metrics);
     this.queueTime = stages.queue();
     this.leaderTime = stages.leader();
@@ -108,13 +110,14 @@ final class PurchaseForwarder implements AutoCloseable {
     batchSizes.record(batch.size());
     long begun = System.nanoTime();
     // All purchases have the same time limit, so the deadline tells when a purchase arrived.
-    queueTime.record(begun - (batch.getFirst().deadline().nanoTime() - timeout.toNanos()));
+    queueTime.record(
+        begun - (batch.getFirst().deadline().nanoTime() - timeout.toNanos()), NANOSECONDS);
     Deadline deadline = DeadlineItem.latest(batch);
     byte[] body =
         MessageCodec.toCbor(
             new PurchaseRequest.Batch(deadline.left().toMillis(), DeadlineItem.items(batch)));
     NodeReply reply = orders.call(ApiPaths.PURCHASES, body, deadline);
-    leaderTime.record(System.nanoTime() - begun);
+    leaderTime.record(System.nanoTime() - begun, NANOSECONDS);
     if (!reply.ok()) {
       throw new IOException("the order leader answered " + reply.status());
     }

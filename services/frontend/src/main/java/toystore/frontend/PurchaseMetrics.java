@@ -1,23 +1,28 @@
 package toystore.frontend;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import toystore.node.metrics.DurationHistogram;
-import toystore.node.metrics.DurationMetric;
+import java.util.Objects;
 import toystore.node.metrics.Meters;
+import toystore.node.metrics.TimerBuckets;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.NodeDetails;
 
 /**
- * Counts purchases by outcome, and measures how long successful purchases take. The counters of all
- * outcomes exist from the start of the front end, so that the first failure is visible as an
- * increase.
+ * Counts purchases by outcome, and measures how long they take. The counters of all outcomes exist
+ * from the start of the front end, so that the first failure is visible as an increase.
  */
 final class PurchaseMetrics {
   /** What became of a purchase. The label {@code outcome} has these names in lower case. */
@@ -31,31 +36,41 @@ final class PurchaseMetrics {
     UNAVAILABLE
   }
 
-  private final Map<Outcome, Counter> outcomes = new EnumMap<>(Outcome.class);
-  private final DurationHistogram duration;
+  private final Map<Outcome, Timer> outcomes = new EnumMap<>(Outcome.class);
 
-  PurchaseMetrics(MeterRegistry registry) {
+  /** Not a timer of Micrometer, whose exemplars can name a trace but not an order. */
+  private final Histogram successes;
+
+  PurchaseMetrics(PrometheusMeterRegistry registry) {
     for (Outcome outcome : Outcome.values()) {
-      outcomes.put(
-          outcome,
-          Meters.counter(
-              registry,
-              "toystore.purchases",
-              "Purchases by outcome.",
-              "outcome",
-              outcome.name().toLowerCase(Locale.ROOT)));
+      String[] label = {"outcome", outcome.name().toLowerCase(Locale.ROOT)};
+      Timer timer =
+          TimerBuckets.REQUEST.timer(
+              registry, "toystore.purchases.seconds", "Time of purchases by outcome.", label);
+      Meters.counterOf(
+          registry, "toystore.purchases", "Purchases by outcome.", timer, Timer::count, label);
+      outcomes.put(outcome, timer);
     }
-    this.duration =
-        DurationMetric.single(
-            registry,
-            "toystore_purchase_seconds",
-            "Time that the front end needed for a purchase that succeeded.",
-            DurationMetric.Range.REQUEST);
+    this.successes =
+        Histogram.builder()
+            .name("toystore_purchase_seconds")
+            .help("Time that the front end needed for a purchase that succeeded.")
+            .unit(Unit.SECONDS)
+            .classicOnly()
+            .classicUpperBounds(
+                TimerBuckets.REQUEST.bounds().stream()
+                    .mapToDouble(bound -> Unit.nanosToSeconds(bound.toNanos()))
+                    .toArray())
+            .register(registry.getPrometheusRegistry());
   }
 
   /** The purchases that succeeded, and how long the front end needed for them. */
   NodeDetails.Purchases successful() {
-    return new NodeDetails.Purchases(duration.count(), duration.totalNanos() / 1e6);
+    Timer placed = timer(Outcome.PLACED);
+    Timer replayed = timer(Outcome.REPLAYED);
+    return new NodeDetails.Purchases(
+        placed.count() + replayed.count(),
+        placed.totalTime(MILLISECONDS) + replayed.totalTime(MILLISECONDS));
   }
 
   /** Thrown when a purchase is refused for a reason that the metrics count separately. */
@@ -88,7 +103,9 @@ final class PurchaseMetrics {
       try {
         Accepted accepted = handler.handle(request, response);
         outcome = accepted.outcome();
-        duration.record(System.nanoTime() - begun, accepted.order());
+        successes.observeWithExemplar(
+            Unit.nanosToSeconds(System.nanoTime() - begun),
+            Labels.of("order", Long.toString(accepted.order())));
       } catch (Refused e) {
         outcome = e.outcome;
         throw e.response;
@@ -96,15 +113,12 @@ final class PurchaseMetrics {
         outcome = e.status() < 500 ? Outcome.BAD_REQUEST : Outcome.UNAVAILABLE;
         throw e;
       } finally {
-        count(outcome);
+        timer(outcome).record(System.nanoTime() - begun, NANOSECONDS);
       }
     };
   }
 
-  private void count(Outcome outcome) {
-    Counter counter = outcomes.get(outcome);
-    if (counter != null) {
-      counter.increment();
-    }
+  private Timer timer(Outcome outcome) {
+    return Objects.requireNonNull(outcomes.get(outcome));
   }
 }

@@ -30,7 +30,7 @@ class PageRoutesTest {
       NodeServer.start(
           CONFIG,
           CONFIG.node("frontend"),
-          new PageRoutes().addTo(new NodeRoutes()),
+          routes(),
           new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
           () -> {
             throw new IllegalStateException("this test asks for no status");
@@ -89,5 +89,13 @@ class PageRoutesTest {
 
     assertThat(response.statusCode()).isEqualTo(404);
     assertThat(response.body()).doesNotContain("\"suggestion\":\"/\"");
+  }
+
+  private static NodeRoutes routes() {
+    PageRoutes pages = new PageRoutes();
+    return new NodeRoutes()
+        .get("/", pages::store)
+        .get("/console", pages::file)
+        .get("/page/*", pages::file);
   }
 }

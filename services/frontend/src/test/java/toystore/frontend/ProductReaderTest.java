@@ -32,6 +32,7 @@ import toystore.config.HttpSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
+import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
@@ -348,45 +349,17 @@ class ProductReaderTest {
   }
 
   @Test
-  @DisplayName("The shortcut gets a product only from a cache with a lease, and counts no miss")
-  void shortcutNeedsAValidLease() throws Exception {
-    ProductReader reader = reader(config(LONG_DEADLINE, true));
-    answer = before -> found(7, true);
-
-    assertThat(reader.ifCached("Tux")).isNull();
-    assertFresh(reader.product("Tux"), 7);
-    assertThat(reader.ifCached("Tux")).isEqualTo(product("Tux", 7));
-    stopCatalogFor(LEASE.multipliedBy(2));
-    assertThat(reader.ifCached("Tux")).isNull();
-
-    assertThat(metrics.get("toystore.cache.misses").counter().count()).isEqualTo(1);
-  }
-
-  @Test
   @DisplayName("Only an old answer has an Age header, in whole seconds")
   void onlyAnOldAnswerHasAnAgeHeader() throws Exception {
     StoreConfig config = config(LONG_DEADLINE, true).withPortBase(TestPorts.storeBase());
     ProductReader reader = reader(config);
-    FrontendRoutes routes =
-        new FrontendRoutes(
-            reader,
-            new PurchaseRoute(
-                new PurchaseForwarder(
-                    new LeaderClient(
-                        this::catalog, config, config.nodes(Role.ORDER), LeaderObserver.NONE),
-                    config,
-                    metrics),
-                reader,
-                65_536),
-            new OrderReader(this::catalog, () -> config),
-            cache,
-            new PurchaseMetrics(metrics));
+    QueryRoutes queries = new QueryRoutes(reader, new OrderReader(this::catalog, () -> config));
     Topology.Node self = config.node("frontend");
     try (NodeServer server =
             NodeServer.start(
                 config,
                 self,
-                routes.routes(),
+                new NodeRoutes().get("/products/{name}", queries::product),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
                 ProductReaderTest::noStatus);
         HttpClient client = HttpClient.newHttpClient()) {

@@ -1,6 +1,9 @@
 package toystore.cache;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.config.BatchSettings;
-import toystore.node.metrics.DurationHistogram;
-import toystore.node.metrics.DurationMetric;
+import toystore.node.metrics.TimerBuckets;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.Product;
@@ -30,7 +32,7 @@ public final class ChangePublisher implements AutoCloseable {
   private final CacheSessions sessions;
   private final InvalidationSender sender;
   private final PublishedProducts published = new PublishedProducts();
-  private final DurationHistogram rounds;
+  private final Timer rounds;
   private final Batcher<PendingChange, Boolean> batches;
 
   /** Creates a publisher without any products. */
@@ -39,11 +41,10 @@ public final class ChangePublisher implements AutoCloseable {
     this.sessions = sessions;
     this.sender = new InvalidationSender(caller, sessions);
     this.rounds =
-        DurationMetric.single(
+        TimerBuckets.REQUEST.timer(
             metrics,
-            "toystore_invalidation_round_seconds",
-            "Time until all caches have removed the products that changed.",
-            DurationMetric.Range.REQUEST);
+            "toystore.invalidation.round.seconds",
+            "Time until all caches have removed the products that changed.");
     // There is only one lane (sending thread), so only one round runs at a time: changes that are
     // announced during a round form the next round.
     this.batches = new Batcher<>("publish", sizes.maxSize(), sizes.maxQueued(), 1, this::runRound);
@@ -176,7 +177,7 @@ public final class ChangePublisher implements AutoCloseable {
     if (!changes.isEmpty()) {
       long begun = System.nanoTime();
       sender.run(new InvalidationRound(sessions, changes));
-      rounds.record(System.nanoTime() - begun);
+      rounds.record(System.nanoTime() - begun, NANOSECONDS);
     }
     return announced.stream().map(change -> true).toList();
   }

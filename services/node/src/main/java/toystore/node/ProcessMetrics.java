@@ -1,7 +1,14 @@
 package toystore.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -18,8 +25,8 @@ import java.util.stream.Stream;
 import toystore.node.metrics.Meters;
 
 /**
- * The metrics of a node's process: memory, garbage collection, threads, processor time and open
- * files. The names are those that Prometheus' own clients use.
+ * The metrics of a node's process: Micrometer's standard ones, and those with the names of
+ * Prometheus' own clients, which the shipped dashboards and alerts read.
  */
 final class ProcessMetrics {
   private static final Path STATUS = Path.of("/proc/self/status");
@@ -28,10 +35,30 @@ final class ProcessMetrics {
   private ProcessMetrics() {}
 
   static PrometheusMeterRegistry registry() {
-    return new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    registry.config().meterFilter(new PoolNames());
+    return registry;
+  }
+
+  /**
+   * Names Micrometer's series for each memory pool {@code jvm_memory_pool_*}. Under the same name
+   * as the totals of heap and non-heap, they would double every sum.
+   */
+  private static final class PoolNames implements MeterFilter {
+    @Override
+    public Meter.Id map(Meter.Id id) {
+      return id.getTag("id") == null
+          ? id
+          : id.withName(id.getName().replace("jvm.memory.", "jvm.memory.pool."));
+    }
   }
 
   static void bindTo(MeterRegistry registry) {
+    new JvmMemoryMetrics().bindTo(registry);
+    new JvmGcMetrics().bindTo(registry);
+    new JvmThreadMetrics().bindTo(registry);
+    new ProcessorMetrics().bindTo(registry);
+    new UptimeMetrics().bindTo(registry);
     bindMemory(registry, ManagementFactory.getMemoryMXBean());
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
       Meters.counterOf(
@@ -91,12 +118,6 @@ final class ProcessMetrics {
   }
 
   private static void bindProcess(MeterRegistry registry) {
-    double startSeconds = ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3;
-    Meters.gauge(
-        registry,
-        "process.start.time.seconds",
-        "When the process began, as seconds since 1970.",
-        () -> startSeconds);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
       Meters.counterOf(
           registry,

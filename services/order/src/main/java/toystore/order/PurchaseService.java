@@ -1,6 +1,9 @@
 package toystore.order;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -11,7 +14,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import toystore.client.Deadline;
-import toystore.node.metrics.DurationHistogram;
 import toystore.node.metrics.PurchaseStages;
 import toystore.order.log.OrderLookup;
 import toystore.order.log.OrderNumbering;
@@ -40,7 +42,7 @@ final class PurchaseService {
   private final OrderProposer proposer;
   private final HoldClient catalog;
   private final OrderPlacement placement;
-  private final DurationHistogram holdTime;
+  private final Timer holdTime;
   private final PendingPurchases pendingPurchases = new PendingPurchases();
 
   PurchaseService(
@@ -161,7 +163,7 @@ final class PurchaseService {
             refused.put(pending, new PurchaseRequest.UnknownProduct());
       }
     }
-    holdTime.record(System.nanoTime() - begun);
+    holdTime.record(System.nanoTime() - begun, NANOSECONDS);
     placement.place(held, askedAtMs, again, deadline);
     refuse(refused, deadline);
     return again;

@@ -23,12 +23,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.stream.OpenStream.Silence;
 import toystore.frontend.stream.StreamRequest.Topic;
-import toystore.node.access.Access;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
-import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
-import toystore.protocol.api.ApiPaths;
 
 /**
  * The streams of a front end. Each stream has a virtual thread that writes to its client, so a slow
@@ -154,28 +151,29 @@ public final class EventStreams implements AutoCloseable {
     return Objects.requireNonNull(feeds.get(topic), "each topic has a feed");
   }
 
-  /**
-   * Adds the routes of all streams, and of the state with which the stream of nodes begins. From
-   * now on, the state of the nodes is read.
-   */
-  public NodeRoutes addTo(NodeRoutes routes) {
+  /** Begins to read the state of the nodes. */
+  public void start() {
     feed(Topic.CLUSTER).start();
-    return routes
-        .get(
-            Access.READ, ApiPaths.CLUSTER, (q, r) -> ApiResponses.sendData(q, r, sources.cluster()))
-        .get(Access.READ, ApiPaths.STREAMS + "/orders", this::allOrders)
-        .get(
-            Access.READ,
-            ApiPaths.STREAMS + "/products",
-            (q, r) -> follow(q, r, Set.of(Topic.PRODUCTS), Silence.OF_PROGRAM))
-        .get(
-            Access.READ,
-            ApiPaths.STREAMS + "/cluster",
-            (q, r) -> follow(q, r, Set.of(Topic.CLUSTER), Silence.OF_PROGRAM))
-        .get(
-            Access.READ,
-            ApiPaths.STREAMS,
-            (q, r) -> follow(q, r, StreamRequest.topics(q), Silence.OF_PAGE));
+  }
+
+  /** Answers with the state with which the stream of nodes begins. */
+  public void clusterState(ServerRequest request, ServerResponse response) throws Exception {
+    ApiResponses.sendData(request, response, sources.cluster());
+  }
+
+  /** Streams the products. */
+  public void products(ServerRequest request, ServerResponse response) {
+    follow(request, response, Set.of(Topic.PRODUCTS), Silence.OF_PROGRAM);
+  }
+
+  /** Streams the state of the nodes. */
+  public void cluster(ServerRequest request, ServerResponse response) {
+    follow(request, response, Set.of(Topic.CLUSTER), Silence.OF_PROGRAM);
+  }
+
+  /** Streams the topics that a page asks for. */
+  public void topics(ServerRequest request, ServerResponse response) {
+    follow(request, response, StreamRequest.topics(request), Silence.OF_PAGE);
   }
 
   /** The number of streams that are open now. */
@@ -199,7 +197,8 @@ public final class EventStreams implements AutoCloseable {
         });
   }
 
-  private void allOrders(ServerRequest request, ServerResponse response) throws Exception {
+  /** Streams every order after the position that the client names. */
+  public void allOrders(ServerRequest request, ServerResponse response) throws Exception {
     StreamRequest.requireEventsAccepted(request);
     long after = orders.check(StreamRequest.position(request));
     open(

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.config.StoreConfig;
-import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.protocol.codec.Json;
 import toystore.tests.http.EventReader;
@@ -51,7 +50,7 @@ class EventStreamsTest {
         NodeServer.start(
             config,
             config.node("frontend"),
-            streams.addTo(new NodeRoutes()),
+            StreamTestData.routesOf(streams),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
             () -> StreamTestData.ready("frontend", "frontend", null, null, null));
     final String url = config.url(config.node("frontend"));

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.config.StoreConfig;
-import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
@@ -69,7 +68,7 @@ class StreamMemoryTest {
     return NodeServer.start(
         config,
         config.node("frontend"),
-        streams.addTo(new NodeRoutes()),
+        StreamTestData.routesOf(streams),
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
         () -> StreamTestData.ready("frontend", "frontend", null, null, null));
   }

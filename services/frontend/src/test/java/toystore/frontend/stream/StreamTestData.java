@@ -13,6 +13,7 @@ import toystore.client.cluster.LastAnswer;
 import toystore.client.cluster.NodeAnswer;
 import toystore.client.cluster.ProbeResult;
 import toystore.config.StoreConfig;
+import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
@@ -159,5 +160,16 @@ final class StreamTestData implements StreamSources {
         nowMs,
         answers,
         deadNode.isEmpty() ? Map.of() : Map.of(deadNode, new LastAnswer(nowMs, null, null)));
+  }
+
+  /** Starts the streams, and returns their routes. */
+  static NodeRoutes routesOf(EventStreams streams) {
+    streams.start();
+    return new NodeRoutes()
+        .get("/cluster", streams::clusterState)
+        .get("/streams/orders", streams::allOrders)
+        .get("/streams/products", streams::products)
+        .get("/streams/cluster", streams::cluster)
+        .get("/streams", streams::topics);
   }
 }

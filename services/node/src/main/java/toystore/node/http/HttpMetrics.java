@@ -1,11 +1,13 @@
 package toystore.node.http;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.helidon.webserver.http.Handler;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import toystore.node.metrics.DurationHistogram;
-import toystore.node.metrics.DurationMetric;
+import io.micrometer.core.instrument.Timer;
 import toystore.node.metrics.Meters;
+import toystore.node.metrics.TimerBuckets;
 
 /**
  * Counts HTTP requests and measures their duration. The label {@code route} contains the template
@@ -16,22 +18,21 @@ final class HttpMetrics {
   private static final int LAST_CLASS = 5;
 
   private final MeterRegistry registry;
-  private final DurationMetric durations;
 
   HttpMetrics(MeterRegistry registry) {
     this.registry = registry;
-    this.durations =
-        DurationMetric.register(
-            registry,
-            "toystore_http_request_seconds",
-            "Time from the head of an HTTP request to the end of its response.",
-            DurationMetric.Range.ROUTE,
-            "method",
-            "route");
   }
 
   Handler measured(String method, String route, Handler handler) {
-    DurationHistogram duration = durations.histogram(method, route);
+    Timer duration =
+        TimerBuckets.ROUTE.timer(
+            registry,
+            "toystore.http.request.seconds",
+            "Time from the head of an HTTP request to the end of its response.",
+            "method",
+            method,
+            "route",
+            route);
     Counter[] responses = new Counter[LAST_CLASS + 1];
     for (int i = FIRST_CLASS; i <= LAST_CLASS; i++) {
       responses[i] =
@@ -51,7 +52,7 @@ final class HttpMetrics {
       // Helidon also calls this listener after an error, whose response another handler sends.
       response.whenSent(
           () -> {
-            duration.record(System.nanoTime() - begun);
+            duration.record(System.nanoTime() - begun, NANOSECONDS);
             responses[Math.clamp(response.status().code() / 100, FIRST_CLASS, LAST_CLASS)]
                 .increment();
           });

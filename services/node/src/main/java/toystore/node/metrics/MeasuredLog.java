@@ -1,5 +1,8 @@
 package toystore.node.metrics;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.CompletableFuture;
 import toystore.db.log.GroupContact;
 import toystore.db.log.GroupMembership;
@@ -7,8 +10,7 @@ import toystore.db.log.LogStatus;
 import toystore.db.log.ReplicatedLog;
 
 /** Measures how long the log needs to commit and apply a command of this member. */
-public record MeasuredLog(ReplicatedLog log, DurationHistogram commitTime)
-    implements ReplicatedLog {
+public record MeasuredLog(ReplicatedLog log, Timer commitTime) implements ReplicatedLog {
   @Override
   public CompletableFuture<Applied> submit(byte[] command) {
     long begun = System.nanoTime();
@@ -17,7 +19,7 @@ public record MeasuredLog(ReplicatedLog log, DurationHistogram commitTime)
         submission.whenComplete(
             (applied, e) -> {
               if (e == null) {
-                commitTime.record(System.nanoTime() - begun);
+                commitTime.record(System.nanoTime() - begun, NANOSECONDS);
               }
             });
     return submission;

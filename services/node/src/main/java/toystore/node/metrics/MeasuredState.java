@@ -1,13 +1,15 @@
 package toystore.node.metrics;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 
 /** Measures how long a state machine needs to apply an entry. */
-public record MeasuredState(ReplicatedState state, DurationHistogram applyTime)
-    implements ReplicatedState {
+public record MeasuredState(ReplicatedState state, Timer applyTime) implements ReplicatedState {
   @Override
   public LogPosition recoveredPosition() {
     return state.recoveredPosition();
@@ -17,7 +19,7 @@ public record MeasuredState(ReplicatedState state, DurationHistogram applyTime)
   public Object apply(LogPosition position, byte[] command) {
     long begun = System.nanoTime();
     Object result = state.apply(position, command);
-    applyTime.record(System.nanoTime() - begun);
+    applyTime.record(System.nanoTime() - begun, NANOSECONDS);
     return result;
   }
 

@@ -1,6 +1,7 @@
 package toystore.node.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 
 /**
  * Measures the stages of a purchase, for each batch of purchases. Each node measures the stages
@@ -8,30 +9,33 @@ import io.micrometer.core.instrument.MeterRegistry;
  * toystore_raft_commit_seconds}.
  */
 public final class PurchaseStages {
-  private final DurationMetric metric;
+  private final MeterRegistry registry;
 
   public PurchaseStages(MeterRegistry registry) {
-    this.metric =
-        DurationMetric.register(
-            registry,
-            "toystore_purchase_stage_seconds",
-            "Time that a batch of purchases spent in a stage.",
-            DurationMetric.Range.REQUEST,
-            "stage");
+    this.registry = registry;
   }
 
   /** The wait at the front end, from the arrival of the first purchase until it is sent. */
-  public DurationHistogram queue() {
-    return metric.histogram("queue");
+  public Timer queue() {
+    return stage("queue");
   }
 
   /** The call of the front end to the order leader, which contains the stages below. */
-  public DurationHistogram leader() {
-    return metric.histogram("leader");
+  public Timer leader() {
+    return stage("leader");
   }
 
   /** The call of the order leader to the catalog, which reserves stock. */
-  public DurationHistogram hold() {
-    return metric.histogram("hold");
+  public Timer hold() {
+    return stage("hold");
+  }
+
+  private Timer stage(String name) {
+    return TimerBuckets.REQUEST.timer(
+        registry,
+        "toystore.purchase.stage.seconds",
+        "Time that a batch of purchases spent in a stage.",
+        "stage",
+        name);
   }
 }

@@ -1,6 +1,9 @@
 package toystore.node.replica;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -8,11 +11,10 @@ import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.Database;
 import toystore.node.DiskUsage;
-import toystore.node.metrics.DurationHistogram;
-import toystore.node.metrics.DurationMetric;
 import toystore.node.metrics.MeasuredLog;
 import toystore.node.metrics.MeasuredState;
 import toystore.node.metrics.Meters;
+import toystore.node.metrics.TimerBuckets;
 import toystore.protocol.message.NodeDetails;
 
 /**
@@ -21,9 +23,9 @@ import toystore.protocol.message.NodeDetails;
  */
 final class ReplicaMetrics {
   private final MeterRegistry registry;
-  private final DurationHistogram commitTime;
-  private final DurationHistogram syncTime;
-  private final DurationHistogram applyTime;
+  private final Timer commitTime;
+  private final Timer syncTime;
+  private final Timer applyTime;
 
   ReplicaMetrics(MeterRegistry registry) {
     this.registry = registry;
@@ -33,9 +35,8 @@ final class ReplicaMetrics {
     this.applyTime = step("apply", "Time to apply an entry in memory.");
   }
 
-  private DurationHistogram step(String step, String help) {
-    return DurationMetric.single(
-        registry, "toystore_raft_" + step + "_seconds", help, DurationMetric.Range.STEP);
+  private Timer step(String step, String help) {
+    return TimerBuckets.STEP.timer(registry, "toystore.raft." + step + ".seconds", help);
   }
 
   ReplicatedState measured(ReplicatedState state) {
@@ -48,7 +49,7 @@ final class ReplicaMetrics {
 
   /** Records the duration of an fsync of the Raft log, in nanoseconds. */
   void synced(long nanos) {
-    syncTime.record(nanos);
+    syncTime.record(nanos, NANOSECONDS);
   }
 
   /**
@@ -76,6 +77,13 @@ final class ReplicaMetrics {
           "toystore.raft.lag.entries",
           "Committed entries that another member lacks, as the leader knows it. NaN if it is"
               + " unknown, and on followers.",
+          () -> lagOf(log, peer),
+          "peer",
+          peer);
+      Meters.gauge(
+          registry,
+          "toystore.raft.lag",
+          "Another name of toystore_raft_lag_entries.",
           () -> lagOf(log, peer),
           "peer",
           peer);

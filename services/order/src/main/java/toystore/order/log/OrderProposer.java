@@ -21,7 +21,7 @@ public final class OrderProposer {
   public OrderProposer(OrderLog log, ReplicatedLog replicated, MeterRegistry metrics) {
     this.log = log;
     this.replicated = replicated;
-    this.batchSizes = new BatchSizes(metrics, "orders");
+    this.batchSizes = new BatchSizes(metrics, "orders", "log");
   }
 
   /** The estimated current time of the log, in milliseconds since 1970. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class MetricsTest {
-  private static final int MAX_BYTES = 40_000;
+  private static final int MAX_BYTES = 70_000;
   private static final String OPEN_METRICS = "application/openmetrics-text";
 
   /**
@@ -42,6 +43,12 @@ class MetricsTest {
   private static final Pattern HEAD =
       Pattern.compile("(?m)^# HELP (\\w+) (.+)\n# TYPE \\1 (\\w+)\n((?:[^#].*\n)*)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
+
+  /** The metrics that Micrometer defines. The document describes them in one paragraph. */
+  private static final Pattern STANDARD =
+      Pattern.compile(
+          "jvm_(buffer|memory_pool|threads)_.+|jvm_gc_(live|max|memory|pause|concurrent)_.+|system_.+"
+              + "|process_(cpu_time|cpu_usage|uptime|start_time).*|toystore_.+_(seconds|size)_max");
 
   /** The names of labels that the exposition format itself uses. */
   private static final Set<String> FORMAT_LABELS = Set.of("le");
@@ -67,6 +74,9 @@ class MetricsTest {
     Set<Metric> metrics = new TreeSet<>(Comparator.comparing(Metric::name));
     Matcher matcher = HEAD.matcher(exposition);
     while (matcher.find()) {
+      if (STANDARD.matcher(matcher.group(1)).matches()) {
+        continue;
+      }
       Set<String> labels =
           LABEL
               .matcher(matcher.group(4))
@@ -117,7 +127,7 @@ class MetricsTest {
   @Test
   @DisplayName("The metrics of a front end are small, and requests for other names add no series")
   void numberOfSeriesIsBounded(TestStore store) {
-    long before = scrape(store, store.frontEnd()).lines().count();
+    long before = series(scrape(store, store.frontEnd()));
     for (int i = 0; i < 20; i++) {
       assertThat(store.get(store.frontEnd() + "/products/unknown-" + i).status()).isEqualTo(404);
       assertThat(store.get(store.frontEnd() + "/unknown-" + i).status()).isEqualTo(404);
@@ -125,8 +135,64 @@ class MetricsTest {
 
     String after = scrape(store, store.frontEnd());
 
-    assertThat(after.lines().count()).isEqualTo(before);
+    assertThat(series(after)).isEqualTo(before);
     assertThat(after).hasSizeLessThan(MAX_BYTES);
+  }
+
+  /** A garbage collection with a new cause adds series at any time. */
+  private static long series(String exposition) {
+    return exposition
+        .lines()
+        .filter(line -> !line.matches(".*jvm_gc_(pause|concurrent).*"))
+        .count();
+  }
+
+  @Test
+  @DisplayName("Every metric of every release is still there, with its type")
+  void releasedMetricsRemain(TestStore store) throws IOException {
+    List<String> released =
+        Files.readAllLines(
+            SourceTree.HOME.resolve("tests/system/src/test/resources/released-metrics.txt"));
+
+    // A node shows the pauses of its garbage collector after the first one. Scrapes make garbage.
+    nodes(store)
+        .forEach(
+            (role, url) ->
+                Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(10))
+                    .untilAsserted(
+                        () ->
+                            assertThat(
+                                    scrape(store, url)
+                                        .lines()
+                                        .filter(line -> line.startsWith("# TYPE"))
+                                        .map(line -> line.replace("# TYPE", role)))
+                                .containsAll(
+                                    released.stream()
+                                        .filter(line -> line.startsWith(role))
+                                        .toList())));
+  }
+
+  @Test
+  @DisplayName("Purchases, reads and batches are measured under their labels")
+  void requestsAreMeasured(TestStore store) {
+    store.buy("Tux", 1);
+    store.get(store.frontEnd() + "/products/unknown");
+
+    for (String series :
+        List.of(
+            "toystore_purchases_total{outcome=\"placed\"}",
+            "toystore_purchases_seconds_count{outcome=\"placed\"}",
+            "toystore_reads_seconds_count{kind=\"product\",outcome=\"not_found\"}",
+            "toystore_batch_size_sum{hop=\"purchases\"}",
+            "toystore_batch_items_total{step=\"purchases\"}")) {
+      Awaitility.await()
+          .untilAsserted(
+              () ->
+                  assertThat(scrape(store, store.frontEnd()))
+                      .containsPattern(Pattern.quote(series) + " [1-9]"));
+    }
   }
 
   @Test

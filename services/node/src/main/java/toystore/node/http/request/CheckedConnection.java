@@ -82,9 +82,7 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
     return wait.duration();
   }
 
-  /**
-   * Ends the connection after the current request, or at once if the client is too slow.
-   */
+  /** Ends the connection after the current request, or at once if the client is too slow. */
   @Override
   public void close(boolean interrupt) {
     helidon.close(interrupt);

@@ -1,0 +1,100 @@
+package toystore.frontend;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.ContentTag;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+
+/** Answers the queries for products and orders. */
+final class QueryRoutes {
+  /** The maximum number of orders in a page, which bounds the heap that one response occupies. */
+  private static final int MAX_ORDERS = 1_000;
+
+  private final ProductReader products;
+  private final OrderReader orders;
+  private final EncodedProducts encodedProducts = new EncodedProducts();
+
+  QueryRoutes(ProductReader products, OrderReader orders) {
+    this.products = products;
+    this.orders = orders;
+  }
+
+  void product(ServerRequest request, ServerResponse response) throws Exception {
+    String name = InputLimits.checkName(request.path().pathParameters().get("name"));
+    ProductReader.Found found = products.product(name);
+    EncodedProducts.Encoded encoded = encodedProducts.of(found.product());
+    response.header(encoded.tag());
+    if (found.age() != null) {
+      response.header(HeaderNames.AGE, Long.toString(found.age().toSeconds()));
+    }
+    ApiResponses.sendEncoded(request, response, encoded.json());
+  }
+
+  void products(ServerRequest request, ServerResponse response) throws Exception {
+    String after = RequestParameters.afterName(request);
+    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
+    byte[] page = products.page(after, limit);
+    response.header(HeaderNames.ETAG, ContentTag.of(page));
+    ApiResponses.sendEncoded(request, response, page);
+  }
+
+  void order(ServerRequest request, ServerResponse response) throws Exception {
+    long number =
+        RequestParameters.number("order number", request.path().pathParameters().get("number"));
+    NodeReply reply = orders.get(ApiPaths.ORDERS + "/" + number);
+    if (reply.status() == 404) {
+      throw ApiException.notFound("order not found", Long.toString(number), null);
+    }
+    send(request, response, reply);
+  }
+
+  void orders(ServerRequest request, ServerResponse response) throws Exception {
+    int newest = RequestParameters.newest(request, MAX_ORDERS);
+    if (newest > 0) {
+      send(request, response, orders.get(ApiPaths.ORDERS + "?newest=" + newest));
+      return;
+    }
+    long after = RequestParameters.after(request);
+    int limit = RequestParameters.limit(request, MAX_ORDERS);
+    // Without a position, a replica begins with the first order that is not archived.
+    NodeReply reply =
+        orders.get(ApiPaths.ORDERS + "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
+    String next = reply.ok() ? nextPage(reply.body(), limit) : null;
+    if (next != null) {
+      response.header(HeaderNames.LINK, "<" + next + ">; rel=\"next\"");
+    }
+    send(request, response, reply);
+  }
+
+  /** Returns the path of the page after a full page of orders, or null if the page is not full. */
+  static @Nullable String nextPage(byte[] page, int limit) throws IOException {
+    List<Numbered> listed = Json.mapper().readValue(page, Page.class).data();
+    return listed.size() < limit
+        ? null
+        : ApiPaths.ORDERS + "?after=" + listed.getLast().number() + "&limit=" + limit;
+  }
+
+  private record Page(List<Numbered> data) {}
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Numbered(long number) {}
+
+  /** Sends the response of an order replica, and a tag for conditional requests. */
+  private static void send(ServerRequest request, ServerResponse response, NodeReply reply)
+      throws IOException {
+    OrderReader.requireOk(reply);
+    response.header(HeaderNames.ETAG, ContentTag.of(reply.body()));
+    ApiResponses.sendEncoded(request, response, reply.body());
+  }
+}
