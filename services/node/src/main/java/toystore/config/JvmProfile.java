@@ -30,7 +30,7 @@ public final class JvmProfile {
   private final JvmSettings added;
 
   /** The keys of a profile file. */
-  record Options(String common, String linux, String catalog, String order, String frontend) {}
+  record Options(String common, String catalog, String order, String frontend) {}
 
   private JvmProfile(String name, Options options, JvmSettings added) {
     this.name = name;
@@ -90,17 +90,10 @@ public final class JvmProfile {
    * The JVM options for a node, in the order in which the command line of the node contains them.
    * If two options set the same value, the JVM uses the later one. Therefore options in the
    * settings follow options in the profile, and options for one role follow options for all roles.
-   *
-   * @param onLinux whether the node runs on Linux
    */
-  public List<String> options(Role role, boolean onLinux) {
+  public List<String> options(Role role) {
     List<String> all =
-        Stream.of(
-                options.common(),
-                onLinux ? options.linux() : "",
-                ofRole(role),
-                added.common(),
-                addedTo(role))
+        Stream.of(options.common(), ofRole(role), added.common(), addedTo(role))
             .flatMap(BLANKS::splitAsStream)
             .filter(option -> !option.isEmpty())
             .toList();

@@ -43,26 +43,17 @@ class JvmProfileTest {
                 Map.of("TOYSTORE_JVM_COMMON", "-Xss1m", "TOYSTORE_JVM_ORDER", "-Xmx100m -Da=b")),
             2);
 
-    assertThat(profile.options(Role.ORDER, true))
+    assertThat(profile.options(Role.ORDER))
         .containsSubsequence("-Xss512k", "-Xss1m")
         .containsSubsequence("-Xmx56m", "-Xmx100m", "-Da=b")
         .doesNotContain("-Xmx272m");
-    assertThat(profile.options(Role.FRONTEND, true)).contains("-Xmx272m").doesNotContain("-Da=b");
-  }
-
-  @Test
-  @DisplayName("Options that only Linux supports are used on Linux only")
-  void linuxOptionsAreOnlyForLinux() {
-    JvmProfile small = JvmProfile.of(settings(Map.of()), 2);
-
-    assertThat(small.options(Role.CATALOG, true)).contains("-XX:+UseTransparentHugePages");
-    assertThat(small.options(Role.CATALOG, false)).doesNotContain("-XX:+UseTransparentHugePages");
+    assertThat(profile.options(Role.FRONTEND)).contains("-Xmx272m").doesNotContain("-Da=b");
   }
 
   @Test
   @DisplayName("The standard profile contains no compiler options")
   void standardProfileTunesNoCompiler() {
-    assertThat(JvmProfile.of(settings(Map.of()), 8).options(Role.ORDER, true))
+    assertThat(JvmProfile.of(settings(Map.of()), 8).options(Role.ORDER))
         .containsExactly("-XX:+UseG1GC", "-Xmx512m");
   }
 

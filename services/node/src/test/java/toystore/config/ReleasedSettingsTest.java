@@ -37,7 +37,7 @@ class ReleasedSettingsTest {
   @DisplayName(
       "The garbage collector in a released file replaces that of a large machine's profile")
   void collectorOfTheSettingsWins() {
-    assertThat(JvmProfile.of(released("cff5f384").jvm(), 8).options(Role.ORDER, true))
+    assertThat(JvmProfile.of(released("cff5f384").jvm(), 8).options(Role.ORDER))
         .contains("-XX:+UseSerialGC")
         .doesNotContain("-XX:+UseG1GC");
   }
@@ -52,7 +52,7 @@ class ReleasedSettingsTest {
         .singleElement()
         .asString()
         .contains(source, "'jvm.linux' has no effect");
-    assertThat(JvmProfile.of(config.jvm(), 2).options(Role.ORDER, true)).doesNotContain("-Xint");
+    assertThat(JvmProfile.of(config.jvm(), 2).options(Role.ORDER)).doesNotContain("-Xint");
     assertThatThrownBy(() -> withJvmSetting(source, "linus"))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(source);

@@ -37,10 +37,9 @@ class NodeLauncherTest {
   @Test
   @DisplayName("A node gets the JVM options that the machine's profile contains for its role")
   void nodeGetsTheJvmOptionsOfItsRole() {
-    boolean linux = System.getProperty("os.name").equals("Linux");
     JvmProfile profile = JvmProfile.ofThisMachine(config.jvm());
-    List<String> order = profile.options(Role.ORDER, linux);
-    List<String> frontend = profile.options(Role.FRONTEND, linux);
+    List<String> order = profile.options(Role.ORDER);
+    List<String> frontend = profile.options(Role.FRONTEND);
     assertThat(order).isNotEqualTo(frontend);
 
     assertThat(launcher().command(config.node("order-2"), null))
@@ -53,19 +52,6 @@ class NodeLauncherTest {
 
   private static List<String> without(List<String> options, List<String> others) {
     return options.stream().filter(option -> !others.contains(option)).toList();
-  }
-
-  @Test
-  @DisplayName("JVM options that only Linux supports are used on Linux only")
-  void linuxOptionsAreUsedOnLinuxOnly() {
-    boolean linux = System.getProperty("os.name").equals("Linux");
-    boolean small = JvmProfile.ofThisMachine(config.jvm()).name().equals("small");
-
-    assertThat(
-            launcher()
-                .command(config.node("order-2"), null)
-                .contains("-XX:+UseTransparentHugePages"))
-        .isEqualTo(linux && small);
   }
 
   // A process can use an AOT cache only if it has the JVM options of the training run.

@@ -199,10 +199,15 @@ class MetricsTest {
   @DisplayName("In OpenMetrics, the purchase latency names an order")
   void openMetricsNamesAnOrder(TestStore store) {
     long order = store.buy("Tux", 1);
+    // The front end records a purchase after it has sent the response.
     TestStore.Answer answer =
-        store.send(
-            HttpRequest.newBuilder(URI.create(observe(store.frontEnd()) + "/metrics"))
-                .header("Accept", OPEN_METRICS + ";version=1.0.0,text/plain;q=0.5"));
+        Awaitility.await()
+            .until(
+                () ->
+                    store.send(
+                        HttpRequest.newBuilder(URI.create(observe(store.frontEnd()) + "/metrics"))
+                            .header("Accept", OPEN_METRICS + ";version=1.0.0,text/plain;q=0.5")),
+                scrape -> scrape.body().contains("# {order="));
 
     assertThat(answer.header("Content-Type")).startsWith(OPEN_METRICS);
     assertThat(answer.body()).endsWith("# EOF\n");

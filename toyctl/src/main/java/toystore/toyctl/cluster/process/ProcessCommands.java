@@ -71,7 +71,7 @@ final class ProcessCommands {
   }
 
   private void addJvmOptions(List<String> command, Node node) {
-    command.addAll(profile.options(node.role(), System.getProperty("os.name").equals("Linux")));
+    command.addAll(profile.options(node.role()));
     // An AOT cache is valid only for the class path of the distribution.
     if (overrides.classes(node).isEmpty()) {
       command.addAll(cacheOptions(node.role()));
