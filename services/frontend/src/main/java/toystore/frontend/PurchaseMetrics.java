@@ -1,6 +1,5 @@
 package toystore.frontend;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.helidon.webserver.http.Handler;
@@ -8,10 +7,8 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -37,9 +34,7 @@ final class PurchaseMetrics {
   }
 
   private final Map<Outcome, Timer> outcomes = new EnumMap<>(Outcome.class);
-
-  /** Not a timer of Micrometer, whose exemplars can name a trace but not an order. */
-  private final Histogram successes;
+  private final SuccessfulPurchases successes;
 
   PurchaseMetrics(PrometheusMeterRegistry registry) {
     for (Outcome outcome : Outcome.values()) {
@@ -52,25 +47,13 @@ final class PurchaseMetrics {
       outcomes.put(outcome, timer);
     }
     this.successes =
-        Histogram.builder()
-            .name("toystore_purchase_seconds")
-            .help("Time that the front end needed for a purchase that succeeded.")
-            .unit(Unit.SECONDS)
-            .classicOnly()
-            .classicUpperBounds(
-                TimerBuckets.REQUEST.bounds().stream()
-                    .mapToDouble(bound -> Unit.nanosToSeconds(bound.toNanos()))
-                    .toArray())
-            .register(registry.getPrometheusRegistry());
+        new SuccessfulPurchases(List.of(timer(Outcome.PLACED), timer(Outcome.REPLAYED)));
+    registry.getPrometheusRegistry().register(successes);
   }
 
   /** The purchases that succeeded, and how long the front end needed for them. */
   NodeDetails.Purchases successful() {
-    Timer placed = timer(Outcome.PLACED);
-    Timer replayed = timer(Outcome.REPLAYED);
-    return new NodeDetails.Purchases(
-        placed.count() + replayed.count(),
-        placed.totalTime(MILLISECONDS) + replayed.totalTime(MILLISECONDS));
+    return successes.totals();
   }
 
   /** Thrown when a purchase is refused for a reason that the metrics count separately. */
@@ -103,9 +86,7 @@ final class PurchaseMetrics {
       try {
         Accepted accepted = handler.handle(request, response);
         outcome = accepted.outcome();
-        successes.observeWithExemplar(
-            Unit.nanosToSeconds(System.nanoTime() - begun),
-            Labels.of("order", Long.toString(accepted.order())));
+        successes.addExample(accepted.order(), System.nanoTime() - begun);
       } catch (Refused e) {
         outcome = e.outcome;
         throw e.response;

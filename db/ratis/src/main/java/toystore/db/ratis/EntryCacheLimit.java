@@ -69,8 +69,7 @@ final class EntryCacheLimit {
     if (uncheckedBytes.addAndGet(bytes) >= CHECK_BYTES) {
       uncheckedBytes.set(0);
       // Ratis creates a missing transaction when it applies the entry. The transactions of a
-      // leader's
-      // own submissions are not in this map.
+      // leader's own submissions are not in this map.
       transactions.clear();
       evict();
     }
@@ -80,8 +79,7 @@ final class EntryCacheLimit {
     SegmentedRaftLog log = (SegmentedRaftLog) files.division().getRaftLog();
     DivisionInfo info = files.division().getInfo();
     // Ratis can load a segment again only if the file has its final name. A segment that ends
-    // before
-    // a committed entry is never truncated, so it keeps this name.
+    // before a committed entry is never truncated, so it keeps this name.
     long committed = log.getLastCommittedIndex();
     List<RatisSegment.Name> complete =
         files.names().stream().filter(name -> !name.open() && name.last() < committed).toList();
