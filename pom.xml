@@ -61,6 +61,7 @@
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.1</axe.version>
     <archunit.version>1.5.0</archunit.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <google-java-format.version>1.35.0</google-java-format.version>
 
@@ -130,6 +131,7 @@
         </exclusions>
       </dependency>
       <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe.version}</version></dependency>
+      <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>

@@ -31,7 +31,7 @@ import toystore.tests.ports.TestPorts;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ChangeWithoutStopTest {
   /** The previous version. After each release, replace this commit by the released one. */
-  private static final String PREVIOUS_COMMIT = "e19bbd8ca03e";
+  private static final String PREVIOUS_COMMIT = "c94a95a439c5";
 
   private static final Path PREVIOUS =
       SourceTree.HOME.resolve("tests/system/target/previous-" + PREVIOUS_COMMIT);
@@ -123,14 +123,14 @@ class ChangeWithoutStopTest {
       buyers.awaitMore(100, "before the changes");
       var _ = buyers.takeSlowest();
       change(buyers, "upgrade", present, "restart", "--rolling");
-      assertAllNodesRun(present, SourceTree.HOME);
+      assertAllNodesRun(present, SourceTree.HOME.resolve("toyctl/target/dist"));
       change(buyers, "new certificates", present, "certs", "renew");
       present.run("certs", "issue", "order-4").succeeded();
       change(buyers, "added member", present, "member", "add", "order-4");
       change(buyers, "removed member", present, "member", "remove", "order-4");
       change(buyers, "rolling restart", present, "restart", "--rolling");
       change(buyers, "downgrade", previous, "restart", "--rolling");
-      assertAllNodesRun(previous, PREVIOUS);
+      assertAllNodesRun(previous, PREVIOUS.resolve("toyctl/cli/target/dist"));
       return buyers.finish();
     }
   }
@@ -142,13 +142,13 @@ class ChangeWithoutStopTest {
         name + ": the slowest request took " + buyers.takeSlowest().toMillis() + " ms");
   }
 
-  private static void assertAllNodesRun(ToyctlProcess toyctl, Path checkout) {
+  private static void assertAllNodesRun(ToyctlProcess toyctl, Path distribution) {
     assertThat(toyctl.run("status", "-o", "json").json().get("nodes"))
         .hasSize(8)
         .allSatisfy(
             node ->
                 assertThat(Path.of("/proc", node.get("pid").asText(), "cmdline"))
                     .content(UTF_8)
-                    .contains(checkout.toRealPath().resolve("toyctl/target/dist").toString()));
+                    .contains(distribution.toRealPath().toString()));
   }
 }

@@ -4,21 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The file {@code stored-1.0.zip} contains a data directory that a previous version has written.
  * The store of that version had accepted 15 orders and restocked one product. {@code order-1} was
  * killed before the last two orders, and the catalog was killed after the last order.
+ *
+ * <p>{@link StoredDataRecorder} describes the stores of later releases.
  */
+@Order(4)
 class StoredDataTest {
   private static final String ARCHIVE = "stored-1.0.zip";
   private static final int ORDERS = 15;
@@ -28,11 +31,8 @@ class StoredDataTest {
       "A store starts with the data of the previous version, passes toyctl verify, and sells")
   void dataOfThePreviousVersionOpens() throws IOException {
     try (TestStore store = TestStore.prepare()) {
-      unpack(store.data());
-      // Only the port base changes, because the original ports might be in use.
-      Path cluster = store.data().resolve("cluster.json");
-      Files.writeString(
-          cluster, Files.readString(cluster).replace(":15500,", ":" + store.portBase() + ","));
+      ZipFiles.unpack(ReleaseFiles.DIRECTORY.resolveSibling(ARCHIVE), store.data());
+      adoptPorts(store);
 
       store.toyctl().run("up").succeeded();
 
@@ -61,20 +61,113 @@ class StoredDataTest {
     }
   }
 
-  private static void unpack(Path directory) throws IOException {
-    try (InputStream in = StoredDataTest.class.getResourceAsStream(ARCHIVE);
-        ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(in))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path target = directory.resolve(entry.getName()).normalize();
-        assertThat(target.startsWith(directory)).as(entry.getName()).isTrue();
-        if (entry.isDirectory()) {
-          Files.createDirectories(target);
-        } else {
-          Files.createDirectories(Objects.requireNonNull(target.getParent()));
-          Files.copy(zip, target);
-        }
-      }
+  @BeforeAll
+  static void recordIfRequested() throws IOException {
+    if (ReleaseFiles.isRecording()) {
+      StoredDataRecorder.record("builtin");
+      StoredDataRecorder.record("ratis");
     }
+  }
+
+  static List<Path> stores() throws IOException {
+    return ReleaseFiles.matching("store-*.zip");
+  }
+
+  /** A backup has the same format on both engines. */
+  static List<Path> backups() throws IOException {
+    return ReleaseFiles.matching("store-builtin-*.zip");
+  }
+
+  @ParameterizedTest
+  @MethodSource("stores")
+  @DisplayName(
+      "A killed store of a release has all its data and metrics, and its archive continues")
+  void killedStoreOpens(Path zip) throws IOException {
+    try (TestStore store = TestStore.prepare()) {
+      ZipFiles.unpack(zip, store.directory());
+      adoptPorts(store);
+      assertLastChangesAreOnlyInTheLog(store.data());
+      ToyctlInTest toyctl = store.toyctl();
+
+      toyctl.run("up", "--skip-cache", "--wait-timeout=180").succeeded();
+
+      assertContinues(store, "at-kill.txt", StoredDataRecorder.ORDERS);
+      assertThat(store.get(store.frontEnd() + "/orders/0").status()).isEqualTo(410);
+      assertThat(checkArchive(store)).isEqualTo(StoredDataRecorder.ARCHIVED_ORDERS);
+      toyctl.run("backup", "create").succeeded();
+      toyctl.run("archive", "create", "--keep=1").succeeded();
+      assertThat(checkArchive(store)).isGreaterThan(StoredDataRecorder.ARCHIVED_ORDERS);
+      // The metrics are checked here, because these stores run on both engines.
+      ReleaseFiles.awaitKept("metrics.txt", () -> HttpSurface.metrics(store));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("backups")
+  @DisplayName("The backup of a release becomes a store that has all its data, and sells")
+  void backupIsRestored(Path zip) throws IOException {
+    try (TestStore store = TestStore.prepare()) {
+      ZipFiles.unpack(zip, store.directory());
+      Files.move(store.data(), store.data().resolveSibling("lost"));
+
+      store.toyctl().run("backup", "restore").succeeded();
+      store.toyctl().run("up").succeeded();
+
+      assertContinues(store, "at-backup.txt", StoredDataRecorder.WRITTEN_ORDERS);
+    }
+  }
+
+  private static void assertLastChangesAreOnlyInTheLog(Path data) {
+    for (String node : TestStore.ORDER_NODES) {
+      assertThat(DatabaseFiles.rows(data, node, "orders", "SELECT MAX(number) + 1 FROM orders"))
+          .as(node)
+          .containsExactly(Integer.toString(StoredDataRecorder.WRITTEN_ORDERS));
+    }
+    for (String node : List.of("catalog", "catalog-2", "catalog-3")) {
+      assertThat(DatabaseFiles.rows(data, node, "catalog", "SELECT name FROM product_changes"))
+          .as(node)
+          .contains(StoredDataRecorder.WRITTEN_PRODUCT)
+          .doesNotContain(StoredDataRecorder.UNWRITTEN_PRODUCT);
+    }
+  }
+
+  /** Fails unless the store answers as the release did, recognises the old keys, and sells. */
+  private static void assertContinues(TestStore store, String answers, int orders)
+      throws IOException {
+    List<String> released = Files.readAllLines(store.directory().resolve(answers));
+    store.awaitHealthy();
+    store.assertExact();
+    assertThat(StoredDataRecorder.answers(store)).containsAll(released);
+
+    for (int number : List.of(0, StoredDataRecorder.ARCHIVED_ORDERS, orders - 1)) {
+      TestStore.Answer repeated = StoredDataRecorder.buyWithKey(store, number);
+      assertThat(repeated.header("Idempotent-Replayed")).as("%s", repeated).isEqualTo("true");
+      assertThat(repeated.json().at("/data/order_number").asLong(-1)).isEqualTo(number);
+    }
+    StoredDataRecorder.addProduct(store, StoredDataRecorder.WRITTEN_PRODUCT);
+    assertThat(store.product("Whale").status()).as("a retired product").isEqualTo(410);
+
+    assertThat(store.buy("Tux", 1)).isEqualTo(orders);
+    store.assertExact();
+    assertThat(setAside(store.data())).isEmpty();
+  }
+
+  private static long checkArchive(TestStore store) {
+    return store
+        .toyctl()
+        .run("archive", "check", "-o", "json")
+        .succeeded()
+        .json()
+        .get("archived")
+        .asLong();
+  }
+
+  /** Only the port base changes, because the original ports might be in use. */
+  private static void adoptPorts(TestStore store) throws IOException {
+    Path cluster = store.data().resolve("cluster.json");
+    Files.writeString(
+        cluster,
+        Files.readString(cluster).replaceFirst("(?<=\"port.base\":)\\d+", "" + store.portBase()));
   }
 
   private static List<Path> setAside(Path directory) throws IOException {

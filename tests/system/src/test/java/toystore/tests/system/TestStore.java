@@ -166,6 +166,11 @@ final class TestStore implements AutoCloseable {
             .run(command);
   }
 
+  /** The directory that contains the data directory, the backups and the archive. */
+  Path directory() {
+    return directory;
+  }
+
   /** The data directory of the store. */
   Path data() {
     return directory.resolve("data");

@@ -1,0 +1,154 @@
+package toystore.tests.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import toystore.protocol.codec.Json;
+
+/** Describes what a running store offers over HTTP, as facts for {@link ReleaseFiles}. */
+final class HttpSurface {
+  private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)(.*)");
+  private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (\\w+) (\\w+)");
+  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"[^\"]*\"");
+
+  /** The labels whose values are the same in every store, so that a query can name them. */
+  private static final Set<String> FIXED_LABELS =
+      Set.of("outcome", "result", "route", "stage", "step");
+
+  private static final Set<String> PROSE = Set.of("description", "summary");
+
+  /** The target of each request to the front end. A request with a body has the method POST. */
+  private static final String REQUESTS =
+      """
+      /orders {"name":"Tux","quantity":1}
+      /orders {"name":"Tux","quantity":1000000}
+      /product-changes {"user":"ada","changes":[{"action":"price","name":"Fox","price":1.5}]}
+      /product-changes
+      /products
+      /products/Tux
+      /products/Tu
+      /orders?limit=1
+      /orders/0
+      /orders/0/origin
+      /orders/x
+      /cluster
+      /console
+      /
+      """;
+
+  private HttpSurface() {}
+
+  /** The names, types and labels of the metrics of each kind of node. */
+  static Set<String> metrics(TestStore store) {
+    Set<String> facts = new TreeSet<>();
+    for (JsonNode node : store.status().at("/cluster/nodes")) {
+      String role = node.get("group").asText() + " ";
+      String text = store.get(observeUrl(node) + "/metrics").body();
+      TYPE.matcher(text)
+          .results()
+          .forEach(type -> facts.add(role + type.group(1) + ": " + type.group(2)));
+      for (Matcher sample = SAMPLE.matcher(text); sample.find(); ) {
+        String series = role + sample.group(1);
+        facts.add(series);
+        for (Matcher label = LABEL.matcher(sample.group(2)); label.find(); ) {
+          boolean withValue =
+              FIXED_LABELS.contains(label.group(1)) && series.matches(".*_(total|count)");
+          facts.add(series + " " + label.group(withValue ? 0 : 1));
+        }
+      }
+    }
+    return facts;
+  }
+
+  private static String observeUrl(JsonNode node) {
+    return "http://127.0.0.1:"
+        + (URI.create(node.get("url").asText()).getPort() + TestStore.OBSERVE_OFFSET);
+  }
+
+  /** The OpenAPI document without its prose. {@link ApiContractTest} holds the store to it. */
+  static Set<String> document(TestStore store) throws IOException {
+    JsonNode document = new YAMLMapper().readTree(store.get(store.frontEnd() + "/openapi").body());
+    Set<String> facts = new TreeSet<>();
+    for (String part : List.of("paths", "components")) {
+      document.get(part).forEachEntry((name, value) -> describe(name, value, facts));
+    }
+    return facts;
+  }
+
+  private static void describe(String path, JsonNode node, Set<String> facts) {
+    if (node.isValueNode()) {
+      facts.add(path + " = " + node.asText());
+    } else if (node.isArray()) {
+      node.forEach(item -> describe(path + "[" + item.path("name").asText() + "]", item, facts));
+    }
+    node.forEachEntry(
+        (name, value) -> {
+          if (!name.equals("example") && !(PROSE.contains(name) && value.isTextual())) {
+            describe(path + " " + name, value, facts);
+          }
+        });
+  }
+
+  /** The statuses and fields of real responses, also of those that the document leaves open. */
+  static Set<String> responses(TestStore store) throws IOException, InterruptedException {
+    Set<String> facts = new TreeSet<>();
+    for (String request : REQUESTS.lines().toList()) {
+      String[] parts = request.split(" ", 2);
+      if (parts.length == 1) {
+        addResponse("GET " + request, store.get(store.frontEnd() + request), facts);
+      } else {
+        addResponse("POST " + parts[0], store.post(parts[0], parts[1]), facts);
+      }
+    }
+    for (JsonNode node : store.status().at("/cluster/nodes")) {
+      String role = node.get("group").asText();
+      addResponse(role + " /status", store.get(node.get("url").asText() + "/status"), facts);
+      addResponse(role + " /health", store.get(observeUrl(node) + "/health"), facts);
+    }
+    addEvents(store, "/streams/orders?after=-1", Set.of("order"), facts);
+    addEvents(
+        store, "/streams", Set.of("products", "history", "cluster", "changes", "orders"), facts);
+    return facts;
+  }
+
+  private static void addResponse(String request, TestStore.Answer answer, Set<String> facts) {
+    String response = request + " " + answer.status();
+    String type = answer.header("Content-Type");
+    facts.add(response + " " + type);
+    if (type.contains("json")) {
+      JsonFacts.fields(response + " $", answer.json(), facts);
+    }
+  }
+
+  /** Reads a stream until it has sent an event of each wanted kind. */
+  private static void addEvents(TestStore store, String path, Set<String> wanted, Set<String> facts)
+      throws IOException, InterruptedException {
+    Set<String> missing = new TreeSet<>(wanted);
+    HttpRequest request = HttpRequest.newBuilder(URI.create(store.frontEnd() + path)).build();
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Stream<String> body = http.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+      String event = "";
+      for (Iterator<String> lines = body.iterator(); !missing.isEmpty() && lines.hasNext(); ) {
+        String[] field = lines.next().split(": ", 2);
+        if (field[0].equals("event")) {
+          event = field[1];
+        } else if (field[0].equals("id")) {
+          facts.add("GET " + path + " id = " + field[1]);
+        } else if (field[0].equals("data") && missing.remove(event)) {
+          JsonFacts.fields("event " + event + " $", Json.mapper().readTree(field[1]), facts);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package toystore.tests.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.protocol.codec.Json;
+import toystore.toyctl.cli.CommandSurface;
+
+/** Compares the commands and routes with those of the releases; see {@link ReleaseFiles}. */
+class ReleasedSurfaceTest {
+  /** Commands that need no running store. TEMP stands for a temporary directory. */
+  private static final String WITHOUT_NODES =
+      """
+      version
+      doctor
+      config show
+      config init TEMP/hosts.yaml --hosts=127.0.0.1,127.0.0.2,127.0.0.3
+      config validate TEMP/tls.yaml
+      simulate --seed=1 --steps=20 --report=TEMP/simulation.html
+      service install --user=root --directory=TEMP
+      service uninstall --directory=TEMP
+      certs init --config=TEMP/tls.yaml
+      certs issue ada --role=operator --config=TEMP/tls.yaml
+      certs renew ada --config=TEMP/tls.yaml
+      token create shop --role=buy --config=TEMP/tls.yaml
+      token list --config=TEMP/tls.yaml
+      token revoke shop --config=TEMP/tls.yaml
+      status
+      buy Tux 1
+      buy Tux 0
+      """;
+
+  /** Commands that leave a healthy store with orders. */
+  private static final String OPENING =
+      """
+      up
+      buy Tux 1 --key=first
+      buy Tux 2
+      buy Nothing 1
+      product add Owl --price=12.50 --quantity=20
+      product price Owl 13.50
+      product restock Owl 5
+      product retire Owl
+      product import TEMP/products.csv
+      product get Tux
+      product list
+      product export
+      product history
+      order get 0
+      order list
+      order export
+      member list
+      verify
+      events
+      logs frontend
+      """;
+
+  /** Commands that change nothing, and whose output depends on the moment. */
+  private static final String OBSERVING =
+      """
+      status
+      top
+      order why 0
+      """;
+
+  private static final String CLOSING =
+      """
+      leader transfer order-3
+      backup create
+      backup list
+      archive create --keep=1
+      archive check
+      stop frontend
+      start frontend
+      down
+      engine convert --to=ratis --dry-run
+      down --wipe --yes
+      backup restore
+      """;
+
+  /**
+   * The classes that commands print, below {@code toystore.toyctl}. These commands take too long to
+   * run here, or have fields and words that appear only after faults.
+   */
+  private static final String PRINTED_CLASSES =
+      """
+      backup check: cli.BackupCommand$CheckCommand$Checked
+      bench: chaos.load.BenchReport
+      chaos: chaos.ChaosReport
+      check: cli.CheckCommand$Checked
+      demo: cli.experiment.DemoCommand$Addresses
+      demo broken: chaos.missing.MissingPartReport
+      demo crash: chaos.CrashDemoReport
+      demo recorded: chaos.recorded.RecordedReport
+      evaluate: chaos.evaluation.EvaluationReport
+      heal, restart, start: cli.StartCommand$Nodes
+      load: chaos.load.LoadReport
+      member add, member remove: cli.membership.MemberCommand$Members
+      member add on another host: cli.membership.MemberCommand$RemoteReplica
+      status: cluster.status.StatusReport
+      up: cli.UpCommand$Up
+      verify: cluster.verify.VerifyReport
+      """;
+
+  @Test
+  @DisplayName("Every released command, option and exit code exists")
+  void commandsAreKept() throws IOException, IllegalAccessException {
+    Set<String> facts = CommandSurface.facts();
+    // The launcher implements this command itself.
+    Pattern.compile("--\\w+")
+        .matcher(new ToyctlProcess().run("build", "--help").succeeded().out())
+        .results()
+        .forEach(option -> facts.add("toyctl build " + option.group()));
+    ReleaseFiles.assertKept("commands.txt", facts);
+  }
+
+  @Test
+  @DisplayName("The reports of commands declare every released JSON field")
+  void reportsAreKept() throws IOException, ClassNotFoundException {
+    Set<String> facts = new TreeSet<>();
+    for (String line : PRINTED_CLASSES.lines().toList()) {
+      String[] parts = line.split(": ", 2);
+      Class<?> printed = Class.forName("toystore.toyctl." + parts[1]);
+      JsonFacts.declaredFields(parts[0] + " $", Json.mapper().constructType(printed), facts);
+    }
+    ReleaseFiles.assertKept("json-declared.txt", facts);
+  }
+
+  @Test
+  @DisplayName("Without a running store, commands have the released exit codes and JSON fields")
+  void outputWithoutNodesIsKept() throws IOException {
+    try (TestStore store = TestStore.prepare()) {
+      Path temp = store.directory();
+      Files.writeString(
+          temp.resolve("tls.yaml"), "security: {certificates: '" + temp.resolve("tls") + "'}");
+      ReleaseFiles.assertKept("json-without-nodes.txt", run(store, WITHOUT_NODES));
+    }
+  }
+
+  @Test
+  @DisplayName("A running store has the released routes, bodies, exit codes and JSON fields")
+  void runningStoreIsKept() throws IOException {
+    try (TestStore store = TestStore.prepare()) {
+      Files.writeString(
+          store.directory().resolve("products.csv"), "name,price,quantity\nYak,1,5\n");
+      Set<String> facts = run(store, OPENING);
+      store.awaitHealthy();
+      ReleaseFiles.assertKept("openapi.txt", HttpSurface.document(store));
+      ReleaseFiles.awaitKept("json-state.txt", () -> run(store, OBSERVING));
+      ReleaseFiles.awaitKept("responses.txt", () -> HttpSurface.responses(store));
+      facts.addAll(run(store, CLOSING));
+      ReleaseFiles.assertKept("json-with-nodes.txt", facts);
+    }
+  }
+
+  /** Runs commands with {@code -o json}. Describes their exit codes, output and errors. */
+  private static Set<String> run(TestStore store, String commands) throws IOException {
+    Set<String> facts = new TreeSet<>();
+    for (String command : commands.lines().toList()) {
+      ToyctlProcess.Outcome outcome =
+          store
+              .toyctl()
+              .run(
+                  Stream.of((command + " -o json").split(" "))
+                      .map(word -> word.replace("TEMP", store.directory().toString()))
+                      .toArray(String[]::new));
+      // The exit code of doctor depends on the machine.
+      if (!command.equals("doctor")) {
+        facts.add(command + " exits with " + outcome.exitCode());
+      }
+      Stream<String> errors = outcome.err().lines().filter(line -> line.startsWith("{\"error\""));
+      for (String line : Stream.concat(outcome.out().lines(), errors).toList()) {
+        JsonFacts.fields(command.split(" --", 2)[0] + " $", Json.mapper().readTree(line), facts);
+      }
+    }
+    return facts;
+  }
+}
