@@ -4,14 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
-import toystore.client.StoreClient;
 import toystore.toyctl.chaos.load.BenchRequest;
 import toystore.toyctl.chaos.load.BenchRun;
-import toystore.toyctl.chaos.load.LoadClient;
+import toystore.toyctl.chaos.load.LoadRun;
 import toystore.toyctl.chaos.load.LoadStatistics;
 
 /**
@@ -70,11 +67,9 @@ final class TrainingLoad {
       throws IOException, InterruptedException {
     AtomicBoolean ending = new AtomicBoolean();
     List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < CLIENTS; i++) {
-      int id = i;
-      threads.add(Thread.ofPlatform().start(() -> runMixedClient(frontEnd, id, timeout, ending)));
-    }
     List<String> frontEnds = List.of(frontEnd);
+    LoadRun mixed = new LoadRun(frontEnds, NAMES, CLIENTS, 1.0, 0, timeout);
+    threads.add(Thread.ofPlatform().start(() -> runMixed(mixed, ending)));
     threads.add(
         startBench(
             new BenchRun(frontEnds, NAMES, BenchRequest.PURCHASE, BUYERS, null, timeout), ending));
@@ -110,18 +105,9 @@ final class TrainingLoad {
             });
   }
 
-  private static void runMixedClient(
-      String frontEnd, int id, Duration timeout, AtomicBoolean ending) {
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      var _ =
-          new LoadClient(
-                  new StoreClient(http, List.of(frontEnd), 0),
-                  new LoadStatistics(),
-                  NAMES,
-                  1.0,
-                  timeout,
-                  new Random(id))
-              .run(() -> !ending.get(), () -> true);
+  private static void runMixed(LoadRun load, AtomicBoolean ending) {
+    try {
+      var _ = load.run(new LoadStatistics(), () -> !ending.get(), () -> true);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
