@@ -13,6 +13,7 @@
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><scope>runtime</scope></dependency>

@@ -101,7 +101,7 @@ class CrashDemoReportTest {
 
     String page = Files.readString(file, UTF_8);
     assertThat(page)
-        .doesNotContain("http://", "https://", "src=", "<order 3>")
+        .doesNotContain("href=", "url(", "@import", "src=", "<order 3>")
         .contains("&lt;order 3&gt; is lost", "order-3 is killed", "A promise was broken.")
         .contains("the whole run", "<td class=n>455</td>", "Length of the gap (ms)")
         .contains("New leader elected (ms after the kill)")

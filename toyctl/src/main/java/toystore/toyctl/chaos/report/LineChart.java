@@ -1,13 +1,8 @@
 package toystore.toyctl.chaos.report;
 
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import toystore.toyctl.chaos.report.ChartScale.Tick;
-import toystore.toyctl.cluster.HtmlText;
 
 /**
  * A chart with several lines over the same values of one parameter.
@@ -44,78 +39,13 @@ public record LineChart(
   }
 
   String html() {
-    double end =
-        ChartScale.end(
-            Math.max(
-                0.1,
-                lines.stream()
-                    .flatMap(line -> line.heights.stream())
-                    .filter(Objects::nonNull)
-                    .mapToDouble(Double::doubleValue)
-                    .max()
-                    .orElse(0)));
-    return "<figure><figcaption>"
-        + HtmlText.escape(caption)
-        + "</figcaption>\n<div class=\"row curve tall\"><div class=\"name\"><b>"
-        + HtmlText.escape(quantity)
-        + "</b>"
-        + legend()
-        + "</div><div class=\"plot\"><svg viewBox=\"0 0 1000 1000\" preserveAspectRatio=\"none\""
-        + " aria-hidden=\"true\">"
-        + IntStream.range(0, lines.size()).mapToObj(i -> path(i, end)).collect(Collectors.joining())
-        + "</svg>"
-        + ChartScale.linear(end).stream().map(LineChart::height).collect(Collectors.joining())
-        + "</div></div>\n<div class=\"row axis\"><div class=\"name\">"
-        + HtmlText.escape(parameter)
-        + "</div><div class=\"plot\">"
-        + IntStream.range(0, values.size()).mapToObj(this::value).collect(Collectors.joining())
-        + "</div></div></figure>\n";
-  }
-
-  private String legend() {
-    return IntStream.range(0, lines.size())
-        .mapToObj(
-            i -> "<br><i class=\"key line s" + i + "\"></i> " + HtmlText.escape(lines.get(i).name))
-        .collect(Collectors.joining());
-  }
-
-  /** Connects neighbouring measurements. A value without a neighbour becomes a short dash. */
-  private String path(int index, double end) {
-    List<@Nullable Double> heights = lines.get(index).heights;
-    StringBuilder path = new StringBuilder();
-    for (int i = 0; i < heights.size(); i++) {
-      Double height = heights.get(i);
-      if (height != null) {
-        double x = 1000 * position(i);
-        double y = 1000 - 1000 * height / end;
-        boolean connected = i > 0 && heights.get(i - 1) != null;
-        path.append(
-            connected
-                ? String.format(Locale.ROOT, "L%.1f %.1f", x, y)
-                : String.format(Locale.ROOT, "M%.1f %.1fh20h-10", x - 10, y));
-      }
-    }
-    return "<path class=\"line s" + index + "\" d=\"" + path + "\"/>";
-  }
-
-  /** The horizontal position of a value, from 0 to 1, with a margin on both sides. */
-  private double position(int value) {
-    return (value + 0.5) / values.size();
-  }
-
-  private static String height(Tick tick) {
-    return String.format(
-        Locale.ROOT,
-        "<span style=\"bottom:%.1f%%\">%s</span>",
-        100 * tick.position(),
-        tick.label());
-  }
-
-  private String value(int index) {
-    return String.format(
-        Locale.ROOT,
-        "<span style=\"left:%.2f%%\">%s</span>",
-        100 * position(index),
-        HtmlText.escape(values.get(index)));
+    Plot plot =
+        new Plot(
+            LongStream.range(0, values.size()).boxed().toList(),
+            values,
+            false,
+            List.of(),
+            lines.stream().map(line -> new Plot.Curve(line.name, false, line.heights)).toList());
+    return Plot.figure(caption, plot.html(quantity), parameter);
   }
 }

@@ -2,9 +2,6 @@ package toystore.toyctl.chaos.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -32,8 +29,8 @@ public final class ReplayPage {
    * @param world the recorded simulation, in the form that {@code replay.js} reads
    */
   public static String html(String title, String introduction, String command, Object world) {
-    String style = ReportPage.STYLE + resource("replay.css");
-    String script = resource("replay.js");
+    String style = ReportPage.STYLE + ReportPage.resource("replay.css");
+    String script = ReportPage.resource("replay.js");
     Map<String, String> parts =
         Map.of(
             "title", HtmlText.escape(title),
@@ -46,19 +43,11 @@ public final class ReplayPage {
             // Otherwise, a text in the data could end the element that contains the data.
             "world", new String(Json.toJson(world), UTF_8).replace("<", "\\u003c"));
     return PLACE
-        .matcher(resource("replay.html"))
+        .matcher(ReportPage.resource("replay.html"))
         .replaceAll(
             place ->
                 Matcher.quoteReplacement(
                     Objects.requireNonNull(parts.get(place.group(1)), place.group())));
-  }
-
-  private static String resource(String name) {
-    try (InputStream file = ReplayPage.class.getResourceAsStream(name)) {
-      return new String(Objects.requireNonNull(file, name).readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + name, e);
-    }
   }
 
   /** The hash with which the policy of the page allows an inline script or style. */

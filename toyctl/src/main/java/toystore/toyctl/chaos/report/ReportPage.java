@@ -3,9 +3,12 @@ package toystore.toyctl.chaos.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cluster.HtmlText;
@@ -51,18 +54,10 @@ public record ReportPage(
       .row { display: grid; grid-template-columns: 16em 1fr; gap: 1em; font-size: .87em;
         line-height: 1.35; }
       .name { color: var(--soft); } .name b { color: var(--text); }
-      .plot { position: relative; margin: 0 1.5em 0 3.2em; }
-      .curve { margin-bottom: 1.2em; }
-      .curve .plot { height: 8em; border: solid var(--rule); border-width: 0 0 1px 1px; }
-      .curve svg { position: absolute; width: 100%; height: 100%; }
-      .curve span { position: absolute; right: 100%; padding-right: .4em; white-space: nowrap;
-        transform: translateY(50%); font-size: .9em; }
-      .area { fill: var(--area); }
-      .line { fill: none; stroke: var(--curve); stroke-width: 2; vector-effect: non-scaling-stroke; }
-      .mark { stroke: var(--fault); stroke-dasharray: 4 3; vector-effect: non-scaling-stroke; }
-      .tall .plot { height: 14em; }
-      .s1 { stroke: var(--text); stroke-dasharray: 9 5; }
-      .s2 { stroke: var(--fault); stroke-dasharray: 2 4; }
+      .plot { position: relative; margin: 0 24px 0 56px; }
+      [data-plot] { overflow: hidden; } .u-wrap { position: relative; }
+      .u-over, .u-under, .u-axis { position: absolute; } canvas { width: 100%; height: 100%; }
+      .mark { position: absolute; height: 100%; border-left: 1px dashed var(--fault); }
       .key { display: inline-block; width: 1.6em; vertical-align: middle; }
       .key.line { border-top: 2px solid var(--curve); }
       .key.s1 { border-top: 2px dashed var(--text); }
@@ -72,12 +67,8 @@ public record ReportPage(
       .span i { position: absolute; top: 25%; height: 50%; min-width: 3px;
         background: var(--curve); }
       .span .fault { background: var(--fault); }
-      .axis span { position: absolute; transform: translateX(-50%); white-space: nowrap; }
-      .axis .plot { min-height: 1.4em; }
-      @media (max-width: 45em) {
-        .row { grid-template-columns: 1fr; gap: 0; }
-        .curve .name { margin-bottom: .8em; } .axis { display: flex; flex-direction: column-reverse; }
-        .axis .name { text-align: center; } .axis span:nth-child(even) { display: none; } }
+      .axis { text-align: center; }
+      @media (max-width: 45em) { .row { grid-template-columns: 1fr; gap: 0; } }
       """;
 
   /**
@@ -162,7 +153,7 @@ public record ReportPage(
     %s
     %s
     %s
-    </body></html>
+    %s</body></html>
     """
         .formatted(
             HtmlText.escape(title),
@@ -172,12 +163,21 @@ public record ReportPage(
             holds ? "✔ All promises held." : "✘ A promise was broken.",
             paragraphs(conclusions),
             findings.isEmpty() ? "" : "<h2>Violations</h2>" + paragraphs(findings),
-            sections.stream().map(Section::page).collect(Collectors.joining("\n")));
+            sections.stream().map(Section::page).collect(Collectors.joining("\n")),
+            Plot.scripts());
   }
 
   private static String paragraphs(List<String> texts) {
     return texts.stream()
         .map(text -> "<p>" + HtmlText.escape(text) + "</p>")
         .collect(Collectors.joining("\n"));
+  }
+
+  static String resource(String name) {
+    try (InputStream file = ReportPage.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(file, name).readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + name, e);
+    }
   }
 }

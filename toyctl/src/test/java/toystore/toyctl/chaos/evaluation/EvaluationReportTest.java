@@ -74,7 +74,7 @@ class EvaluationReportTest {
         .contains("a processor, 2 cores")
         .contains("seed 7")
         .contains("notice the 3 crashes in a request or in the final check? No")
-        .doesNotContain("http://", "https://", "<script");
+        .doesNotContain("href=", "url(", "@import", "src=");
     JsonNode json = Json.mapper().readTree(Files.readAllBytes(temp.resolve("evaluation.json")));
     assertThat(json.get("points").size()).isEqualTo(6);
     assertThat(json.at("/points/1/load/latency_ms/order/p50").asDouble()).isEqualTo(4.5);

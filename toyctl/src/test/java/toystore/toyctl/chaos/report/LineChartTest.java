@@ -25,18 +25,9 @@ class LineChartTest {
 
     assertThat(html)
         .contains("latency &lt;of&gt; each p")
-        .contains(
-            "<path class=\"line s0\" d=\"M115.0 500.0h20h-10L375.0 750.0M865.0 0.0h20h-10\"/>")
-        .contains("<path class=\"line s1\" d=\"\"/>")
+        .contains("[2.0,1.0,null,4.0]", "[null,null,null,null]")
         .contains("cache off")
-        .contains(">0.8</span>");
-  }
-
-  @Test
-  @DisplayName("The marks of a small axis have decimal places")
-  void smallAxisHasDecimals() {
-    assertThat(ChartScale.linear(0.8)).extracting(ChartScale.Tick::label).contains("0.2", "0.8");
-    assertThat(ChartScale.linear(20)).extracting(ChartScale.Tick::label).contains("5", "20");
+        .contains("\"0.8\"");
   }
 
   @Test

@@ -21,10 +21,9 @@ class PurchaseChartTest {
 
     // 5 and 10 acknowledgements in 50 ms are 100 and 200 a second.
     assertThat(html)
-        .contains("M0 1000V500H333.3V1000H666.7V0H1000.0V1000Z", ">200</span>")
-        .as("the latency axis ends at 100 ms, and the line of the medians has a gap")
-        .contains("M0 1000V0H333.3V1000H666.7V1000H1000.0V1000Z")
-        .contains("M0.0 500H333.3M666.7 1000H1000.0");
+        .contains("[0,50,100,150]", "[100.0,0.0,200.0,200.0]")
+        .as("the slowest latencies, and the line of the medians with its gap")
+        .contains("[100.0,1.0,1.0,1.0]", "[10.0,null,1.0,1.0]");
   }
 
   @Test
@@ -49,7 +48,6 @@ class PurchaseChartTest {
         .containsOnlyOnce(
             ">new leader</div><div class=\"plot\"><i style=\"left:30.00%;width:70.00%\"></i>")
         .as("the beginning of each fault, in both curves")
-        .contains("M100.0 0V1000", "M500.0 0V1000")
-        .doesNotContain("M300.0 0V1000");
+        .containsSubsequence("\"marks\":[0.1,0.5]", "\"marks\":[0.1,0.5]");
   }
 }
