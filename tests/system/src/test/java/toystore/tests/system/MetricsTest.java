@@ -148,11 +148,10 @@ class MetricsTest {
   }
 
   @Test
-  @DisplayName("Every metric of every release is still there, with its type")
+  @DisplayName("Every metric of cff5f384 is there; StoredDataTest checks later releases")
   void releasedMetricsRemain(TestStore store) throws IOException {
     List<String> released =
-        Files.readAllLines(
-            SourceTree.HOME.resolve("tests/system/src/test/resources/released-metrics.txt"));
+        Files.readAllLines(ReleaseFiles.DIRECTORY.resolve("metrics-cff5f384.txt"));
 
     // A node shows the pauses of its garbage collector after the first one. Scrapes make garbage.
     nodes(store)

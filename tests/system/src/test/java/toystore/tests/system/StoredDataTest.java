@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -82,16 +83,20 @@ class StoredDataTest {
   @MethodSource("stores")
   @DisplayName(
       "A killed store of a release has all its data and metrics, and its archive continues")
-  void killedStoreOpens(Path zip) throws IOException {
+  void killedStoreOpens(Path zip, @TempDir Path copy) throws IOException {
+    // H2 keeps the files that this JVM reads locked, so the check uses a copy.
+    ZipFiles.unpack(zip, copy);
+    assertLastChangesAreOnlyInTheLog(copy.resolve("data"));
     try (TestStore store = TestStore.prepare()) {
       ZipFiles.unpack(zip, store.directory());
       adoptPorts(store);
-      assertLastChangesAreOnlyInTheLog(store.data());
       ToyctlInTest toyctl = store.toyctl();
 
       toyctl.run("up", "--skip-cache", "--wait-timeout=180").succeeded();
 
       assertContinues(store, "at-kill.txt", StoredDataRecorder.ORDERS);
+      // Unlike a backup, a data directory also has the keys of product changes.
+      StoredDataRecorder.addProduct(store, StoredDataRecorder.WRITTEN_PRODUCT);
       assertThat(store.get(store.frontEnd() + "/orders/0").status()).isEqualTo(410);
       assertThat(checkArchive(store)).isEqualTo(StoredDataRecorder.ARCHIVED_ORDERS);
       toyctl.run("backup", "create").succeeded();
@@ -123,7 +128,8 @@ class StoredDataTest {
           .as(node)
           .containsExactly(Integer.toString(StoredDataRecorder.WRITTEN_ORDERS));
     }
-    for (String node : List.of("catalog", "catalog-2", "catalog-3")) {
+    // The leader, catalog-3, wrote its changes when the recorder listed them.
+    for (String node : List.of("catalog", "catalog-2")) {
       assertThat(DatabaseFiles.rows(data, node, "catalog", "SELECT name FROM product_changes"))
           .as(node)
           .contains(StoredDataRecorder.WRITTEN_PRODUCT)
@@ -144,7 +150,6 @@ class StoredDataTest {
       assertThat(repeated.header("Idempotent-Replayed")).as("%s", repeated).isEqualTo("true");
       assertThat(repeated.json().at("/data/order_number").asLong(-1)).isEqualTo(number);
     }
-    StoredDataRecorder.addProduct(store, StoredDataRecorder.WRITTEN_PRODUCT);
     assertThat(store.product("Whale").status()).as("a retired product").isEqualTo(410);
 
     assertThat(store.buy("Tux", 1)).isEqualTo(orders);

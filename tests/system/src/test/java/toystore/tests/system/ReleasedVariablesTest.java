@@ -5,32 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Uses the complete settings file of each release; see {@link ReleaseFiles}. */
-class ReleasedSettingsTest {
-  private static final String FILES = "settings-*.yaml";
-
-  @BeforeAll
-  static void recordIfRequested() throws IOException {
-    if (ReleaseFiles.isRecording()) {
-      String shipped = Files.readString(SourceTree.HOME.resolve("config/toystore.yaml"));
-      Files.writeString(ReleaseFiles.newFile(FILES), shipped.replaceAll("(?m)^ *(#.*)?\n", ""));
-    }
-  }
-
-  static List<Path> releases() throws IOException {
-    return ReleaseFiles.matching(FILES);
+/** Gives toyctl the settings of each release, as a file and as environment variables. */
+class ReleasedVariablesTest {
+  static Stream<Path> releases() throws IOException {
+    return SourceTree.files(".yaml").stream()
+        .filter(file -> String.valueOf(file.getFileName()).startsWith("released-"));
   }
 
   @ParameterizedTest
@@ -58,8 +48,6 @@ class ReleasedSettingsTest {
             .run("config", "validate")
             .succeeded()
             .err();
-    // This command shows invalid values too, and no default equals the name of a variable.
-    environment.replaceAll((name, value) -> name);
     JsonNode shown =
         new ToyctlProcess(environment, "--data=" + data)
             .run("config", "show", "-o", "json")
@@ -71,7 +59,7 @@ class ReleasedSettingsTest {
     assertThat(released.keySet())
         .filteredOn(key -> !warnings.contains("'" + key + "' has no effect"))
         .isNotEmpty()
-        .allSatisfy(key -> assertThat(today).containsEntry(key, variable(key)));
+        .allSatisfy(key -> assertThat(today).containsEntry(key, released.get(key)));
   }
 
   private static void addSettings(String key, JsonNode value, Map<String, String> settings) {
