@@ -30,6 +30,11 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
+            <id>default-clean</id>
+            <!-- The distribution of release c94a95a4, which bin/toyctl runs if there is no other. -->
+            <configuration><filesets><fileset><directory>cli/target</directory></fileset></filesets></configuration>
+          </execution>
+          <execution>
             <id>earlier-jars</id>
             <phase>prepare-package</phase>
             <goals><goal>clean</goal></goals>

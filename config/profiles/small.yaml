@@ -2,9 +2,12 @@
 # their compilers share the cores. docs/decisions.md explains the choice.
 
 # With less inlining, the second compiler (C2) leaves more of the cores to the requests. The JVM
-# returns freed native memory to the system every 5 s.
+# returns freed native memory to the system every 5 s. It writes no file of performance counters,
+# which could delay a garbage collection while the disk is busy. The settings jvm.* may contain
+# diagnostic options.
 common: >-
-  -XX:+UseSerialGC -Xss512k -XX:TrimNativeHeapInterval=5000
+  -XX:+UseSerialGC -Xss512k -XX:TrimNativeHeapInterval=5000 -XX:-UsePerfData
+  -XX:+UnlockDiagnosticVMOptions
   -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200
 
 # A catalog or order node uses about 25 MB of its heap. A catalog with 100,000 products uses more.

@@ -30,9 +30,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
-    <!-- For the tests that move a log from one engine to the other. -->
-    <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <resources>

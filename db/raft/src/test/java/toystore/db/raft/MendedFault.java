@@ -34,7 +34,7 @@ enum MendedFault {
       "log.RaftLogTest"),
   VOTE_COUNTS_BEFORE_IT_IS_DURABLE(
       "db/log/files/DurableFiles.java",
-      "syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));",
+      "sync(Objects.requireNonNull(to.toAbsolutePath().getParent()), disk);",
       "",
       "recovery.PowerLossTest"),
   UNSYNCED_ENTRIES_ARE_TRUSTED_AFTER_A_CRASH(

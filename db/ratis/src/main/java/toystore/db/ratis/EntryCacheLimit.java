@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogCache;
+import org.apache.ratis.util.AwaitToRun;
 import toystore.db.log.LogRetention;
 
 /**
@@ -46,7 +48,7 @@ final class EntryCacheLimit {
       field.setAccessible(true);
       return field.get(owner);
     } catch (ReflectiveOperationException e) {
-      throw new LinkageError("this version of Ratis keeps its transactions elsewhere", e);
+      throw new LinkageError("this version of Ratis has no field " + name, e);
     }
   }
 
@@ -73,6 +75,14 @@ final class EntryCacheLimit {
       transactions.clear();
       evict();
     }
+  }
+
+  /**
+   * Ends Ratis' own thread that evicts segments. Call this before the log closes: Ratis then waits
+   * for this thread, and holds the lock for which the thread may be waiting.
+   */
+  static void stopEviction(RaftLog log) {
+    ((AwaitToRun) field(log, "cacheEviction")).close();
   }
 
   private void evict() {

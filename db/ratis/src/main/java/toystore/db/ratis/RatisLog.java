@@ -277,6 +277,7 @@ final class RatisLog implements ReplicatedLog {
     try (server;
         leaderCalls) {
       LOG.log(Level.DEBUG, "closing the Raft log of {0}", self);
+      EntryCacheLimit.stopEviction(division().getRaftLog());
     } catch (IOException e) {
       LOG.log(Level.WARNING, "the Raft log did not close cleanly", e);
     }

@@ -13,9 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
@@ -115,7 +113,9 @@ class SourceConventionsTest {
     }
     if (!fix) {
       assertThat(different)
-          .as("to format: mvn verify -Dformat.fix -Dtest=SourceConventionsTest")
+          .as(
+              "to format: mvn verify -Dformat.fix -Dtest=SourceConventionsTest"
+                  + " -Dsurefire.failIfNoSpecifiedTests=false")
           .isEmpty();
     }
   }
