@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import toystore.client.Deadline;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 
 /**
@@ -141,8 +143,28 @@ public final class ResourceLimitFault implements Fault {
     }
     switch (resource) {
       case MEMORY -> processes.recover(node);
-      // A node must outlive a lack of file descriptors, so later checks must see the same process.
-      case FILES -> processes.start(List.of(node));
+      // A new process would hide a node that cannot recover from a lack of file descriptors.
+      case FILES -> {
+        awaitHaltIfListenerIsLost();
+        processes.start(List.of(node));
+      }
+    }
+  }
+
+  /**
+   * Helidon closes a listener that cannot accept a connection, and the node then halts within
+   * seconds. Until then, the node answers on its open connections as if it were healthy.
+   */
+  private void awaitHaltIfListenerIsLost() throws IOException, InterruptedException {
+    if (processes.listens(node)) {
+      return;
+    }
+    Deadline deadline = Deadline.in(Duration.ofSeconds(30));
+    while (processes.isRunning(node)) {
+      if (deadline.passed()) {
+        throw new IOException(node + " has lost a listener, but does not halt");
+      }
+      deadline.pause(Duration.ofMillis(50));
     }
   }
 

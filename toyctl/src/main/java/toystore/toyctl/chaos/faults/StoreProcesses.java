@@ -15,6 +15,9 @@ public interface StoreProcesses {
   /** Whether the process of the node is alive. */
   boolean isRunning(String node);
 
+  /** Whether both HTTP listeners of the node accept connections. */
+  boolean listens(String node) throws IOException;
+
   /** Sends SIGKILL to the nodes and waits until their processes have ended. */
   void kill(Iterable<String> nodes) throws IOException, InterruptedException;
 

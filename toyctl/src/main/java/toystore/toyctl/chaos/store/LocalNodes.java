@@ -1,6 +1,9 @@
 package toystore.toyctl.chaos.store;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -34,6 +37,19 @@ final class LocalNodes implements StoreProcesses {
   @Override
   public boolean isRunning(String node) {
     return cluster.process(config.node(node)).isPresent();
+  }
+
+  @Override
+  public boolean listens(String name) throws IOException {
+    Node node = config.node(name);
+    for (int port : List.of(config.httpPort(node), config.observePort(node))) {
+      try (Socket socket = new Socket()) {
+        socket.connect(new InetSocketAddress(node.host(), port), 10_000);
+      } catch (ConnectException _) {
+        return false;
+      }
+    }
+    return true;
   }
 
   @Override

@@ -222,6 +222,11 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
   }
 
   @Override
+  public boolean listens(String node) throws IOException {
+    return nodes.listens(node);
+  }
+
+  @Override
   public void kill(Iterable<String> names) throws IOException, InterruptedException {
     nodes.kill(names);
   }

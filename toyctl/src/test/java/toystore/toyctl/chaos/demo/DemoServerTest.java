@@ -61,6 +61,11 @@ class DemoServerTest {
     }
 
     @Override
+    public boolean listens(String node) {
+      return isRunning(node);
+    }
+
+    @Override
     public synchronized void kill(Iterable<String> names) throws InterruptedException {
       for (String name : names) {
         Process process = running.remove(name);
@@ -200,6 +205,11 @@ class DemoServerTest {
           @Override
           public boolean isRunning(String node) {
             return false;
+          }
+
+          @Override
+          public boolean listens(String node) {
+            return isRunning(node);
           }
 
           @Override

@@ -27,6 +27,8 @@ class ResourceLimitFaultTest {
 
     private Process process = launch();
 
+    private boolean listenerClosed;
+
     SleepingNode() throws IOException {}
 
     private static Process launch() throws IOException {
@@ -45,6 +47,14 @@ class ResourceLimitFaultTest {
     @Override
     public boolean isRunning(String name) {
       return process.isAlive();
+    }
+
+    @Override
+    public boolean listens(String name) {
+      if (listenerClosed) {
+        process.destroy();
+      }
+      return !listenerClosed;
     }
 
     @Override
@@ -111,6 +121,20 @@ class ResourceLimitFaultTest {
 
     fault.heal();
 
+    assertThat(node.isRunning(NODE)).isTrue();
+  }
+
+  @Test
+  @DisplayName("A process that has lost a listener is started again after it has halted")
+  void haltingProcessIsStarted() throws Exception {
+    ProcessHandle limited = node.process(NODE);
+    Fault fault = ResourceLimitFault.ofFiles(node, NODE, 20);
+    fault.inject();
+    node.listenerClosed = true;
+
+    fault.heal();
+
+    assertThat(node.process(NODE)).isNotEqualTo(limited);
     assertThat(node.isRunning(NODE)).isTrue();
   }
 }
