@@ -5,15 +5,10 @@
 # returns freed native memory to the system every 5 s. It writes no file of performance counters,
 # which could delay a garbage collection while the disk is busy. The settings jvm.* may contain
 # diagnostic options.
-#
-# The last two lines keep a start near 3 s. C2 waits for 32,768 calls of a method, instead of
-# compiling all hot methods of the start-up cache at once, and reflective calls generate no classes.
 common: >-
   -XX:+UseSerialGC -Xss512k -XX:TrimNativeHeapInterval=5000 -XX:-UsePerfData
   -XX:+UnlockDiagnosticVMOptions
   -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200
-  -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=17
-  -Djdk.reflect.useNativeAccessorOnly=true
 
 # A catalog or order node uses about 25 MB of its heap. A catalog with 100,000 products uses more.
 # The catalog itself starts garbage collections, so that its heap grows no larger than necessary.

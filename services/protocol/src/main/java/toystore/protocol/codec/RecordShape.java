@@ -1,8 +1,5 @@
 package toystore.protocol.codec;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -26,17 +23,14 @@ public final class RecordShape {
    * One component of the record.
    *
    * @param column the name in snake case, as SQL and CSV have it
-   * @param accessor a handle, because the JVM profile {@code small} makes reflective calls slow
    */
-  public record Field(String column, Type type, boolean nullable, MethodHandle accessor) {
+  public record Field(String column, Type type, boolean nullable, Method accessor) {
     /** The value of this field in a record. */
     public @Nullable Object of(Object record) {
       try {
-        return (Object) accessor.invokeExact(record);
-      } catch (RuntimeException | Error e) {
-        throw e;
-      } catch (Throwable e) {
-        throw new IllegalStateException("cannot read " + column, e);
+        return accessor.invoke(record);
+      } catch (ReflectiveOperationException e) {
+        throw unchecked(e);
       }
     }
   }
@@ -72,20 +66,13 @@ public final class RecordShape {
   }
 
   private static Field field(RecordComponent component) {
+    Method accessor = component.getAccessor();
+    accessor.setAccessible(true);
     return new Field(
         component.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT),
         component.getGenericType(),
         component.getAnnotatedType().isAnnotationPresent(Nullable.class),
-        handle(component.getAccessor()));
-  }
-
-  private static MethodHandle handle(Method accessor) {
-    accessor.setAccessible(true);
-    try {
-      return MethodHandles.lookup().unreflect(accessor).asType(MethodType.genericMethodType(1));
-    } catch (IllegalAccessException e) {
-      throw unchecked(e);
-    }
+        accessor);
   }
 
   public List<Field> fields() {
