@@ -98,9 +98,11 @@ public final class OrderMain {
     node.serve(
         replica.withMemberRoutes(archive.addTo(orders.routes())),
         () -> {
+          // Read first, so that "ready" never comes with orders or a report from before that.
+          boolean caughtUp = replica.caughtUp();
           LogPrefix head = log.head();
           return replica.status(
-              true, "leader", "follower", head.orders(), head.hash(), catchUpReport.get());
+              caughtUp, "leader", "follower", head.orders(), head.hash(), catchUpReport.get());
         });
   }
 

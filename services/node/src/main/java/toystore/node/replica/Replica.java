@@ -263,6 +263,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     events.add(listener);
   }
 
+  /** Whether this member has applied all entries that were committed when it started. */
+  public boolean caughtUp() {
+    return catchUp.caughtUp();
+  }
+
   public S state() {
     return state;
   }
