@@ -92,16 +92,13 @@ public final class CatalogMain {
             stock,
             config.catalog(),
             node.metrics()));
-    if (config.nodes(Role.CATALOG).size() > 1) {
-      node.onStop(
-          "reachability",
-          new ReachabilityMonitor(
-              replica.log(),
-              List.of(
-                  new ReachabilityMonitor.Service("the order replicas", orders::findLeader),
-                  ReachabilityMonitor.anyNode(
-                      "the front ends", caller, config.urls(Role.FRONTEND)))));
-    }
+    node.onStop(
+        "reachability",
+        new ReachabilityMonitor(
+            node,
+            replica.log(),
+            caller,
+            new ReachabilityMonitor.Service("the order replicas", orders::findLeader)));
     bindMetrics(node.metrics(), replica, sessions);
     replica.onceCaughtUp(() -> {});
     node.serve(

@@ -42,7 +42,7 @@ public final class FrontendMain {
     LeaderClient orders = new LeaderClient(caller, node::config, Role.ORDER, leaderMetrics);
     leaderMetrics.show(orders, node.metrics());
     LeaderClient catalog =
-        new LeaderClient(caller, config, config.nodes(Role.CATALOG), LeaderObserver.NONE);
+        new LeaderClient(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
     ProductCache cache =
         config.cache().enabled()
             ? ProductCache.create(config.cache(), Ticker.systemTicker(), node.metrics())

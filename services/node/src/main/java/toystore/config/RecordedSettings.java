@@ -3,6 +3,7 @@ package toystore.config;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.ByteArrayInputStream;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes all nodes of the store, or an empty list if an early version wrote the file
  * @param changedMembers whether {@code toyctl member} has changed the order replicas since the
  *     first start
+ * @param changes the changes that {@code nodes} already contains; they have a file of their own
  */
 public record RecordedSettings(
     String cluster,
@@ -39,7 +41,8 @@ public record RecordedSettings(
     ReplicationSettings.Engine engine,
     String certificates,
     List<Topology.Node> nodes,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean changedMembers) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean changedMembers,
+    @JsonIgnore NodeChanges changes) {
   /** The default values of keys that early versions did not write. */
   private static final Map<String, Object> DEFAULTS =
       Map.of(
@@ -54,10 +57,12 @@ public record RecordedSettings(
           "nodes",
           List.of(),
           "changed-members",
-          "false");
+          "false",
+          "changes",
+          Map.of("added", List.of(), "removed", List.of()));
 
   public RecordedSettings {
-    nodes = List.copyOf(nodes);
+    nodes = List.copyOf(nodes.isEmpty() ? nodes : changes.applyTo(nodes));
   }
 
   /** The settings to record at the first start of a store. */
@@ -70,34 +75,45 @@ public record RecordedSettings(
         config.replication().engine(),
         config.security().certificates(),
         config.nodes(),
-        false);
+        false,
+        config.topology().changes());
   }
 
   /** Returns the same settings of a store whose order replicas have changed. */
   public RecordedSettings withChangedMembers() {
+    return with(true, changes);
+  }
+
+  private RecordedSettings with(boolean changedMembers, NodeChanges changes) {
     return new RecordedSettings(
-        cluster, portBase, frontends, catalogReplicas, engine, certificates, nodes, true);
+        cluster,
+        portBase,
+        frontends,
+        catalogReplicas,
+        engine,
+        certificates,
+        nodes,
+        changedMembers,
+        changes);
   }
 
   /**
-   * Returns the settings with exactly the recorded order replicas. A settings file lists a new
-   * replica before {@code toyctl member add}, and a removed one until somebody deletes its line.
-   * Replicas keep the addresses that they have in the given settings.
+   * Returns the settings with exactly the recorded replicas. A settings file lists a new replica
+   * before {@code toyctl member add}, and a removed one until somebody deletes its line. Replicas
+   * keep the addresses that they have in the given settings.
    */
   public StoreConfig withRecordedReplicas(StoreConfig config) {
     if (nodes.isEmpty() || !cluster.equals(config.cluster())) {
       return config;
     }
     List<Topology.Node> result = new ArrayList<>(config.nodes());
-    result.removeIf(node -> isOrderReplicaMissingIn(nodes, node));
-    nodes.stream()
-        .filter(node -> isOrderReplicaMissingIn(config.nodes(), node))
-        .forEach(result::add);
+    result.removeIf(node -> isReplicaMissingIn(nodes, node));
+    nodes.stream().filter(node -> isReplicaMissingIn(config.nodes(), node)).forEach(result::add);
     return config.withNodes(result);
   }
 
-  private static boolean isOrderReplicaMissingIn(List<Topology.Node> list, Topology.Node node) {
-    return node.role() == Role.ORDER
+  private static boolean isReplicaMissingIn(List<Topology.Node> list, Topology.Node node) {
+    return node.role() != Role.FRONTEND
         && list.stream().noneMatch(other -> other.name().equals(node.name()));
   }
 
@@ -126,7 +142,8 @@ public record RecordedSettings(
       Map<String, @Nullable Object> keys = new LinkedHashMap<>(DEFAULTS);
       YamlFile.read(in, file.toString())
           .forEach((key, value) -> keys.put(key.replace('_', '-'), value));
-      return RecordBinder.bind(RecordedSettings.class, keys);
+      RecordedSettings found = RecordBinder.bind(RecordedSettings.class, keys);
+      return found.with(found.changedMembers, NodeChanges.read(data));
     } catch (NoSuchFileException _) {
       return null;
     }

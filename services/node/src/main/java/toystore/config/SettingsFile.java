@@ -20,9 +20,10 @@ record SettingsFile(
     LogFileSettings logs,
     TracingSettings tracing,
     JvmSettings jvm) {
-  StoreConfig config(List<String> warnings) {
+  StoreConfig config(List<String> warnings, NodeChanges changes) {
     Topology topology =
-        new Topology(portBase, Topology.complete(nodes, catalog.replicas(), frontends));
+        new Topology(
+            portBase, Topology.complete(nodes, catalog.replicas(), frontends, changes), changes);
     return new StoreConfig(
         cluster,
         topology,

@@ -30,6 +30,7 @@ final class SettingsReader {
 
   private final Map<String, @Nullable Object> tree;
   private final List<String> warnings = new ArrayList<>();
+  private NodeChanges changes = NodeChanges.NONE;
 
   private SettingsReader(Map<String, @Nullable Object> tree) {
     this.tree = tree;
@@ -49,11 +50,12 @@ final class SettingsReader {
   }
 
   StoreConfig config() {
-    return RecordBinder.bind(SettingsFile.class, tree).config(warnings);
+    return RecordBinder.bind(SettingsFile.class, tree).config(warnings, changes);
   }
 
   /** Overrides settings with the values recorded in the data directory of a store. */
   SettingsReader overriddenBy(RecordedSettings recorded) {
+    changes = recorded.changes();
     tree.put("cluster", recorded.cluster());
     RecordBinder.keys(tree.get("catalog"), "catalog")
         .put("replicas", Integer.toString(recorded.catalogReplicas()));

@@ -107,12 +107,28 @@ public record StoreConfig(
 
   /** Returns the same settings with another port base. */
   public StoreConfig withPortBase(int portBase) {
-    return with(new Topology(portBase, nodes()), frontends, catalog);
+    return with(new Topology(portBase, nodes(), topology.changes()), frontends, catalog);
   }
 
   /** Returns the same settings with other nodes. */
   public StoreConfig withNodes(List<Topology.Node> nodes) {
-    return with(new Topology(portBase(), nodes), frontends, catalog);
+    return with(new Topology(portBase(), nodes, topology.changes()), frontends, catalog);
+  }
+
+  /**
+   * Returns the same settings after further changes of the nodes.
+   *
+   * @throws ConfigException if the resulting nodes are invalid, for example two with the same name
+   */
+  public StoreConfig withChanges(NodeChanges further) {
+    NodeChanges all = topology.changes().and(further);
+    for (Topology.Node added : further.added()) {
+      require(
+          all.removes(added.name())
+              || nodes().stream().noneMatch(n -> n.name().equals(added.name()) && !n.equals(added)),
+          "nodes: the store already has another node " + added.name());
+    }
+    return with(new Topology(portBase(), all.applyTo(nodes()), all), frontends, catalog);
   }
 
   /** Returns the same settings with at least this number of front ends. */
@@ -137,7 +153,9 @@ public record StoreConfig(
   }
 
   private Topology completed(CatalogSettings catalog, int frontends) {
-    return new Topology(portBase(), Topology.complete(nodes(), catalog.replicas(), frontends));
+    NodeChanges changes = topology.changes();
+    return new Topology(
+        portBase(), Topology.complete(nodes(), catalog.replicas(), frontends, changes), changes);
   }
 
   private StoreConfig with(Topology topology, int frontends, CatalogSettings catalog) {

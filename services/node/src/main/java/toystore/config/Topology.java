@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param portBase the HTTP port of a node is this number plus the port offset of the node
  * @param nodes the nodes that the settings list, and the nodes that the settings {@code frontends}
  *     and {@code catalog.replicas} add
+ * @param changes the changes that {@code nodes} already contains
  */
-public record Topology(int portBase, List<Node> nodes) {
+public record Topology(int portBase, List<Node> nodes, NodeChanges changes) {
   private static final int RAFT_OFFSET = 100;
   private static final int OBSERVE_OFFSET = 200;
 
@@ -57,6 +59,9 @@ public record Topology(int portBase, List<Node> nodes) {
     nodes = List.copyOf(nodes);
     Set<Object> seen = new HashSet<>();
     for (Node node : nodes) {
+      require(
+          !changes.removes(node.name()),
+          "nodes: " + node.name() + " was removed, and its name cannot be used again");
       require(seen.add(node.name()), "nodes: the name " + node.name() + " is used twice");
       require(
           seen.add(node.host() + ":" + node.portOffset()),
@@ -87,14 +92,19 @@ public record Topology(int portBase, List<Node> nodes) {
    * from 2 upward for which neither the id nor the resulting name, such as {@code catalog-2}, is in
    * use.
    */
-  static List<Node> complete(List<Node> listed, int catalogReplicas, int frontends) {
+  static List<Node> complete(
+      List<Node> listed, int catalogReplicas, int frontends, NodeChanges changes) {
     require(
         frontends >= 1 && frontends <= MAX_FRONTENDS,
         "frontends must be from 1 to " + MAX_FRONTENDS);
-    return addMissing(addMissing(listed, Role.CATALOG, catalogReplicas), Role.FRONTEND, frontends);
+    // The setting counts the catalog replicas of the first start, so a removal adds no other one.
+    List<Node> first =
+        addMissing(changes.withFirstNodes(listed), Role.CATALOG, catalogReplicas, changes);
+    return addMissing(changes.applyTo(first), Role.FRONTEND, frontends, changes);
   }
 
-  private static List<Node> addMissing(List<Node> listed, Role role, int count) {
+  private static List<Node> addMissing(
+      List<Node> listed, Role role, int count, NodeChanges changes) {
     List<Node> nodes = new ArrayList<>(listed);
     List<Node> ofRole = new ArrayList<>(listed.stream().filter(n -> n.role() == role).toList());
     for (int id = 2; !ofRole.isEmpty() && ofRole.size() < count; id++) {
@@ -103,7 +113,7 @@ public record Topology(int portBase, List<Node> nodes) {
           nodes.stream()
               .anyMatch(
                   n -> n.name().equals(added.name()) || (n.role() == role && n.id() == added.id()));
-      if (!used) {
+      if (!used && !changes.removes(added.name())) {
         nodes.add(added);
         ofRole.add(added);
       }
@@ -118,13 +128,47 @@ public record Topology(int portBase, List<Node> nodes) {
   }
 
   /**
-   * An order replica that {@code toyctl member add} can add to the store, or null if such a replica
-   * cannot have this name.
+   * A replica that {@code toyctl member add} can add to the store, or null if such a replica cannot
+   * have this name.
    */
-  public static @Nullable Node newOrderReplica(String name, String host) {
-    return name.matches("order-[1-9][0-9]?")
-        ? newNode(Role.ORDER, Integer.parseInt(name.substring(name.indexOf('-') + 1)), host)
-        : null;
+  public @Nullable Node newReplica(String name) {
+    if (!name.matches("(order|catalog)-[1-9][0-9]?")) {
+      return null;
+    }
+    Role role = name.startsWith("order") ? Role.ORDER : Role.CATALOG;
+    return newNode(
+        role,
+        Integer.parseInt(name.substring(name.indexOf('-') + 1)),
+        nodes(role).getFirst().host());
+  }
+
+  /** An id above those of all present and removed nodes with this role. */
+  private int nextId(Role role) {
+    return 1
+        + Stream.concat(nodes.stream(), changes.removed().stream())
+            .filter(node -> node.role() == role)
+            .mapToInt(Node::id)
+            .max()
+            .orElse(0);
+  }
+
+  /** The usual name of the next node with this role. */
+  public String nextName(Role role) {
+    return word(role) + "-" + nextId(role);
+  }
+
+  /**
+   * The node that takes over the role and the ports of a node on another host. It is a new node,
+   * unless it was already added.
+   */
+  public Node successor(Node old, String host) {
+    Node next =
+        new Node(nextName(old.role()), old.role(), nextId(old.role()), host, old.portOffset());
+    return nodes(old.role()).stream()
+        .filter(changes.added()::contains)
+        .filter(node -> node.host().equals(next.host()) && node.portOffset() == next.portOffset())
+        .findFirst()
+        .orElse(next);
   }
 
   /** The nodes with the given role, sorted from the highest id to the lowest. */
@@ -145,7 +189,8 @@ public record Topology(int portBase, List<Node> nodes) {
                 new ConfigException(
                     "there is no node '"
                         + name
-                        + "'; the nodes are "
+                        + (changes.removes(name) ? "' any more" : "'")
+                        + "; the nodes are "
                         + String.join(", ", nodes.stream().map(Node::name).toList())));
   }
 

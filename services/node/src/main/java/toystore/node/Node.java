@@ -9,10 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.http.OwnCertificate;
 import toystore.config.ConfigException;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -45,6 +48,8 @@ public final class Node {
   private final NodeArguments arguments;
   private volatile StoreConfig config;
   private boolean changedMembers;
+  private final NodeListMonitor nodeList;
+  private final List<Runnable> nodeListeners = new CopyOnWriteArrayList<>();
   private final Topology.Node self;
   private final Path directory;
   private final @Nullable ProcessCertificate certificate;
@@ -63,13 +68,16 @@ public final class Node {
       StoreConfig config,
       Topology.Node self,
       Path directory,
-      @Nullable ProcessCertificate certificate) {
+      @Nullable ProcessCertificate certificate,
+      @Nullable FileTime lastChange) {
     this.arguments = arguments;
     this.config = config;
     this.self = self;
     this.directory = directory;
     this.certificate = certificate;
     this.metrics = ProcessMetrics.registry();
+    this.nodeList =
+        new NodeListMonitor(arguments.data(), lastChange, arguments.config(), config, this::adopt);
   }
 
   /**
@@ -135,16 +143,10 @@ public final class Node {
     if (certificate != null) {
       certificate.watch(CERTIFICATE_CHECK_INTERVAL);
     }
-    Node node = new Node(arguments, config, self, directory, certificate);
+    Node node = new Node(arguments, config, self, directory, certificate, lastChange);
     node.changedMembers = recorded != null && recorded.changedMembers();
-    node.onStop(
-        "node list",
-        new NodeListMonitor(
-            arguments.data(),
-            lastChange,
-            arguments.config(),
-            config,
-            changed -> node.config = changed));
+    node.onStop("node list", node.nodeList);
+    node.onStop("node changes", new NodeChangesPoller(self.host(), node::config, node.nodeList));
     if (role != Role.FRONTEND) {
       // Other users of this computer must not read the orders.
       Files.createDirectories(
@@ -158,16 +160,42 @@ public final class Node {
   }
 
   /**
-   * The settings of this node. The order replicas in them change when {@code toyctl member} adds or
-   * removes one; then this method returns a new object. Everything else stays the same.
+   * The settings of this node. The nodes in them change when {@code toyctl member} adds or removes
+   * one; then this method returns a new object. Everything else stays the same.
    */
   public StoreConfig config() {
     return config;
   }
 
-  /** Whether {@code toyctl member} has changed the order replicas since the store's first start. */
+  private void adopt(StoreConfig changed) {
+    config = changed;
+    nodeListeners.forEach(Runnable::run);
+    if (changed.topology().changes().removes(name())) {
+      ProcessExit.print(name() + " was removed from the store");
+      // The stop waits for requests, and this thread may be serving one.
+      Thread.ofPlatform().name("removed").start(() -> System.exit(0));
+    }
+  }
+
+  /** Runs a task now, and after each change of the nodes in {@link #config}. */
+  public void withEachNodeList(Runnable task) {
+    nodeListeners.add(task);
+    task.run();
+  }
+
+  /**
+   * Records and adopts changes of the nodes. If they remove this node, it stops.
+   *
+   * @throws ConfigException if they contradict the known nodes; then nothing changes
+   */
+  public void learn(NodeChanges changes) throws IOException {
+    nodeList.learn(changes);
+  }
+
+  /** Whether {@code toyctl member} has changed this node's group since the store's first start. */
   public boolean hasChangedMembers() {
-    return changedMembers;
+    return (changedMembers && self.role() == Role.ORDER)
+        || config.topology().changes().concern(self.role());
   }
 
   public Topology.Node self() {

@@ -12,14 +12,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ConfigException;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 
 /**
  * Notices when {@code toyctl member} has added nodes to the store or removed some, so that this
- * node can reach the new ones without a restart. The command changes the file {@code cluster.json}.
- * All other settings, and the addresses of the other nodes, stay the same until the next start.
+ * node can reach the new ones without a restart. The command changes the file {@code cluster.json}
+ * or the {@link NodeChanges}. All other settings, and the addresses of the other nodes, stay the
+ * same until the next start.
  */
 final class NodeListMonitor implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(NodeListMonitor.class.getName());
@@ -80,8 +82,28 @@ final class NodeListMonitor implements AutoCloseable {
     }
   }
 
-  private void check() {
+  /**
+   * Records changes in the data directory, where the other nodes of this host find them, and adopts
+   * them.
+   *
+   * @throws ConfigException if they contradict the known nodes; then nothing changes
+   */
+  synchronized void learn(NodeChanges changes) throws IOException {
+    NodeChanges all = NodeChanges.read(data).and(changes);
+    if (config.topology().changes().includes(all)) {
+      config.topology().changes().recordIn(data);
+    } else {
+      StoreConfig changed = config.withChanges(all);
+      changed.topology().changes().recordIn(data);
+      use(changed);
+    }
+  }
+
+  private synchronized void check() {
     try {
+      if (Files.exists(NodeChanges.file(data))) {
+        learn(NodeChanges.NONE);
+      }
       FileTime changed = lastChange(data);
       if (changed == null || changed.equals(seen)) {
         return;
@@ -110,13 +132,17 @@ final class NodeListMonitor implements AutoCloseable {
               .orElse(node));
     }
     if (!nodes.equals(config.nodes())) {
-      config = config.withNodes(nodes);
-      LOG.log(
-          Level.INFO,
-          "the nodes of the store are now {0}",
-          String.join(", ", nodes.stream().map(Topology.Node::name).toList()));
-      onChange.accept(config);
+      use(config.withNodes(nodes));
     }
+  }
+
+  private void use(StoreConfig changed) {
+    config = changed;
+    LOG.log(
+        Level.INFO,
+        "the nodes of the store are now {0}",
+        String.join(", ", config.nodes().stream().map(Topology.Node::name).toList()));
+    onChange.accept(config);
   }
 
   @Override

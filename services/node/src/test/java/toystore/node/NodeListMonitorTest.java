@@ -15,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
+import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 
 class NodeListMonitorTest {
@@ -31,6 +33,24 @@ class NodeListMonitorTest {
     Files.write(file, content);
     Files.setLastModifiedTime(file, CHANGED);
     Files.move(file, RecordedSettings.file(data), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  @Test
+  @DisplayName("Nodes of one host share changes, also if another process overwrites their file")
+  void overwrittenChangesReturn() throws IOException, InterruptedException {
+    StoreConfig config = StoreConfig.load(null);
+    NodeChanges own = NodeChanges.adding(Topology.newNode(Role.CATALOG, 2, "127.0.0.1"));
+    NodeChanges other = NodeChanges.removing(config.node("order-1"));
+    BlockingQueue<StoreConfig> changes = new LinkedBlockingQueue<>();
+
+    try (NodeListMonitor monitor = new NodeListMonitor(data, null, null, config, changes::add)) {
+      monitor.learn(own);
+      assertThat(changes.poll()).isEqualTo(config.withChanges(own));
+      DurableFiles.replace(NodeChanges.file(data), Json.toJson(other));
+
+      assertThat(changes.poll(30, TimeUnit.SECONDS)).isEqualTo(config.withChanges(own.and(other)));
+      assertThat(NodeChanges.read(data)).isEqualTo(own.and(other));
+    }
   }
 
   @Test

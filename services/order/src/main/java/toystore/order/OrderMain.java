@@ -3,7 +3,6 @@ package toystore.order;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -62,7 +61,7 @@ public final class OrderMain {
     OrderHistoryReader histories =
         new OrderHistoryReader(node.name(), log, replica.logEnd(), System.currentTimeMillis());
     LeaderClient catalog =
-        new LeaderClient(caller, config, config.nodes(Role.CATALOG), LeaderObserver.NONE);
+        new LeaderClient(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
     HoldClient holds =
         node.onStop(
             "hold client",
@@ -75,11 +74,10 @@ public final class OrderMain {
     node.onStop(
         "reachability",
         new ReachabilityMonitor(
+            node,
             replica.log(),
-            List.of(
-                new ReachabilityMonitor.Service("the catalog", catalog::findLeader),
-                ReachabilityMonitor.anyNode(
-                    "the front ends", caller, config.urls(Role.FRONTEND)))));
+            caller,
+            new ReachabilityMonitor.Service("the catalog", catalog::findLeader)));
     AtomicReference<String> catchUpReport = new AtomicReference<>();
     replica.onceCaughtUp(
         new CatchUpReport(log, replica.logEnd(), replica::otherLeader, catchUpReport::set));

@@ -14,9 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.config.Topology.Node;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
@@ -197,7 +195,7 @@ final class CertsCommand {
         paramLabel = "NAME",
         arity = "1..*",
         description =
-            "Names of nodes, also of an order replica that you want to add; with --role, the names"
+            "Names of nodes, also of a replica that you want to add; with --role, the names"
                 + " of other owners.")
     private List<String> names = List.of();
 
@@ -237,9 +235,9 @@ final class CertsCommand {
       return issuer.report();
     }
 
-    /** The node with this name, which may be an order replica that is added to the store next. */
+    /** The node with this name, which may be a replica that is added to the store next. */
     private Node node(StoreConfig config, String name) {
-      Node added = Topology.newOrderReplica(name, config.nodes(Role.ORDER).getFirst().host());
+      Node added = config.topology().newReplica(name);
       boolean listed = config.nodes().stream().anyMatch(node -> node.name().equals(name));
       return added == null || listed ? context.node(config, name) : added;
     }

@@ -33,6 +33,7 @@ import toystore.toyctl.cli.experiment.SimulateCommand;
 import toystore.toyctl.cli.hosts.ConfigInitCommand;
 import toystore.toyctl.cli.hosts.ServiceCommand;
 import toystore.toyctl.cli.membership.MemberCommand;
+import toystore.toyctl.cli.membership.ReplaceHostCommand;
 import toystore.toyctl.cli.usage.CommandSetup;
 import toystore.toyctl.cli.usage.CompletionCommand;
 import toystore.toyctl.cli.usage.HelpCommand;
@@ -172,7 +173,8 @@ public final class ToyctlMain {
             new CommandLine(new MemberCommand())
                 .addSubcommand(new MemberCommand.ListCommand(context))
                 .addSubcommand(new MemberCommand.AddCommand(context))
-                .addSubcommand(new MemberCommand.RemoveCommand(context)));
+                .addSubcommand(new MemberCommand.RemoveCommand(context))
+                .addSubcommand(new ReplaceHostCommand(context)));
     commands.put("status", () -> new StatusCommand(context));
     commands.put("doctor", () -> new DoctorCommand(context));
     commands.put(

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.ReplicationSettings;
 import toystore.tests.ports.TestPorts;
@@ -83,7 +84,8 @@ class ClusterFileTest {
                 ReplicationSettings.Engine.BUILTIN,
                 "",
                 List.of(),
-                false));
+                false,
+                NodeChanges.NONE));
   }
 
   @Test

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import toystore.config.ConfigException;
+import toystore.config.NodeChanges;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.db.log.GroupMembership;
@@ -13,6 +15,7 @@ import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.Node;
 import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestBody;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.GroupMembers;
 
@@ -23,12 +26,34 @@ final class MemberRoutes {
   /** The client repeats a request that did not succeed in this time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  private static final int MAX_BODY_BYTES = 1 << 18;
+
   private final Node node;
   private final ReplicatedLog log;
 
   MemberRoutes(Node node, ReplicatedLog log) {
     this.node = node;
     this.log = log;
+  }
+
+  void listNodeChanges(ServerRequest request, ServerResponse response) {
+    ApiResponses.sendJson(request, response, node.config().topology().changes());
+  }
+
+  /** Responds after the changes in the body are durable on this host. */
+  void learnNodeChanges(ServerRequest request, ServerResponse response) throws IOException {
+    NodeChanges changes;
+    try {
+      changes = NodeChanges.parse(RequestBody.readJson(request, MAX_BODY_BYTES));
+    } catch (IOException e) {
+      throw new ApiException(400, String.valueOf(e.getMessage()), e);
+    }
+    try {
+      node.learn(changes);
+    } catch (ConfigException e) {
+      throw new ApiException(409, String.valueOf(e.getMessage()), e);
+    }
+    listNodeChanges(request, response);
   }
 
   void list(ServerRequest request, ServerResponse response) {

@@ -7,8 +7,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.config.Role;
 import toystore.db.log.ReplicatedLog;
+import toystore.node.Node;
 import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiPaths;
 
@@ -36,9 +39,23 @@ public final class ReachabilityMonitor implements AutoCloseable {
   private final Duration interval;
   private final Thread thread;
 
-  /** Starts to check these services. */
-  public ReachabilityMonitor(ReplicatedLog log, List<Service> needed) {
-    this(log::setAbleToServe, needed, INTERVAL);
+  /** Starts to check the other group and the front ends. */
+  public ReachabilityMonitor(Node node, ReplicatedLog log, NodeCaller caller, Service otherGroup) {
+    this(
+        log::setAbleToServe,
+        List.of(
+            unlessAlone(node, () -> otherGroup),
+            unlessAlone(
+                node, () -> anyNode("the front ends", caller, node.config().urls(Role.FRONTEND)))),
+        INTERVAL);
+  }
+
+  /** The only member of a group checks nothing, because no other member could lead. */
+  private static Service unlessAlone(Node node, Supplier<Service> present) {
+    return new Service(
+        present.get().name(),
+        () ->
+            node.config().nodes(node.self().role()).size() == 1 || present.get().probe().answers());
   }
 
   ReachabilityMonitor(Consumer<Boolean> report, List<Service> needed, Duration interval) {
@@ -49,7 +66,7 @@ public final class ReachabilityMonitor implements AutoCloseable {
   }
 
   /** A service that answers if at least one of its nodes does, whatever the answer is. */
-  public static Service anyNode(String name, NodeCaller caller, List<String> urls) {
+  static Service anyNode(String name, NodeCaller caller, List<String> urls) {
     return new Service(
         name,
         () -> {

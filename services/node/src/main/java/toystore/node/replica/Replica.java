@@ -107,7 +107,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       Migrations migrations,
       BiFunction<Database, WriteBehind.FlushPolicy, S> state) {
     Path file = node.directory().resolve(name);
-    boolean changed = canChangeMembers(node) && node.hasChangedMembers();
+    boolean changed = node.hasChangedMembers();
     ReplicaGroup group = ReplicaGroup.of(node.config(), node.self(), changed, node.certificate());
     StorageSettings storage = node.config().storage();
     StorageFailureHandler storageFailure = new StorageFailureHandler(node, file);
@@ -151,11 +151,6 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     Database database = node.onStop("database", ready.opened().database());
     node.onStop("compaction", FileCompaction.start(database));
     return node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
-  }
-
-  /** Whether {@code toyctl member} can change the members of the group of this node. */
-  private static boolean canChangeMembers(Node node) {
-    return node.self().role() == Role.ORDER;
   }
 
   /** The status of a node that waits for other members before it creates its files. */
@@ -209,10 +204,10 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   /** Adds handlers for the requests and messages that every member of a group answers. */
   public NodeRoutes withMemberRoutes(NodeRoutes routes) {
     MemberRoutes members = new MemberRoutes(node, log);
-    if (canChangeMembers(node)) {
-      routes.post(ApiPaths.MEMBERS, members::change);
-    }
     return routes
+        .get(ApiPaths.NODES, members::listNodeChanges)
+        .post(ApiPaths.NODES, members::learnNodeChanges)
+        .post(ApiPaths.MEMBERS, members::change)
         .get(ApiPaths.MEMBERS, members::list)
         .post(ApiPaths.LEADERSHIP, this::setDeclinesLeadership)
         .message(
@@ -319,12 +314,13 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
    * @param pendingRows the number of applied rows that are not in the H2 file yet
    */
   public void showMetrics(Supplier<Number> pendingRows) {
-    List<String> peers =
-        node.config().nodes(node.self().role()).stream()
-            .map(Topology.Node::name)
-            .filter(name -> !name.equals(node.name()))
-            .toList();
-    metrics.show(log, peers);
+    metrics.show(log);
+    node.withEachNodeList(
+        () ->
+            node.config().nodes(node.self().role()).stream()
+                .map(Topology.Node::name)
+                .filter(name -> !name.equals(node.name()))
+                .forEach(peer -> metrics.showLag(log, peer)));
     metrics.show(database, disk, pendingRows);
   }
 

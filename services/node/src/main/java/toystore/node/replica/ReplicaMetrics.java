@@ -4,7 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import toystore.db.log.ReplicatedLog;
@@ -26,6 +27,7 @@ final class ReplicaMetrics {
   private final Timer commitTime;
   private final Timer syncTime;
   private final Timer applyTime;
+  private final Set<String> peers = ConcurrentHashMap.newKeySet();
 
   ReplicaMetrics(MeterRegistry registry) {
     this.registry = registry;
@@ -52,12 +54,8 @@ final class ReplicaMetrics {
     syncTime.record(nanos, NANOSECONDS);
   }
 
-  /**
-   * Registers the gauges of the log.
-   *
-   * @param peers the names of the other members
-   */
-  void show(ReplicatedLog log, List<String> peers) {
+  /** Registers the gauges of the log. */
+  void show(ReplicatedLog log) {
     gauge("toystore.raft.term", "The current term.", () -> log.status().term());
     gauge(
         "toystore.raft.commit.index",
@@ -71,7 +69,11 @@ final class ReplicaMetrics {
         "toystore.raft.leader",
         "1 if this member leads and is ready for commands, otherwise 0.",
         () -> log.leads() ? 1 : 0);
-    for (String peer : peers) {
+  }
+
+  /** Registers the gauges of another member, unless they exist. */
+  void showLag(ReplicatedLog log, String peer) {
+    if (peers.add(peer)) {
       Meters.gauge(
           registry,
           "toystore.raft.lag.entries",

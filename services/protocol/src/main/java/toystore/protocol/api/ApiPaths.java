@@ -62,6 +62,9 @@ public final class ApiPaths {
    */
   public static final String MEMBERS = "/members";
 
+  /** The added and removed nodes that a replica knows. With POST, an operator reports more. */
+  public static final String NODES = "/nodes";
+
   /**
    * The path below which a member without files tells the other members of its group that it has no
    * files. Only other members without files answer.

@@ -359,7 +359,7 @@ class ConventionsTest {
     "db.framing, db.framing",
     "page, page",
     "protocol, protocol db.framing",
-    "config, config protocol",
+    "config, config db.log.files protocol",
     "client, client config protocol tls"
   })
   @DisplayName("Packages that share a module with others depend only on the layers below them")

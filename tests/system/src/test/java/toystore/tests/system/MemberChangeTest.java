@@ -9,8 +9,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Order replicas are added to a store and removed from it while clients buy. */
+/** Replicas are added to a store and removed from it while clients buy. */
 @Tag("slow")
 class MemberChangeTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
@@ -36,6 +38,40 @@ class MemberChangeTest {
   @DisplayName("With the engine Apache Ratis, clients do not notice the change either")
   void clientsDoNotNoticeTheChangeWithRatis() throws InterruptedException {
     changeMembers("ratis");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @Tag("long")
+  @DisplayName("The catalog grows to three replicas while clients buy, and outlives its first one")
+  void catalogGrows(String engine) throws InterruptedException {
+    try (TestStore store = TestStore.startWithSettings(TestStore.engineSetting(engine), "Tux");
+        Buyers buyers = new Buyers(store, List.of("Tux"), 2, Duration.ofMillis(100))) {
+      buyers.awaitMore(20, "before the change");
+      var _ = buyers.takeSlowest();
+      assertThat(store.toyctl().run("member", "replace", "127.0.0.1", "127.0.0.2").err())
+          .contains("toyctl member add catalog-2");
+
+      store.toyctl().run("member", "add", "catalog-2").succeeded();
+      assertThat(store.toyctl().run("member", "add", "catalog-3").succeeded().out())
+          .contains("the catalog replicas are now catalog, catalog-2, catalog-3");
+      buyers.awaitMore(20, "with three replicas");
+      System.out.println("the longest wait was " + buyers.takeSlowest().toMillis() + " ms");
+
+      store.kill("catalog");
+      buyers.awaitMore(20, "without the first replica");
+      store.startNode("catalog");
+      store.toyctl().run("member", "remove", "catalog-3").succeeded();
+      buyers.awaitMore(20, "after the removal of the leader");
+      var _ = buyers.finish();
+
+      assertThat(store.toyctl().run("member", "add", "catalog-3").err())
+          .contains("toyctl member add catalog-4");
+      assertThat(store.toyctl().run("member", "list", "--catalog").succeeded().out())
+          .containsPattern("catalog-2 .* voting")
+          .doesNotContain("catalog-3");
+      store.assertExact();
+    }
   }
 
   private static void changeMembers(String engine) throws InterruptedException {

@@ -181,8 +181,8 @@ public final class CommandContext {
   }
 
   /**
-   * Like {@link #startConfig}, but ignores which order replicas the settings file lists. A
-   * supervisor must also restart nodes while a person changes this file for {@code toyctl member}.
+   * Like {@link #startConfig}, but ignores which replicas the settings file lists. A supervisor
+   * must also restart nodes while a person changes this file for {@code toyctl member}.
    */
   public StoreConfig supervisorConfig() {
     StoreConfig config = ownConfig();

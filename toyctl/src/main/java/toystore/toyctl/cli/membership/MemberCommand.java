@@ -12,10 +12,10 @@ import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.ConfigException;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.config.Topology;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
@@ -26,25 +26,31 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.change.GroupMemberReader;
 import toystore.toyctl.cluster.change.GroupMemberReader.GroupMember;
+import toystore.toyctl.cluster.change.NodeChangesClient;
 import toystore.toyctl.cluster.change.ReplicaChange;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /** {@code toyctl member …} */
 @Command(
     name = "member",
     description = {
-      "Lists the order replicas, and adds or removes one while clients use the store.",
+      "Lists, adds or removes replicas, or replaces a host, while clients use the store.",
       "If a command is interrupted, run it again."
     },
-    synopsisSubcommandLabel = "(list | add | remove)")
+    synopsisSubcommandLabel = "(list | add | remove | replace)")
 public final class MemberCommand {
 
   /** The JSON output after a change. */
   record Members(List<String> members) {
-    String text(String change) {
-      return change + "; the order replicas are now " + String.join(", ", members);
+    String text(String change, Role role) {
+      return change
+          + "; the "
+          + ReplicaChange.groupName(role)
+          + " are now "
+          + String.join(", ", members);
     }
   }
 
@@ -59,7 +65,7 @@ public final class MemberCommand {
   }
 
   /** The settings of a store whose members can change. */
-  private static StoreConfig changeable(CommandContext context) throws InterruptedException {
+  static StoreConfig changeable(CommandContext context) throws InterruptedException {
     StoreConfig config = context.ownConfig();
     ClusterFile.requireNoEngineChange(context.dataDirectory());
     // A new host of a store has no data directory yet.
@@ -91,7 +97,7 @@ public final class MemberCommand {
     return new ToyctlException(
         ExitCode.FAILED,
         "interrupted",
-        "the change of the order replicas may be incomplete; run the same command again",
+        "the change of the replicas may be incomplete; run the same command again",
         "toyctl member " + change + " " + node.name(),
         cause);
   }
@@ -116,6 +122,9 @@ public final class MemberCommand {
   public static final class ListCommand implements Callable<Integer> {
     private final CommandContext context;
 
+    @Option(names = "--catalog", description = "List the catalog replicas instead.")
+    private boolean catalog;
+
     public ListCommand(CommandContext context) {
       this.context = context;
     }
@@ -125,7 +134,8 @@ public final class MemberCommand {
       StoreConfig config = context.config();
       try (ApiHttpClient http = new ApiHttpClient()) {
         List<GroupMember> members =
-            new GroupMemberReader(config, new NodeClient(http, config)).read(Role.ORDER);
+            new GroupMemberReader(config, new NodeClient(http, config))
+                .read(catalog ? Role.CATALOG : Role.ORDER);
         context.output().data(members, () -> table(members));
       }
       return ExitCode.OK;
@@ -149,18 +159,19 @@ public final class MemberCommand {
   @Command(
       name = "add",
       description = {
-        "Adds an order replica to a running store.",
-        "The replica first copies all orders. It counts for a majority after it has caught up. All"
-            + " other order replicas must be ready.",
+        "Adds an order replica or a catalog replica to a running store.",
+        "The replica first copies all data. It counts for a majority after it has caught up. All"
+            + " other replicas of its group must be ready.",
         "If the store has several hosts, add the replica to the settings file of each host. Then run"
-            + " this command on each host, and last on the host of the new replica."
+            + " this command on each host, and last on the host of the new replica. For a catalog"
+            + " replica, both steps are needed only on its own host."
       })
   public static final class AddCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Parameters(
         paramLabel = "NODE",
-        description = "Name of the new replica: order- and its id, such as order-4.")
+        description = "Name of the new replica: order- or catalog- and its id, such as order-4.")
     private String name = "";
 
     @Option(
@@ -181,6 +192,9 @@ public final class MemberCommand {
       Node added = config.node(name);
       context.interruption().interruptThisThread();
       try (ApiHttpClient http = new ApiHttpClient()) {
+        if (added.role() == Role.CATALOG) {
+          config = withCatalogReplica(config, added, http);
+        }
         if (!NodePorts.isLocal(added)) {
           RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
           if (recorded == null || !recorded.nodes().contains(added)) {
@@ -191,7 +205,7 @@ public final class MemberCommand {
           return ExitCode.OK;
         }
         if (new GroupMemberReader(config, new NodeClient(http, config))
-            .read(Role.ORDER).stream()
+            .read(added.role()).stream()
                 .anyMatch(
                     member -> member.node().equals(name) && Boolean.TRUE.equals(member.votes()))) {
           throw new ToyctlException(
@@ -200,7 +214,9 @@ public final class MemberCommand {
         try {
           Members members =
               new Members(change(context, config, http).add(added, Deadline.in(waitTimeout)));
-          context.output().outcome(members, () -> members.text(name + " is a member"));
+          context
+              .output()
+              .outcome(members, () -> members.text(name + " is a member", added.role()));
           warnIfEven(context, members.members());
         } catch (InterruptedException e) {
           throw interrupted("add", added, e);
@@ -209,21 +225,42 @@ public final class MemberCommand {
       return ExitCode.OK;
     }
 
+    /** The settings with the present replicas and the new one, whichever others the file lists. */
+    private StoreConfig withCatalogReplica(StoreConfig config, Node added, ApiHttpClient http)
+        throws InterruptedException {
+      var _ = context.localNodes(config, List.of(name));
+      if (config.nodes(Role.CATALOG).size() == 1) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            name,
+            "this node is already a member; further catalog replicas need other names",
+            "toyctl member add " + config.topology().nextName(Role.CATALOG));
+      }
+      RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
+      StoreConfig known = recorded == null ? config : recorded.withRecordedReplicas(config);
+      StoreConfig changed =
+          new NodeChangesClient(known, new NodeClient(http, known))
+              .fetch()
+              .withChanges(NodeChanges.adding(added));
+      var _ = context.node(changed, name);
+      return changed;
+    }
+
     /** Adds the new node to the settings, unless a settings file or an earlier call has done so. */
     private StoreConfig withNode(StoreConfig config) {
       Node listed =
           config.nodes().stream().filter(node -> node.name().equals(name)).findFirst().orElse(null);
       if (listed != null) {
-        requireOrderReplica(listed);
+        requireReplica(listed);
         return config;
       }
-      Node node = Topology.newOrderReplica(name, config.nodes(Role.ORDER).getFirst().host());
+      Node node = config.topology().newReplica(name);
       if (node == null) {
         throw new ToyctlException(
             ExitCode.USAGE,
             name,
-            "only order replicas can be added; their names are order-1 to order-99",
-            "toyctl member add " + nextName(config));
+            "only replicas can be added; their names are like order-4 or catalog-2",
+            "toyctl member add " + config.topology().nextName(Role.ORDER));
       }
       if (hasOtherHosts(config) && context.configFile() == null) {
         throw new ToyctlException(
@@ -236,16 +273,18 @@ public final class MemberCommand {
       nodes.add(node);
       try {
         StoreConfig changed = config.withNodes(nodes);
-        requireListed(changed, node);
+        if (node.role() == Role.ORDER || hasOtherHosts(config)) {
+          requireListed(changed, node);
+        }
         return changed;
       } catch (ConfigException e) {
         throw new ToyctlException(
-            ExitCode.USAGE, name, ErrorText.reason(e), "toyctl member add " + nextName(config), e);
+            ExitCode.USAGE,
+            name,
+            ErrorText.reason(e),
+            "toyctl member add " + config.topology().nextName(node.role()),
+            e);
       }
-    }
-
-    private static String nextName(StoreConfig config) {
-      return "order-" + (config.nodes(Role.ORDER).getFirst().id() + 1);
     }
 
     /** A settings file that lists the nodes takes precedence over the data directory. */
@@ -259,7 +298,9 @@ public final class MemberCommand {
             context.configFile()
                 + " lists the nodes of the store; first add this line to the list: - {name: "
                 + node.name()
-                + ", role: order, id: "
+                + ", role: "
+                + NodeLauncher.roleName(node.role())
+                + ", id: "
                 + node.id()
                 + ", host: "
                 + node.host()
@@ -271,15 +312,13 @@ public final class MemberCommand {
     }
   }
 
-  private static void requireOrderReplica(Node node) {
-    if (node.role() != Role.ORDER) {
+  private static void requireReplica(Node node) {
+    if (node.role() == Role.FRONTEND) {
       throw new ToyctlException(
           ExitCode.USAGE,
           node.name(),
-          node.role() == Role.FRONTEND
-              ? "front ends are not members of a group"
-              : "the number of catalog replicas cannot change",
-          node.role() == Role.FRONTEND ? "toyctl up --frontends 2" : "toyctl member list");
+          "front ends are not members of a group",
+          "toyctl up --frontends 2");
     }
   }
 
@@ -287,10 +326,11 @@ public final class MemberCommand {
   @Command(
       name = "remove",
       description = {
-        "Removes an order replica from a running store, stops it and deletes its files.",
-        "If the replica leads, another one leads first. The other replicas have all orders.",
+        "Removes a replica from a running store, stops it and deletes its files.",
+        "If the replica leads, another one leads first. The other replicas have all data.",
         "If the store has several hosts, run this command on each host that still exists, first on"
-            + " the host of the replica."
+            + " the host of the replica. One host is enough for a catalog replica, and for a replica"
+            + " that 'member replace' has added."
       })
   public static final class RemoveCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -298,7 +338,7 @@ public final class MemberCommand {
     @Parameters(
         paramLabel = "NODE",
         completionCandidates = NodeNameCandidates.class,
-        description = "Name of an order replica, such as order-4.")
+        description = "Name of a replica, such as order-4.")
     private String name = "";
 
     @Option(
@@ -316,15 +356,17 @@ public final class MemberCommand {
     public Integer call() throws IOException, InterruptedException {
       StoreConfig config = changeable(context);
       Node removed = context.node(config, name);
-      requireOrderReplica(removed);
+      requireReplica(removed);
       context.interruption().interruptThisThread();
       try (ApiHttpClient http = new ApiHttpClient()) {
         try {
           Members members =
               new Members(change(context, config, http).remove(removed, Deadline.in(waitTimeout)));
           String done = NodePorts.isLocal(removed) ? " is removed and stopped" : " is removed";
-          context.output().outcome(members, () -> members.text(removed.name() + done));
-          if (hasOtherHosts(config)) {
+          context
+              .output()
+              .outcome(members, () -> members.text(removed.name() + done, removed.role()));
+          if (hasOtherHosts(config) && !ReplicaChange.reachesAllHosts(config, removed)) {
             context
                 .output()
                 .warn(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -83,7 +84,8 @@ public final class BackupCheck {
             config.replication().engine(),
             config.security().certificates(),
             nodes,
-            false));
+            false,
+            NodeChanges.NONE));
   }
 
   private VerifyReport verify(BackupFiles backup, StoreConfig config, Path data, NodeClient client)

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.cluster.ProbeResult;
+import toystore.config.NodeChanges;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -31,10 +32,11 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /**
- * Adds one order replica to a running store, or removes one, while clients use the store.
+ * Adds one replica to a running store, or removes one, while clients use the store.
  *
  * <p>The data directory records a new replica before the replica becomes a member, and forgets a
  * removed one last. So the recorded replicas always include all members, and each step can be
@@ -102,15 +104,35 @@ public final class ReplicaChange {
               + (names.size() == 1 ? " is not" : " are not"),
           "toyctl start " + String.join(" ", names));
     }
-    recordOnThisHost(added, deadline);
+    if (reachesAllHosts(config, added)) {
+      new NodeChangesClient(config, client).publish(data);
+    } else {
+      recordOnThisHost(added, deadline);
+    }
     for (Node frontEnd : config.nodes(Role.FRONTEND)) {
       awaitKnownTo(frontEnd, added, deadline);
     }
     var _ = cluster.launch(List.of(added), null, deadline);
-    progress.accept(added.name() + " has started and copies the orders");
+    progress.accept(
+        added.name()
+            + " has started and copies the "
+            + (added.role() == Role.ORDER ? "orders" : "catalog"));
     List<String> members = change("add", added, deadline);
     var _ = cluster.start(List.of(added), deadline);
     return members;
+  }
+
+  /**
+   * Whether all hosts learn by themselves that this replica is added or removed. Other order
+   * replicas are recorded by a command on each host, so that their names can be used again.
+   */
+  public static boolean reachesAllHosts(StoreConfig config, Node replica) {
+    return replica.role() == Role.CATALOG || config.topology().changes().added().contains(replica);
+  }
+
+  /** "order replicas" or "catalog replicas". */
+  public static String groupName(Role role) {
+    return NodeLauncher.roleName(role) + " replicas";
   }
 
   /** Records a new replica in the data directory, so that the nodes of this host can reach it. */
@@ -121,13 +143,8 @@ public final class ReplicaChange {
     }
   }
 
-  /**
-   * Removes a replica. If it runs on this host, also stops it and deletes its files.
-   *
-   * @return the names of the remaining members
-   */
-  public List<String> remove(Node removed, Deadline deadline)
-      throws IOException, InterruptedException {
+  /** Ends the membership of a replica. If it leads, another one leads first. */
+  void leaveGroup(Node removed, Deadline deadline) throws InterruptedException {
     requireMajorityWithout(removed);
     boolean answers = client.probe(removed, PROBE_TIMEOUT) instanceof ProbeResult.Answered;
     if (answers) {
@@ -142,6 +159,16 @@ public final class ReplicaChange {
       throw e;
     }
     progress.accept(removed.name() + " is no longer a member");
+  }
+
+  /**
+   * Removes a replica. If it runs on this host, also stops it and deletes its files.
+   *
+   * @return the names of the remaining members
+   */
+  public List<String> remove(Node removed, Deadline deadline)
+      throws IOException, InterruptedException {
+    leaveGroup(removed, deadline);
     if (NodePorts.isLocal(removed)) {
       cluster.stop(List.of(removed.name()), false, deadline).requireGone(false);
     }
@@ -152,9 +179,14 @@ public final class ReplicaChange {
       List<String> members =
           change("remove", removed, Deadline.in(deadline.atMost(REQUEST_TIMEOUT)));
       DataWipe.node(data, removed.name());
-      List<Node> left = new ArrayList<>(config.nodes());
-      left.remove(removed);
-      ClusterFile.recordMembers(data, config.withNodes(left), removed.name());
+      if (reachesAllHosts(config, removed)) {
+        new NodeChangesClient(config.withChanges(NodeChanges.removing(removed)), client)
+            .publish(data);
+      } else {
+        List<Node> left = new ArrayList<>(config.nodes());
+        left.remove(removed);
+        ClusterFile.recordMembers(data, config.withNodes(left), removed.name());
+      }
       return members;
     }
   }
@@ -187,7 +219,7 @@ public final class ReplicaChange {
     return config.nodes(node.role()).stream().filter(other -> !other.equals(node)).toList();
   }
 
-  private List<Node> notReady(List<Node> nodes) throws InterruptedException {
+  List<Node> notReady(List<Node> nodes) throws InterruptedException {
     return client.probeAll(nodes, PROBE_TIMEOUT).entrySet().stream()
         .filter(
             probe ->
@@ -210,7 +242,11 @@ public final class ReplicaChange {
       throw new ToyctlException(
           ExitCode.USAGE,
           removed.name(),
-          "the store needs at least " + FEWEST_REPLICAS + " order replicas; add another one first",
+          "the store needs at least "
+              + FEWEST_REPLICAS
+              + " "
+              + groupName(removed.role())
+              + "; add another one first",
           "toyctl member add --help");
     }
     List<String> names =
@@ -231,7 +267,9 @@ public final class ReplicaChange {
     Deadline limitForOtherHosts = Deadline.in(deadline.atMost(REQUEST_TIMEOUT));
     while (client.probe(frontEnd, PROBE_TIMEOUT) instanceof ProbeResult.Answered
         && !knows(frontEnd, added)) {
-      if (limitForOtherHosts.passed() && !NodePorts.isLocal(frontEnd)) {
+      if (limitForOtherHosts.passed()
+          && !reachesAllHosts(config, added)
+          && !NodePorts.isLocal(frontEnd)) {
         throw new ToyctlException(
             ExitCode.FAILED,
             added.name(),

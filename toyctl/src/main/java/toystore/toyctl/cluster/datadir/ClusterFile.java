@@ -267,6 +267,7 @@ public final class ClusterFile {
     if (found == null || !settings.equals(found)) {
       DurableFiles.replaceShared(RecordedSettings.file(data), Json.toJson(settings));
     }
+    settings.changes().recordIn(data);
   }
 
   /**

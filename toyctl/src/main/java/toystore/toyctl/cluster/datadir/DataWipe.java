@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 import toystore.config.EngineChange;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.logs.RotatedLog;
@@ -64,6 +65,7 @@ public final class DataWipe {
     deleteIfEmpty(logs);
     RestoreDirectory.deleteAbandoned(data);
     Files.deleteIfExists(EngineChange.file(data));
+    Files.deleteIfExists(NodeChanges.file(data));
     // The cluster file is deleted after the data. If the deletion is interrupted, this file still
     // shows to which cluster the remaining files belong.
     Files.deleteIfExists(RecordedSettings.file(data));

@@ -85,6 +85,12 @@ public final class NodeClient {
   /** Sends a POST request with an empty body, and returns the answer, with any HTTP status. */
   public ApiHttpClient.Response post(Node node, String path, Duration limit)
       throws IOException, InterruptedException {
-    return http.post(config.url(node) + path, new byte[0], null, limit);
+    return post(node, path, new byte[0], limit);
+  }
+
+  /** Sends a POST request with a JSON body, and returns the answer, with any HTTP status. */
+  public ApiHttpClient.Response post(Node node, String path, byte[] json, Duration limit)
+      throws IOException, InterruptedException {
+    return http.post(config.url(node) + path, json, null, limit);
   }
 }

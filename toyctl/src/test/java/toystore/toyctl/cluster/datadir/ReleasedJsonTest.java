@@ -9,6 +9,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.ReplicationSettings;
 import toystore.config.Role;
@@ -48,7 +49,8 @@ class ReleasedJsonTest {
   void recordedSettings() {
     var nodes = List.of(new Topology.Node("a", Role.ORDER, 1, "localhost", 0));
     var settings =
-        new RecordedSettings("c", 8000, 1, 3, ReplicationSettings.Engine.RATIS, "", nodes, false);
+        new RecordedSettings(
+            "c", 8000, 1, 3, ReplicationSettings.Engine.RATIS, "", nodes, false, NodeChanges.NONE);
     String fields =
         "{'cluster':'c','port_base':8000,'frontends':1,'catalog_replicas':3,'engine':'ratis',"
             + "'certificates':'','nodes':[{'name':'a','role':'order','id':1,'host':'localhost',"

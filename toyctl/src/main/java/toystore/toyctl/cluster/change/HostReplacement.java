@@ -1,0 +1,177 @@
+package toystore.toyctl.cluster.change;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import toystore.client.Deadline;
+import toystore.config.NodeChanges;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.NodePorts;
+
+/**
+ * Moves the nodes of one host to this host while clients use the store. Each node gets a successor
+ * with a new name, so the old host can never vote in the name of the new one.
+ *
+ * <p>A replica that is ready leaves its group after its successor has joined, so that the group
+ * tolerates a failure all the time. Any other replica leaves first, because a replica can join only
+ * while all members take part. The {@link NodeChanges} show how far an interrupted replacement has
+ * come.
+ */
+public final class HostReplacement {
+  private final String newHost;
+  private final Path data;
+  private final NodeClient client;
+  private final Function<StoreConfig, Cluster> clusters;
+  private final Consumer<String> progress;
+
+  /** The successor of each node that the old host still has. Front ends come last. */
+  private final Map<Node, Node> successors = new LinkedHashMap<>();
+
+  private final StoreConfig result;
+  private StoreConfig config;
+
+  /**
+   * Plans a replacement, and changes nothing.
+   *
+   * @param config the settings with all changes that the store knows
+   * @param clusters starts the nodes of given settings on this host
+   * @param progress receives a sentence after each step
+   */
+  public HostReplacement(
+      StoreConfig config,
+      String oldHost,
+      String newHost,
+      Path data,
+      NodeClient client,
+      Function<StoreConfig, Cluster> clusters,
+      Consumer<String> progress) {
+    this.config = config;
+    this.newHost = newHost;
+    this.data = data;
+    this.client = client;
+    this.clusters = clusters;
+    this.progress = progress;
+    if (oldHost.equals(newHost)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          newHost,
+          "the new host needs another address; a host with the same address joins when it starts",
+          "toyctl up");
+    }
+    StoreConfig planned = config;
+    for (Role role : List.of(Role.ORDER, Role.CATALOG, Role.FRONTEND)) {
+      for (Node old : on(oldHost, config.nodes(role).reversed())) {
+        Node successor = planned.topology().successor(old, newHost);
+        successors.put(old, successor);
+        planned = planned.withChanges(NodeChanges.adding(successor).and(NodeChanges.removing(old)));
+      }
+    }
+    this.result = planned;
+    boolean repeated =
+        !on(oldHost, config.topology().changes().removed()).isEmpty() && !newNodes().isEmpty();
+    if (successors.isEmpty() && !repeated) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          oldHost,
+          "the store has no node on this host; its hosts are "
+              + String.join(", ", config.nodes().stream().map(Node::host).distinct().toList()),
+          "toyctl status");
+    }
+  }
+
+  private static List<Node> on(String host, List<Node> nodes) {
+    return nodes.stream().filter(node -> node.host().equals(host)).toList();
+  }
+
+  /** The nodes that the new host gets, including those that an interrupted call has added. */
+  public List<Node> newNodes() {
+    return on(newHost, result.nodes()).stream()
+        .filter(result.topology().changes().added()::contains)
+        .toList();
+  }
+
+  /** Replaces the host. The nodes of the old host stop as soon as they learn of their removal. */
+  public void run(Deadline deadline) throws IOException, InterruptedException {
+    requirePossible();
+    for (Node added : newNodes()) {
+      if (!successors.containsValue(added)) {
+        start(added, deadline);
+      }
+    }
+    for (Map.Entry<Node, Node> pair : successors.entrySet()) {
+      replace(pair.getKey(), pair.getValue(), deadline);
+    }
+  }
+
+  /** Finds the usual obstacles before the first group has changed. */
+  private void requirePossible() throws InterruptedException {
+    NodePorts.requireFree(
+        config, newNodes().stream().filter(node -> !config.nodes().contains(node)).toList());
+    List<Node> replicas =
+        config.nodes().stream()
+            .filter(node -> node.role() != Role.FRONTEND && !newNodes().contains(node))
+            .toList();
+    List<Node> notReady = change().notReady(replicas);
+    List<String> missing =
+        notReady.stream().filter(node -> !successors.containsKey(node)).map(Node::name).toList();
+    if (!missing.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.NOT_RUNNING,
+          String.join(", ", missing),
+          "a host can be replaced only while the replicas of all other hosts are ready",
+          "toyctl status");
+    }
+    for (Node old : successors.keySet()) {
+      if (old.role() != Role.FRONTEND && result.nodes(old.role()).size() == 1) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            old.name(),
+            "the only replica of a group cannot be replaced; add two more first",
+            "toyctl member add " + config.topology().nextName(old.role()));
+      }
+    }
+  }
+
+  private void replace(Node old, Node successor, Deadline deadline)
+      throws IOException, InterruptedException {
+    boolean isReplica = old.role() != Role.FRONTEND;
+    if (isReplica && !change().notReady(List.of(old)).isEmpty()) {
+      change().leaveGroup(old, deadline);
+      // The store learns both changes at once, so that a repeated call finds the successor.
+      config = config.withChanges(NodeChanges.removing(old));
+      start(successor, deadline);
+    } else {
+      start(successor, deadline);
+      if (isReplica) {
+        change().leaveGroup(old, deadline);
+      }
+      config = config.withChanges(NodeChanges.removing(old));
+      new NodeChangesClient(config, client).publish(data);
+    }
+    progress.accept(successor.name() + " has replaced " + old.name());
+  }
+
+  private void start(Node added, Deadline deadline) throws IOException, InterruptedException {
+    config = config.withChanges(NodeChanges.adding(added));
+    if (added.role() == Role.FRONTEND) {
+      new NodeChangesClient(config, client).publish(data);
+      var _ = clusters.apply(config).start(List.of(added), deadline);
+    } else {
+      var _ = change().add(added, deadline);
+    }
+  }
+
+  private ReplicaChange change() {
+    return new ReplicaChange(config, data, client, clusters.apply(config), progress);
+  }
+}
