@@ -90,7 +90,7 @@ catalog:
   replicas: 1
   # How often the catalog restocks the products that are out of stock.
   restock-interval: 10s
-  # The number of units that a product has after a restock.
+  # The number of units that a product has after a restock. The value 0 turns automatic restocking off.
   restock-to: 100
   # A hold (stock that is reserved for one purchase) without an outcome after this time is in doubt.
   # The catalog then asks the order log for the outcome.

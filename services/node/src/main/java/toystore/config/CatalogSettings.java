@@ -27,7 +27,7 @@ public record CatalogSettings(
         "catalog.replicas must be 1 or 3: three replicas tolerate the failure of one replica, but"
             + " two replicas tolerate none");
     require(restockInterval.toMillis() >= 100, "catalog.restock-interval must be at least 100ms");
-    require(restockTo > 0, "catalog.restock-to must be at least 1");
+    require(restockTo >= 0, "catalog.restock-to must not be negative");
     require(doubtAfter.toMillis() >= 100, "catalog.doubt-after must be at least 100ms");
     require(
         retention.compareTo(doubtAfter.multipliedBy(10)) >= 0,

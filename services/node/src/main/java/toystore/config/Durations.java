@@ -1,6 +1,7 @@
 package toystore.config;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,5 +29,17 @@ final class Durations {
       case "h" -> Duration.ofHours(amount);
       default -> Duration.ofDays(amount);
     };
+  }
+
+  /** Writes a duration in the largest unit that divides it. */
+  static String text(Duration duration) {
+    long ms = duration.toMillis();
+    for (String unit : List.of("d", "h", "m", "s")) {
+      long size = parse("1" + unit, unit).toMillis();
+      if (ms % size == 0) {
+        return ms / size + unit;
+      }
+    }
+    return ms + "ms";
   }
 }

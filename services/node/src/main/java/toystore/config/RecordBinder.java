@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,25 @@ final class RecordBinder {
               + (prefix.isEmpty() ? "" : " in " + prefix.substring(0, prefix.length() - 1)));
     }
     return construct(type, components, arguments);
+  }
+
+  /** The reverse of {@link #bind}: the text of each value, by a key such as {@code cache.size}. */
+  static Map<String, String> values(Record settings) {
+    Map<String, String> values = new TreeMap<>();
+    for (RecordComponent component : settings.getClass().getRecordComponents()) {
+      String key = kebab(component.getName());
+      try {
+        switch (component.getAccessor().invoke(settings)) {
+          case Record section -> values(section).forEach((k, v) -> values.put(key + "." + k, v));
+          case Duration duration -> values.put(key, Durations.text(duration));
+          case Enum<?> constant -> values.put(key, constant.name().toLowerCase(Locale.ROOT));
+          case Object other -> values.put(key, other.toString());
+        }
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot read " + component, e);
+      }
+    }
+    return values;
   }
 
   private static <R extends Record> R construct(

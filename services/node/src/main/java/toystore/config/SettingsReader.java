@@ -145,6 +145,7 @@ final class SettingsReader {
 
   /** Lists all settings, and the last source that changed each of them. */
   static List<StoreConfig.Setting> explain(
+      @Nullable Path remembered,
       @Nullable Path file,
       @Nullable RecordedSettings recorded,
       Properties properties,
@@ -152,6 +153,9 @@ final class SettingsReader {
     SettingsReader reader = shipped();
     Map<String, StoreConfig.Setting> settings = new LinkedHashMap<>();
     reader.explain("default", settings);
+    if (remembered != null) {
+      reader.overriddenBy(remembered).explain(remembered.toString(), settings);
+    }
     if (recorded != null) {
       reader.overriddenBy(recorded).explain("data directory", settings);
     }

@@ -229,11 +229,29 @@ public record StoreConfig(
   public record Setting(String key, @Nullable Object value, String source) {}
 
   /**
-   * Lists all settings of this process, with the arguments of {@link #load(Path,
-   * RecordedSettings)}. The settings need not be valid together.
+   * Lists all settings of this process, with the arguments of {@link RememberedSettings#load}. The
+   * settings need not be valid together.
    */
-  public static List<Setting> explain(@Nullable Path file, @Nullable RecordedSettings recorded) {
-    return SettingsReader.explain(file, recorded, System.getProperties(), System.getenv());
+  public static List<Setting> explain(
+      Path data, @Nullable Path file, @Nullable RecordedSettings recorded) {
+    Path remembered = file == null ? RememberedSettings.file(data) : null;
+    return SettingsReader.explain(
+        remembered, file, recorded, System.getProperties(), System.getenv());
+  }
+
+  /**
+   * The settings on which all nodes should agree, by key. Equal values have equal text. Left out
+   * are the members, which change while nodes run, and what may differ between hosts.
+   */
+  public Map<String, String> sharedValues() {
+    Map<String, String> values = RecordBinder.values(this);
+    values
+        .keySet()
+        .removeIf(
+            key ->
+                key.matches(
+                    "(topology|jvm)[.].*|frontends|warnings|catalog.replicas|security.certificates"));
+    return values;
   }
 
   static StoreConfig load(

@@ -17,6 +17,7 @@ import toystore.client.http.OwnCertificate;
 import toystore.config.ConfigException;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
+import toystore.config.RememberedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
@@ -121,7 +122,7 @@ public final class Node {
   private static Node create(NodeArguments arguments, Role role) throws IOException {
     FileTime lastChange = NodeListMonitor.lastChange(arguments.data());
     RecordedSettings recorded = RecordedSettings.read(arguments.data());
-    StoreConfig given = StoreConfig.load(arguments.config(), recorded);
+    StoreConfig given = RememberedSettings.load(arguments.data(), arguments.config(), recorded);
     StoreConfig config = recorded == null ? given : recorded.withRecordedReplicas(given);
     Topology.Node self = config.node(arguments.node());
     if (self.role() != role) {

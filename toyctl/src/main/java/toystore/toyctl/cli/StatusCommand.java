@@ -1,6 +1,7 @@
 package toystore.toyctl.cli;
 
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import toystore.config.StoreConfig;
@@ -30,7 +31,9 @@ final class StatusCommand implements Callable<Integer> {
 
   private int show() throws InterruptedException {
     StoreConfig config = context.ownConfig();
-    StatusReport report = new StatusReader(config, context.dataDirectory()).read();
+    StatusReader reader = new StatusReader(config, context.dataDirectory());
+    StatusReport states = reader.read();
+    StatusReport report = states.withWarnings(reader.differentSettings(states));
     context
         .output()
         .data(
@@ -51,6 +54,9 @@ final class StatusCommand implements Callable<Integer> {
                     + report.reasons()
                     + report.delayedTransfers()
                     + report.wrongClocks()
+                    + report.warnings().stream()
+                        .map(line -> "\n" + line)
+                        .collect(Collectors.joining())
                     + report.observers());
     return report.health().exitCode();
   }

@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import toystore.client.cluster.NodeSettings;
 import toystore.config.RecordedSettings;
+import toystore.config.RememberedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
@@ -44,10 +46,11 @@ public final class FakeNode {
       Runtime.getRuntime().addShutdownHook(new Thread(FakeNode::waitForever));
     }
     String data = argument(args, "--data");
+    Path file = configFile == null ? null : Path.of(configFile);
     StoreConfig config =
-        StoreConfig.load(
-            configFile == null ? null : Path.of(configFile),
-            data == null ? null : RecordedSettings.read(Path.of(data)));
+        data == null
+            ? StoreConfig.load(file)
+            : RememberedSettings.load(Path.of(data), file, RecordedSettings.read(Path.of(data)));
     Topology.Node self = config.node(name);
     if (data != null && self.role() != Role.FRONTEND) {
       Files.createDirectories(Path.of(data, name));
@@ -74,15 +77,23 @@ public final class FakeNode {
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
-    byte[] members = Json.toJson(new GroupMembers(List.of("order-1", "order-2", "order-3")));
+    serve(server, ApiPaths.MEMBERS, new GroupMembers(List.of("order-1", "order-2", "order-3")));
+    HttpServer observe =
+        HttpServer.create(new InetSocketAddress(self.host(), config.observePort(self)), 0);
+    serve(observe, NodeSettings.PATH, new NodeSettings(config.sharedValues()));
+    observe.start();
+    server.start();
+  }
+
+  private static void serve(HttpServer server, String path, Object value) {
+    byte[] body = Json.toJson(value);
     server.createContext(
-        ApiPaths.MEMBERS,
+        path,
         exchange -> {
-          exchange.sendResponseHeaders(200, members.length);
-          exchange.getResponseBody().write(members);
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
           exchange.close();
         });
-    server.start();
   }
 
   private static NodeStatus status(StoreConfig config, Topology.Node self) {

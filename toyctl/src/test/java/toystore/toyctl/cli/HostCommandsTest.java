@@ -58,6 +58,30 @@ class HostCommandsTest {
         .isEqualTo(directory.toAbsolutePath().resolve("certificates"));
   }
 
+  @ParameterizedTest
+  @DisplayName("config init --restock never turns restocking off, on one host and on several")
+  @CsvSource({"--restock=never, 5, BUILTIN", "'--restock=never --hosts=a,b,c', 9, RATIS"})
+  void restockingCanBeTurnedOff(String options, int nodes, Engine engine) {
+    CliHarness.Result result = init(options.split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.out()).doesNotContain("refill themselves");
+    assertThat(written().catalog().restockTo()).isZero();
+    assertThat(written().nodes()).hasSize(nodes);
+    assertThat(written().replication().engine()).isEqualTo(engine);
+    assertThat(written().security().encrypted()).isEqualTo(options.contains("--hosts"));
+  }
+
+  @Test
+  @DisplayName("Without --restock never, config init says that products refill themselves")
+  void restockingIsMentioned() {
+    assertThat(init("--restock", "sometimes").exitCode()).isEqualTo(2);
+    assertThat(init("--hosts", ",").exitCode()).isEqualTo(2);
+    assertThat(directory).isEmptyDirectory();
+
+    assertThat(init().out()).contains("refill themselves to 100", "--restock never");
+  }
+
   @Test
   @DisplayName("config init never replaces a file")
   void existingFileIsKept() throws IOException {

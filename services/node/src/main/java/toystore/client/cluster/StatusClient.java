@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
 import toystore.client.Deadline;
 import toystore.client.http.HttpConnection;
 import toystore.client.http.NodeAddress;
@@ -39,7 +41,7 @@ public final class StatusClient {
    * has just started, because it takes long to create an HTTP client.
    */
   public StatusClient(StoreConfig config) {
-    this(config, (node, limit) -> overNewConnection(config, node, limit));
+    this(config, (node, limit) -> overNewConnection(config.url(node), ApiPaths.STATUS, limit));
   }
 
   /** Creates a client that sends its requests with {@code call}. */
@@ -48,13 +50,13 @@ public final class StatusClient {
     this.call = call;
   }
 
-  private static NodeReply overNewConnection(StoreConfig config, Node node, Duration limit)
+  private static NodeReply overNewConnection(String url, String path, Duration limit)
       throws IOException {
     Deadline deadline = Deadline.in(limit);
     try (HttpConnection connection =
-        new HttpConnection(NodeAddress.of(config.url(node)), (int) limit.toMillis())) {
+        new HttpConnection(NodeAddress.of(url), (int) limit.toMillis())) {
       return connection.exchange(
-          HttpConnection.get(node.address(config.httpPort(node)), ApiPaths.STATUS),
+          HttpConnection.get(URI.create(url).getRawAuthority(), path),
           deadline,
           SilentNodePolicy.NONE);
     }
@@ -106,6 +108,18 @@ public final class StatusClient {
         throw new InterruptedException();
       }
       return new ProbeResult.Silent(FailureText.reason(e));
+    }
+  }
+
+  /** Requests the settings of a node. Empty if it does not answer, or runs an earlier release. */
+  public Optional<NodeSettings> settings(Node node, Duration limit) {
+    try {
+      NodeReply answer = overNewConnection(config.observeUrl(node), NodeSettings.PATH, limit);
+      return answer.ok()
+          ? Optional.of(Json.fromJson(answer.body(), NodeSettings.class))
+          : Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
     }
   }
 }

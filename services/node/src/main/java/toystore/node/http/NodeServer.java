@@ -130,7 +130,8 @@ public final class NodeServer implements AutoCloseable {
                     .shutdownGracePeriod(GRACE)
                     .build())
             .routing(
-                OBSERVE, routing -> ObserveRoutes.of(metrics, status).addTo(routing, access, null))
+                OBSERVE,
+                routing -> ObserveRoutes.of(metrics, status, config).addTo(routing, access, null))
             .build();
     return started(server, config, node);
   }

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import toystore.client.cluster.NodeSettings;
+import toystore.config.StoreConfig;
 import toystore.node.access.Access;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
@@ -29,9 +31,14 @@ final class ObserveRoutes {
     this.status = status;
   }
 
-  static NodeRoutes of(PrometheusMeterRegistry metrics, Supplier<NodeStatus> status) {
+  static NodeRoutes of(
+      PrometheusMeterRegistry metrics, Supplier<NodeStatus> status, StoreConfig config) {
     ObserveRoutes routes = new ObserveRoutes(metrics.getPrometheusRegistry(), status);
     return new NodeRoutes()
+        .get(
+            NodeSettings.PATH,
+            (request, response) ->
+                ApiResponses.sendJson(request, response, new NodeSettings(config.sharedValues())))
         .get(Access.MONITOR, ApiPaths.METRICS, routes::metrics)
         .get(Access.MONITOR, ApiPaths.HEALTH, routes::health);
   }

@@ -40,6 +40,7 @@ class UnusualStoreTest {
   private static final String SETTINGS =
       """
       cluster: unusual
+      cache: {size: 9}
       security: {certificates: 'DIRECTORY'}
       nodes:
         - {name: stock, role: catalog,  id: 1, host: '::1',     port-offset: 1}
@@ -100,6 +101,15 @@ class UnusualStoreTest {
             .until(() -> toyctl.run("status", "-o", "json"), outcome -> outcome.exitCode() == 0);
     assertThat(status.json().get("nodes").findValuesAsText("node"))
         .containsExactlyInAnyOrder("stock", "log-1", "log-2", "log-3", "web");
+    assertThat(status.json().get("warnings")).as("nodes with other settings").isEmpty();
+    ToyctlProcess other =
+        new ToyctlProcess(Map.of("TOYSTORE_CACHE_SIZE", "77"), "--data", data.toString());
+    await("the settings of the restarted node")
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(other.run("status").out())
+                    .containsPattern("cache.size is '9' on .*log-2.*'77'"));
   }
 
   /** The ports on which the process of each node listens, as the kernel reports them. */

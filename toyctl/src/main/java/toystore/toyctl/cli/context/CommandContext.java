@@ -15,6 +15,7 @@ import toystore.client.cluster.ProbeResult;
 import toystore.client.http.OwnCertificate;
 import toystore.config.ConfigException;
 import toystore.config.RecordedSettings;
+import toystore.config.RememberedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -125,10 +126,30 @@ public final class CommandContext {
     return config;
   }
 
-  /** The same settings as {@link #config}, for commands that send no requests to the store. */
+  /**
+   * The same settings as {@link #config}, for commands that send no requests to the store. If the
+   * remembered settings file is unusable, this method only warns: the recorded settings are enough
+   * to reach and stop the nodes.
+   */
   public StoreConfig settings() {
+    try {
+      return completeSettings();
+    } catch (ConfigException e) {
+      RecordedSettings recorded = ClusterFile.read(options.data);
+      StoreConfig without = adopted(recorded, StoreConfig.load(options.config, recorded));
+      warnOnce(ErrorText.reason(e));
+      return without;
+    }
+  }
+
+  /** Like {@link #settings}, but fails if the remembered settings file is unusable. */
+  public StoreConfig completeSettings() {
     RecordedSettings recorded = ClusterFile.read(options.data);
-    StoreConfig given = warnAbout(StoreConfig.load(options.config, recorded));
+    return adopted(
+        recorded, warnAbout(RememberedSettings.load(options.data, options.config, recorded)));
+  }
+
+  private StoreConfig adopted(@Nullable RecordedSettings recorded, StoreConfig given) {
     StoreConfig adopted =
         recorded == null || !recorded.cluster().equals(given.cluster())
             ? given
@@ -138,18 +159,21 @@ public final class CommandContext {
 
   /** Prints each warning about the settings once, however often a command reads them. */
   public StoreConfig warnAbout(StoreConfig config) {
-    for (String warning : config.warnings()) {
-      if (printedWarnings.add(warning)) {
-        output.warn(warning);
-      }
-    }
+    config.warnings().forEach(this::warnOnce);
     return config;
+  }
+
+  private void warnOnce(String warning) {
+    if (printedWarnings.add(warning)) {
+      output.warn(warning);
+    }
   }
 
   /** All settings of {@link #settings}, and where each value comes from. */
   public List<StoreConfig.Setting> explainSettings() {
     String portBase = Integer.toString(settings().portBase());
-    return StoreConfig.explain(options.config, ClusterFile.read(options.data)).stream()
+    return StoreConfig.explain(options.data, options.config, ClusterFile.read(options.data))
+        .stream()
         .map(
             setting ->
                 setting.key().equals("port-base") && !portBase.equals(setting.value())
@@ -177,7 +201,25 @@ public final class CommandContext {
    * incomplete.
    */
   public StoreConfig startConfig() {
+    warnAboutOverriddenFile(completeSettings());
     return requireStartable(ownConfig());
+  }
+
+  private void warnAboutOverriddenFile(StoreConfig used) {
+    Path file = options.config == null ? RememberedSettings.file(options.data) : null;
+    if (file == null) {
+      return;
+    }
+    RecordedSettings recorded = ClusterFile.read(options.data);
+    StoreConfig listed = adopted(recorded, StoreConfig.load(file, recorded));
+    if (!used.nodes().containsAll(listed.nodes())
+        || used.replication().engine() != listed.replication().engine()
+        || !used.security().certificates().equals(listed.security().certificates())) {
+      warnOnce(
+          file
+              + " names other nodes, certificates or another engine than the store has;"
+              + " these settings are read only with --config");
+    }
   }
 
   /**
@@ -185,6 +227,7 @@ public final class CommandContext {
    * must also restart nodes while a person changes this file for {@code toyctl member}.
    */
   public StoreConfig supervisorConfig() {
+    var _ = completeSettings();
     StoreConfig config = ownConfig();
     RecordedSettings recorded = ClusterFile.read(options.data);
     return requireStartable(recorded == null ? config : recorded.withRecordedReplicas(config));

@@ -84,7 +84,7 @@ public final class ConfigCommand {
     public Integer call() {
       // Invalid settings end this command with an error that names the setting.
       StoreConfig config =
-          file == null ? context.settings() : context.warnAbout(StoreConfig.loadOnly(file));
+          file == null ? context.completeSettings() : context.warnAbout(StoreConfig.loadOnly(file));
       List<String> conflicts = SettingsChecks.conflicts(config);
       context.output().outcome(new Validation(conflicts), () -> "the settings are valid");
       conflicts.forEach(context.output()::warn);

@@ -4,14 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import toystore.config.ConfigException;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.HostChecks;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.status.StatusReader;
+import toystore.toyctl.cluster.status.StatusReport;
 
 /** {@code toyctl doctor} */
 @Command(
@@ -32,17 +35,28 @@ public final class DoctorCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     StoreConfig config = context.config();
     List<Finding> findings = new ArrayList<>(new HostChecks(config, context.dataDirectory()).run());
+    StatusReader reader = new StatusReader(config, context.dataDirectory());
+    StatusReport report = reader.read();
     findings.add(
         finding(
             "clocks",
-            new StatusReader(config, context.dataDirectory()).read().wrongClocks().lines().toList(),
+            report.wrongClocks().lines().toList(),
             "the clocks of all nodes that answer are equal"));
-    findings.add(
-        finding("settings", SettingsChecks.conflicts(config), "no settings contradict each other"));
+    findings.add(settings(reader.differentSettings(report)));
     context.output().data(findings, () -> table(findings).render());
     return findings.stream().anyMatch(finding -> finding.result() == Finding.Result.PROBLEM)
         ? ExitCode.FAILED
         : ExitCode.OK;
+  }
+
+  private Finding settings(List<String> differences) {
+    try {
+      List<String> warnings = new ArrayList<>(SettingsChecks.conflicts(context.completeSettings()));
+      warnings.addAll(differences);
+      return finding("settings", warnings, "no settings contradict each other");
+    } catch (ConfigException e) {
+      return new Finding("settings", Finding.Result.PROBLEM, ErrorText.reason(e));
+    }
   }
 
   private static Finding finding(String check, List<String> warnings, String ok) {

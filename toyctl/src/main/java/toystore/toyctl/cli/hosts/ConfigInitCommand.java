@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,8 +27,9 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "init",
     description = {
-      "Writes a settings file for a store on several hosts. All hosts use the same file.",
-      "Each host gets an order replica, a catalog replica and a front end."
+      "Writes the settings file of a new store.",
+      "With --hosts, each host gets an order replica, a catalog replica and a front end, and all"
+          + " hosts use the same file."
     })
 public final class ConfigInitCommand implements Callable<Integer> {
   /** More catalog replicas than this number are not possible. */
@@ -45,20 +47,34 @@ public final class ConfigInitCommand implements Callable<Integer> {
 
   @Option(
       names = "--hosts",
-      required = true,
       split = ",",
       paramLabel = "HOST",
       description =
           "The addresses or names under which the hosts reach each other. An odd number, such as 3."
               + " A name must not belong to a loopback address in /etc/hosts of its own host, such"
-              + " as 127.0.1.1 on Debian.")
-  private List<String> hosts = List.of();
+              + " as 127.0.1.1 on Debian. Default: a store that only this computer can reach.")
+  private @Nullable List<String> hosts;
 
   @Option(
       names = "--engine",
       paramLabel = "ratis|builtin",
-      description = "The engine that replicates the orders and the catalog (default: ratis).")
-  private String engine = EngineChange.name(Engine.RATIS);
+      description =
+          "The engine that replicates the orders and the catalog (default: ratis with --hosts,"
+              + " otherwise builtin).")
+  private @Nullable String engine;
+
+  /** When the catalog refills sold-out products. */
+  enum Restock {
+    AUTO,
+    NEVER
+  }
+
+  @Option(
+      names = "--restock",
+      paramLabel = "auto|never",
+      description =
+          "Whether sold-out products refill themselves (default: auto). A real sale needs never.")
+  private Restock restock = Restock.AUTO;
 
   public ConfigInitCommand(CommandContext context) {
     this.context = context;
@@ -69,8 +85,11 @@ public final class ConfigInitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    requireSuitableHosts();
-    Engine chosen = EngineChange.engine(engine);
+    if (hosts != null) {
+      requireSuitableHosts(hosts);
+    }
+    Engine usual = hosts == null ? Engine.BUILTIN : Engine.RATIS;
+    Engine chosen = engine == null ? usual : EngineChange.engine(engine);
     Path path = file.toAbsolutePath().normalize();
     try {
       Files.writeString(
@@ -79,25 +98,33 @@ public final class ConfigInitCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.USAGE, file.toString(), "the file exists; nothing was changed", null, e);
     }
-    NewSettings written;
+    StoreConfig config;
     try {
-      written =
-          new NewSettings(
-              path.toString(),
-              StoreConfig.loadOnly(path).nodes().stream().map(Node::name).toList());
+      config = StoreConfig.loadOnly(path);
     } catch (ConfigException e) {
       // A host is invalid. The exception says which one.
       Files.delete(path);
       throw e;
     }
+    NewSettings written =
+        new NewSettings(path.toString(), config.nodes().stream().map(Node::name).toList());
+    String refills =
+        restock == Restock.NEVER
+            ? ""
+            : "\nsold-out products refill themselves to "
+                + config.catalog().restockTo()
+                + " units; --restock never, or catalog.restock-to: 0, turns this off";
     context
         .output()
-        .outcome(written, () -> "wrote " + file + " with " + written.nodes().size() + " nodes");
-    context.output().hint("toyctl --config " + ShellWord.quoted(file.toString()) + " certs init");
+        .outcome(
+            written,
+            () -> "wrote " + file + " with " + written.nodes().size() + " nodes" + refills);
+    String next = hosts == null ? " up" : " certs init";
+    context.output().hint("toyctl --config " + ShellWord.quoted(file.toString()) + next);
     return ExitCode.OK;
   }
 
-  private void requireSuitableHosts() {
+  private static void requireSuitableHosts(List<String> hosts) {
     String problem =
         new HashSet<>(hosts).size() < hosts.size()
             ? "a host is listed twice"
@@ -114,43 +141,51 @@ public final class ConfigInitCommand implements Callable<Integer> {
     }
   }
 
-  /** All hosts use the same ports, so that their firewalls need the same rules. */
   private String text(Path path, Engine chosen) {
-    int catalogs = hosts.size() < MAX_CATALOG_REPLICAS ? 1 : MAX_CATALOG_REPLICAS;
-    StringBuilder nodes = new StringBuilder();
-    for (int id = 1; id <= hosts.size(); id++) {
-      if (id <= catalogs) {
-        nodes.append(node("catalog", id, id == 1 ? "" : "-" + id, 1));
-      }
-      nodes.append(node("order", id, "-" + id, 2));
-      nodes.append(node("frontend", id, id == 1 ? "" : "-" + id, 3));
-    }
+    int catalogs = hosts == null || hosts.size() < MAX_CATALOG_REPLICAS ? 1 : MAX_CATALOG_REPLICAS;
     return """
-    # The settings of a store on several hosts. All hosts use the same file. Each setting that this
-    # file does not contain has the default value in config/toystore.yaml, which explains all
-    # settings.
+    # The settings of a store. Each setting that this file does not contain has the default value in
+    # config/toystore.yaml, which explains all settings.
 
-    nodes:
-    %s
     catalog:
       replicas: %d
+      # With the value 0, sold-out products do not refill themselves.
+      %srestock-to: 0
 
     replication:
       engine: %s
-
-    security:
-      # Every host needs the certificates in this directory, except the file ca-key.pem.
-      certificates: '%s'
-    """
+    %s"""
         .formatted(
-            nodes,
             catalogs,
+            restock == Restock.NEVER ? "" : "# ",
             EngineChange.name(chosen),
-            path.resolveSibling("certificates").toString().replace("'", "''"));
+            hosts == null ? "" : hostSettings(path, hosts, catalogs));
   }
 
-  private String node(String role, int id, String suffix, int portOffset) {
+  /** All hosts use the same ports, so that their firewalls need the same rules. */
+  private static String hostSettings(Path path, List<String> hosts, int catalogs) {
+    StringBuilder nodes = new StringBuilder();
+    for (int id = 1; id <= hosts.size(); id++) {
+      String host = hosts.get(id - 1);
+      if (id <= catalogs) {
+        nodes.append(node("catalog", id, id == 1 ? "" : "-" + id, host, 1));
+      }
+      nodes.append(node("order", id, "-" + id, host, 2));
+      nodes.append(node("frontend", id, id == 1 ? "" : "-" + id, host, 3));
+    }
+    return """
+
+    nodes:
+    %s
+    security:
+      # The directory has the same path on all hosts.
+      certificates: '%s'
+    """
+        .formatted(nodes, path.resolveSibling("certificates").toString().replace("'", "''"));
+  }
+
+  private static String node(String role, int id, String suffix, String host, int portOffset) {
     return "  - {name: %s, role: %s, id: %d, host: '%s', port-offset: %d}\n"
-        .formatted(role + suffix, role, id, hosts.get(id - 1), portOffset);
+        .formatted(role + suffix, role, id, host, portOffset);
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.cluster.ProbeResult;
+import toystore.config.RememberedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -196,6 +197,9 @@ public final class BackupRestorer {
     try {
       Files.createDirectory(work);
       ClusterFile.claim(work, config);
+      if (configFile != null) {
+        RememberedSettings.remember(work, configFile);
+      }
       restoreReplicas(backup, work, replicas);
       DurableFiles.syncAll(work);
       completion.accept(work);

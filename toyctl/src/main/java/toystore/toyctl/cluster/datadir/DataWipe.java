@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import toystore.config.EngineChange;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
+import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.logs.RotatedLog;
 import toystore.db.log.files.DurableFiles;
@@ -66,6 +67,7 @@ public final class DataWipe {
     RestoreDirectory.deleteAbandoned(data);
     Files.deleteIfExists(EngineChange.file(data));
     Files.deleteIfExists(NodeChanges.file(data));
+    Files.deleteIfExists(RememberedSettings.pointer(data));
     // The cluster file is deleted after the data. If the deletion is interrupted, this file still
     // shows to which cluster the remaining files belong.
     Files.deleteIfExists(RecordedSettings.file(data));

@@ -95,6 +95,7 @@ public final class Cluster {
           nodes.stream().filter(node -> runs.process(node.name()).isEmpty()).toList();
       NodePorts.requireFree(config, missing);
       NodeLauncher processes = launcher.get();
+      processes.rememberSettings(config.nodes().getFirst());
       ClusterFile.claim(data, config);
       for (Node node : missing) {
         NodeProcess process = processes.launch(node, catalog, heal);

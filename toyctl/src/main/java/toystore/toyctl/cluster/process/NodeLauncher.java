@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.config.EngineChange;
+import toystore.config.RememberedSettings;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -115,6 +116,14 @@ public final class NodeLauncher {
               environment.put(OutputRotation.LOG_FILE, log.toString());
             });
     return new NodeProcess(node, process, log, logStart);
+  }
+
+  /** Lets later starts without a settings file use the file of this node. */
+  void rememberSettings(Node node) throws IOException {
+    Path file = overrides.settings(node);
+    if (file != null) {
+      RememberedSettings.remember(data, file);
+    }
   }
 
   /** Removes the variables that contain settings, such as {@code TOYSTORE_CACHE_SIZE}. */

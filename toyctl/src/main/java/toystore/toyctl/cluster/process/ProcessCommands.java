@@ -124,11 +124,7 @@ final class ProcessCommands {
     command.add(Distribution.TOYCTL_MAIN);
     command.addAll(List.of("--data", data.toAbsolutePath().toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
-    // If a store has a supervisor, all its nodes have the same settings file.
-    Path settings = overrides.settings(config.nodes().getFirst());
-    if (settings != null) {
-      command.addAll(List.of("--config", settings.toAbsolutePath().toString()));
-    }
+    // Without --config, the supervisor follows the settings file that the store remembers.
     command.add("supervise");
     if (catalog != null) {
       command.addAll(List.of("--catalog", catalog.toAbsolutePath().toString()));

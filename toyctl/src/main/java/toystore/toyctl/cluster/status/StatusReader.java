@@ -2,8 +2,12 @@ package toystore.toyctl.cluster.status;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import toystore.client.cluster.NodeAnswer;
+import toystore.client.cluster.NodeSettings;
 import toystore.client.cluster.StatusClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -42,6 +46,35 @@ public final class StatusReader {
             List.copyOf(ParallelTasks.forEach(config.nodes(), this::observe).values()),
             runs.supervisor().flatMap(RunFile::process).map(ProcessHandle::pid).orElse(null))
         .with(new Monitoring(data).running());
+  }
+
+  /** One sentence for each value with which nodes of the report differ from the settings. */
+  public List<String> differentSettings(StatusReport report) throws InterruptedException {
+    record Difference(String key, String used, String wanted) {}
+    List<Node> running =
+        config.nodes().stream().filter(node -> report.isRunning(node.name())).toList();
+    Map<Node, Map<String, String>> answers =
+        ParallelTasks.forEach(
+            running,
+            node -> client.settings(node, timeout).map(NodeSettings::values).orElse(Map.of()));
+    Map<Difference, List<String>> nodes = new LinkedHashMap<>();
+    for (Map.Entry<String, String> wanted : config.sharedValues().entrySet()) {
+      answers.forEach(
+          (node, values) -> {
+            String used = values.get(wanted.getKey());
+            if (used != null && !used.equals(wanted.getValue())) {
+              Difference difference = new Difference(wanted.getKey(), used, wanted.getValue());
+              nodes.computeIfAbsent(difference, _ -> new ArrayList<>()).add(node.name());
+            }
+          });
+    }
+    List<String> sentences = new ArrayList<>();
+    nodes.forEach(
+        (one, names) ->
+            sentences.add(
+                "%s is '%s' on %s, but '%s' in the settings of this host"
+                    .formatted(one.key(), one.used(), String.join(", ", names), one.wanted())));
+    return sentences;
   }
 
   private NodeObservation observe(Node node) throws InterruptedException {

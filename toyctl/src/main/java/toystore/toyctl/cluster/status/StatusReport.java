@@ -28,6 +28,7 @@ import toystore.toyctl.cluster.monitoring.MonitoringService;
  * @param cluster each node's own answer, in the form in which the front end returns it for {@code
  *     GET /cluster}
  * @param monitoring Prometheus and Grafana, as far as toyctl has started them on this host
+ * @param warnings sentences about settings and certificates that need attention
  */
 public record StatusReport(
     Health health,
@@ -38,7 +39,8 @@ public record StatusReport(
     @Nullable Long supervisor,
     String jvmProfile,
     ClusterState cluster,
-    List<MonitoringService> monitoring) {
+    List<MonitoringService> monitoring,
+    List<String> warnings) {
 
   /** The state of the store as a whole. */
   public enum Health {
@@ -151,7 +153,31 @@ public record StatusReport(
   /** Returns the same report with the programs that observe the store. */
   StatusReport with(List<MonitoringService> observers) {
     return new StatusReport(
-        health, leader, term, catalogLeader, nodes, supervisor, jvmProfile, cluster, observers);
+        health,
+        leader,
+        term,
+        catalogLeader,
+        nodes,
+        supervisor,
+        jvmProfile,
+        cluster,
+        observers,
+        warnings);
+  }
+
+  /** Returns the same report with these warnings. */
+  public StatusReport withWarnings(List<String> sentences) {
+    return new StatusReport(
+        health,
+        leader,
+        term,
+        catalogLeader,
+        nodes,
+        supervisor,
+        jvmProfile,
+        cluster,
+        monitoring,
+        sentences);
   }
 
   /** One line for each running program that observes the store. Each begins with a line break. */
@@ -182,7 +208,7 @@ public record StatusReport(
         .collect(Collectors.joining());
   }
 
-  private boolean isRunning(String node) {
+  boolean isRunning(String node) {
     return nodes.stream()
         .anyMatch(
             view ->

@@ -56,6 +56,7 @@ final class StatusReportBuilder {
         supervisor,
         JvmProfile.nameForThisMachine(config.jvm()),
         cluster,
+        List.of(),
         List.of());
   }
 

@@ -1,0 +1,72 @@
+package toystore.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.FailureText;
+
+/**
+ * The settings file with which nodes were last started in a data directory. Its path has a file of
+ * its own, because earlier releases refuse a {@code cluster.json} with unknown keys.
+ */
+public final class RememberedSettings {
+  private RememberedSettings() {}
+
+  /** The file in a data directory that contains the path. */
+  public static Path pointer(Path data) {
+    return data.resolve("settings-file");
+  }
+
+  /** The settings file of the store, or null if the store has none. The file may be missing. */
+  public static @Nullable Path file(Path data) {
+    try {
+      return Path.of(Files.readString(pointer(data)).replaceFirst("\n\\z", ""));
+    } catch (NoSuchFileException _) {
+      return null;
+    } catch (IOException | InvalidPathException e) {
+      throw new ConfigException(pointer(data) + ": " + FailureText.reason(e), e);
+    }
+  }
+
+  /** Records the settings file. Writes nothing if it is recorded, since the disk may be full. */
+  public static void remember(Path data, Path file) throws IOException {
+    byte[] line = (file.toAbsolutePath() + "\n").getBytes(UTF_8);
+    Path pointer = pointer(data);
+    if (!Files.exists(pointer) || !Arrays.equals(line, Files.readAllBytes(pointer))) {
+      DurableFiles.replaceShared(pointer, line);
+    }
+  }
+
+  /**
+   * Reads the settings of this process, with the remembered file unless another one is given. The
+   * recorded settings override the remembered file: commands change the members and the engine of a
+   * store, but not its settings file.
+   *
+   * @param given the file of the option {@code --config}, or null
+   * @throws ConfigException if the file is missing or a setting is invalid
+   */
+  public static StoreConfig load(
+      Path data, @Nullable Path given, @Nullable RecordedSettings recorded) {
+    Path file = given == null ? file(data) : null;
+    if (file == null) {
+      return StoreConfig.load(given, recorded);
+    }
+    try {
+      SettingsReader reader = SettingsReader.shipped().overriddenBy(file);
+      return (recorded == null ? reader : reader.overriddenBy(recorded))
+          .overriddenBy(System.getenv())
+          .overriddenBy(System.getProperties())
+          .config();
+    } catch (ConfigException e) {
+      throw new ConfigException(
+          e.getMessage() + "; the store uses " + file + " until a start with another --config", e);
+    }
+  }
+}
