@@ -34,7 +34,9 @@ public final class PlatformThreadResolver extends InetAddressResolverProvider {
 
     @Override
     public String lookupByAddress(byte[] address) throws UnknownHostException {
-      return onPlatformThread("address", () -> system.lookupByAddress(address));
+      // Helidon asks for the name of each client before its TLS handshake, which a dead name server
+      // would stall. The store needs no such name; the JDK then uses the text of the address.
+      throw new UnknownHostException("names of addresses are not looked up");
     }
 
     private static <T> T onPlatformThread(String subject, LookUp<T> lookUp)

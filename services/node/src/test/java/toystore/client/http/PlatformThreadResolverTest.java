@@ -35,8 +35,7 @@ class PlatformThreadResolverTest {
 
     @Override
     public String lookupByAddress(byte[] address) {
-      assertThat(Thread.currentThread().isVirtual()).isFalse();
-      return "found";
+      throw new AssertionError("the name server was asked for the name of an address");
     }
   }
 
@@ -49,12 +48,10 @@ class PlatformThreadResolverTest {
   }
 
   @Test
-  @DisplayName("A virtual thread lets a platform thread look up names and addresses")
+  @DisplayName("A virtual thread lets a platform thread look up names")
   void virtualThreadsDoNotLookUp() throws Exception {
     assertThat(onVirtualThread(new FutureTask<>(() -> resolver.lookupByName("known", ANY))))
         .containsExactly(InetAddress.getLoopbackAddress());
-    assertThat(onVirtualThread(new FutureTask<>(() -> resolver.lookupByAddress(new byte[4]))))
-        .isEqualTo("found");
     assertThatThrownBy(
             () -> onVirtualThread(new FutureTask<>(() -> resolver.lookupByName("unknown", ANY))))
         .isInstanceOf(ExecutionException.class)
@@ -66,5 +63,13 @@ class PlatformThreadResolverTest {
   void jdkFindsTheResolver() {
     assertThat(ServiceLoader.load(InetAddressResolverProvider.class))
         .hasAtLeastOneElementOfType(PlatformThreadResolver.class);
+  }
+
+  @Test
+  @DisplayName("No library can ask a name server for the name of a client")
+  void addressesAreNotLookedUp() {
+    byte[] client = {127, 0, 0, 1};
+    assertThatThrownBy(() -> resolver.lookupByAddress(client))
+        .isInstanceOf(UnknownHostException.class);
   }
 }
