@@ -137,7 +137,8 @@ final class UpCommand implements Callable<Integer> {
             config,
             data,
             context.distribution().home(),
-            Objects.requireNonNullElse(System.getenv("PATH"), ""),
+            // Grafana's package uses /usr/sbin, which the PATH of ordinary users often lacks.
+            Objects.requireNonNullElse(System.getenv("PATH"), "") + ":/usr/sbin",
             Deadline.in(MONITORING_TIMEOUT))
         : List.of();
   }

@@ -132,14 +132,22 @@ public final class Monitoring {
 
   private static MonitoringProcess.Command grafanaCommand(
       Path program, MonitoringFiles files, int port) throws IOException {
-    List<String> words = new ArrayList<>(List.of(program.toString()));
-    if (program.endsWith("grafana")) {
+    Path home = grafanaHome(program);
+    // A package puts a wrapper on the PATH, which passes settings that only Grafana's user can
+    // read.
+    Path unwrapped = home.resolve("bin/grafana");
+    Path executable = Files.isExecutable(unwrapped) ? unwrapped : program;
+    List<String> words = new ArrayList<>(List.of(executable.toString()));
+    if (executable.endsWith("grafana")) {
       words.add("server");
     }
-    words.addAll(List.of("--homepath", grafanaHome(program).toString()));
+    words.addAll(List.of("--homepath", home.toString()));
     // Grafana writes few messages, and only to the log of which toyctl limits the size.
     Map<String, String> environment =
         new HashMap<>(Map.of("GF_LOG_MODE", "console", "GF_LOG_LEVEL", "warn"));
+    environment.put("GF_PATHS_LOGS", files.grafanaData().resolve("log").toString());
+    environment.put("GF_PATHS_PLUGINS", files.grafanaData().resolve("plugins").toString());
+    environment.put("GF_PLUGINS_PREINSTALL_DISABLED", "true");
     environment.putAll(
         Map.of(
             "GF_SERVER_HTTP_ADDR",

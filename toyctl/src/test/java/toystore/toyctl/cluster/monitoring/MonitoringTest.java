@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.protocol.codec.Json;
@@ -20,6 +22,8 @@ import toystore.protocol.codec.Json;
 class MonitoringTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final String PROMETHEUS_PORT =
+      "$(for a; do case $a in --web.listen-address=*) echo ${a##*:};; esac; done)";
 
   @TempDir private Path directory = Path.of("");
   private final StoreConfig config = StoreConfig.load(null).withPortBase(21_500).withFrontends(2);
@@ -59,8 +63,7 @@ class MonitoringTest {
   @Test
   @DisplayName("Both programs are started once, and stopped")
   void startsAndStops() throws Exception {
-    install(
-        "prometheus", "$(for a; do case $a in --web.listen-address=*) echo ${a##*:};; esac; done)");
+    install("prometheus", PROMETHEUS_PORT);
     install("grafana", "$GF_SERVER_HTTP_PORT");
     Monitoring monitoring = new Monitoring(data);
     try {
@@ -113,5 +116,45 @@ class MonitoringTest {
     assertThat(targets).hasSize(config.nodes().size());
     assertThat(targets.findValuesAsText("node")).contains("catalog", "order-3", "frontend-2");
     assertThat(targets.get(0).get("targets").get(0).asText()).startsWith("127.0.0.1:217");
+  }
+
+  @Test
+  @DisplayName(
+      "A packaged Grafana starts without its wrapper, downloads nothing and writes only data")
+  void packagedGrafanaStarts() throws Exception {
+    install("prometheus", PROMETHEUS_PORT);
+    Path variables = directory.resolve("variables");
+    install("grafana", "$(env | grep ^GF_ >'" + variables + "'; echo $GF_SERVER_HTTP_PORT)");
+    Path home = directory.resolve("installed/share/grafana");
+    Path wrapper = programs.resolve("grafana");
+    Files.copy(wrapper, Files.createDirectories(home.resolve("bin")).resolve("grafana"));
+    Files.move(directory.resolve("installed/conf"), home.resolve("conf"));
+    Files.writeString(wrapper, "#!/bin/sh\necho 'grafana.ini: permission denied'\nexit 1\n");
+    try {
+      assertThat(start()).extracting(MonitoringService::problem).containsOnlyNulls();
+      assertThat(variables)
+          .content()
+          .contains(
+              "GF_PLUGINS_PREINSTALL_DISABLED=true",
+              "GF_PATHS_PLUGINS=" + data,
+              "GF_PATHS_LOGS=" + data);
+    } finally {
+      var _ = new Monitoring(data).stop(Deadline.in(LIMIT));
+    }
+  }
+
+  @ParameterizedTest
+  @DisplayName("An annotation also has its query where Grafana 10.3 to 11.6.1 read it")
+  @ValueSource(strings = {"store", "replication", "nodes"})
+  void annotationsSuitOlderVersions(String name) throws IOException {
+    JsonNode dashboard =
+        Json.tree(Files.readAllBytes(HOME.resolve("grafana/dashboards/" + name + ".json")));
+    assertThat(dashboard.at("/annotations/list")).isNotEmpty();
+    for (JsonNode annotation : dashboard.at("/annotations/list")) {
+      assertThat(annotation.path("expr").asText())
+          .isEqualTo(annotation.at("/target/expr").asText());
+      assertThat(annotation.path("step").asText())
+          .isEqualTo(annotation.at("/target/interval").asText());
+    }
   }
 }
