@@ -14,4 +14,8 @@ jobs:
           java-version: '25'
           cache: maven
       # As root: some system tests mount file systems, and the script installs Prometheus.
-      - run: sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH" bash .ci/run
+      - run: >-
+          sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"
+          "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash .ci/run
+      # The runner's user saves the cache, and must be able to read all that root has downloaded.
+      - run: sudo chown -R "$(id -u)" "$HOME/.m2"
