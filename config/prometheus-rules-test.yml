@@ -270,6 +270,24 @@ tests:
             exp_annotations:
               help: "toyctl verify"
               summary: "Tux on_hand is -1"
+  - name: CertificateExpires fires three weeks before the end, also without new samples
+    interval: 2s
+    input_series:
+      - series: 'toystore_certificate_expiry_seconds{node="order-1"}'
+        values: '1814460 stale'
+      - series: 'toystore_certificate_expiry_seconds{node="order-2"}'
+        values: 'Inf'
+    alert_rule_test:
+      - eval_time: 30s
+        alertname: CertificateExpires
+        exp_alerts: []
+      - eval_time: 90s
+        alertname: CertificateExpires
+        exp_alerts:
+          - exp_labels: {severity: warning, node: order-1}
+            exp_annotations:
+              help: "toyctl certs renew, then copy the new files to their hosts"
+              summary: "The certificate of order-1 expires within three weeks, or has expired"
   - name: WrongClock does not fire
     interval: 2s
     input_series:

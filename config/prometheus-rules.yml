@@ -100,6 +100,14 @@ groups:
           summary: "{{ $labels.product }} {{ $labels.state }} is {{ $value }}"
           help: "toyctl verify"
 
+      # Prometheus cannot connect to a node whose certificate has expired, so the last value counts.
+      - alert: CertificateExpires
+        expr: last_over_time(toystore_certificate_expiry_seconds[6h]) - time() < 21 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.node }} expires within three weeks, or has expired"
+          help: "toyctl certs renew, then copy the new files to their hosts"
+
       # Each clock is compared with the median of all clocks, so the clock of Prometheus does not matter.
       - alert: WrongClock
         expr: >-

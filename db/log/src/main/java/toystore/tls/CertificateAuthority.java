@@ -2,9 +2,11 @@ package toystore.tls;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,10 +26,11 @@ public final class CertificateAuthority {
   private static final int IP_TYPE = 7;
 
   /** A certificate is valid from an hour ago, because the clocks of hosts differ. */
-  private static final String BEGIN = "-1H";
+  private static final Duration HEAD_START = Duration.ofHours(1);
 
   private final CertificateFiles files;
   private final String cluster;
+  private final Clock clock;
 
   /** An issued certificate. */
   public record Issued(PeerIdentity owner, Instant expires) {}
@@ -38,6 +41,12 @@ public final class CertificateAuthority {
    * @param cluster the name of the store
    */
   public CertificateAuthority(CertificateFiles files, String cluster) {
+    this(files, cluster, Clock.systemUTC());
+  }
+
+  /** Creates an object for an authority that dates its certificates by this clock. */
+  public CertificateAuthority(CertificateFiles files, String cluster, Clock clock) {
+    this.clock = clock;
     this.files = files;
     this.cluster = cluster;
   }
@@ -66,13 +75,46 @@ public final class CertificateAuthority {
       if (exists() || canIssue()) {
         throw new IOException(files.directory() + " already contains a certificate authority");
       }
-      PemFile authority =
-          keytool.create(
-              arguments(
-                  "authority", AUTHORITY_VALIDITY, "bc:c=ca:true,pathlen:0", "ku:c=keyCertSign"));
+      PemFile authority = newAuthority(keytool, "authority");
       authority.write(files.authorityKey());
       new PemFile(null, authority.certificates()).write(files.authority());
     }
+  }
+
+  private PemFile newAuthority(KeytoolProcess keytool, String name)
+      throws IOException, InterruptedException {
+    return keytool.create(
+        arguments(name, AUTHORITY_VALIDITY, "bc:c=ca:true,pathlen:0", "ku:c=keyCertSign"));
+  }
+
+  /**
+   * Creates an authority that issues all further certificates. The old key is not needed. Earlier
+   * authorities remain trusted until {@link #distrustPredecessors}.
+   */
+  public void createSuccessor() throws IOException, InterruptedException {
+    try (ChangeLock _ = ChangeLock.of(files.directory());
+        KeytoolProcess keytool = new KeytoolProcess()) {
+      // With a name of its own, the issuer of a certificate tells the authorities apart.
+      PemFile successor = newAuthority(keytool, "authority-" + clock.millis());
+      List<X509Certificate> trusted = new ArrayList<>(successor.certificates());
+      trusted.addAll(PemFile.read(files.authority()).certificates());
+      // The key comes last, so that a crash leaves no key whose certificates nobody trusts.
+      new PemFile(null, trusted).write(files.authority());
+      successor.write(files.authorityKey());
+    }
+  }
+
+  /** Leaves only the authority that issues certificates in the file of trusted authorities. */
+  public void distrustPredecessors() throws IOException {
+    try (ChangeLock _ = ChangeLock.of(files.directory())) {
+      new PemFile(null, PemFile.read(files.authorityKey()).certificates()).write(files.authority());
+    }
+  }
+
+  /** Issues a certificate with a new key for toyctl on another host, into the given file. */
+  public Issued issueOperator(Path file, Duration validity)
+      throws IOException, InterruptedException {
+    return write(file, PeerRole.OPERATOR, CertificateFiles.OPERATOR, List.of(), validity);
   }
 
   /**
@@ -93,6 +135,12 @@ public final class CertificateAuthority {
     if (List.of(files.authority(), files.authorityKey()).contains(files.of(name))) {
       throw new IOException("the name " + name + " is reserved for the certificate authority");
     }
+    return write(files.of(name), role, name, hosts, validity);
+  }
+
+  private Issued write(
+      Path file, PeerRole role, String name, Collection<String> hosts, Duration validity)
+      throws IOException, InterruptedException {
     PeerIdentity owner = new PeerIdentity(cluster, role, name);
     try (KeytoolProcess keytool = new KeytoolProcess()) {
       PemFile issued =
@@ -104,7 +152,7 @@ public final class CertificateAuthority {
                   "ku:c=digitalSignature",
                   role.isNode() ? "eku=serverAuth,clientAuth" : "eku=clientAuth"),
               PemFile.readWithKey(files.authorityKey()));
-      issued.write(files.of(name));
+      issued.write(file);
       return new Issued(owner, issued.certificates().getFirst().getNotAfter().toInstant());
     }
   }
@@ -142,13 +190,15 @@ public final class CertificateAuthority {
   }
 
   private List<String> arguments(String name, Duration validity, String... extensions) {
+    // A relative time, because keytool reads an absolute one in its own time zone.
+    long begin = Duration.between(Instant.now(), clock.instant()).minus(HEAD_START).toSeconds();
     List<String> arguments =
         new ArrayList<>(
             List.of(
                 "-dname",
                 "CN=" + name + ", O=" + cluster,
                 "-startdate",
-                BEGIN,
+                (begin < 0 ? "" : "+") + begin + "S",
                 "-validity",
                 Long.toString(validity.toDays())));
     for (String extension : extensions) {

@@ -31,7 +31,7 @@ public final class ProcessCertificate {
   public static final String PROTOCOL = "TLSv1.3";
 
   /** How long before its end a certificate should be renewed. */
-  private static final Duration RENEWAL_TIME = Duration.ofDays(21);
+  public static final Duration RENEWAL_TIME = Duration.ofDays(21);
 
   private static final long WARNING_NANOS = Duration.ofDays(1).toNanos();
 

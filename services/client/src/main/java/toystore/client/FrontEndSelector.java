@@ -6,6 +6,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.FailureText;
 
 /**
  * Sends each request to one front end. After a request without an answer or with a temporary error,
@@ -58,6 +59,8 @@ final class FrontEndSelector {
       return new StoreResult.Unanswered<>(
           switch (e) {
             case ConnectException _ -> StoreResult.Reason.UNREACHABLE;
+            case IOException _ when FailureText.isRefusedCertificate(e) ->
+                StoreResult.Reason.UNREACHABLE;
             case HttpTimeoutException _ -> StoreResult.Reason.TIMED_OUT;
             default -> StoreResult.Reason.CONNECTION_LOST;
           },

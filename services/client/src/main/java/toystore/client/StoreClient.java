@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
 import toystore.protocol.codec.Json;
@@ -264,6 +265,7 @@ public final class StoreClient {
     Retries retries = new Retries(http, frontEnds.count(), deadline);
     boolean sent = false;
     boolean lost = false;
+    StoreResult.Failed<Purchase> untrusted = null;
     for (int attempt = 1; ; attempt++) {
       StoreResult.Failed<Purchase> failure;
       switch (buy(name, quantity, key, retries.nextAttempt())) {
@@ -284,6 +286,13 @@ public final class StoreClient {
       boolean unreachable = isUnreachable(failure);
       sent |= !unreachable;
       lost |= !unreachable && failure instanceof StoreResult.Unanswered;
+      if (failure instanceof StoreResult.Unanswered<Purchase>(_, IOException cause)
+          && FailureText.isRefusedCertificate(cause)) {
+        untrusted = failure;
+      }
+      if (attempt >= frontEnds.count() && !sent && untrusted != null) {
+        return new PurchaseOutcome.Failed(untrusted);
+      }
       if (attempt == frontEnds.count() && !sent && !worthWaiting.getAsBoolean()) {
         return new PurchaseOutcome.Failed(failure);
       }

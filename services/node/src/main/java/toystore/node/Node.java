@@ -93,6 +93,7 @@ public final class Node {
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(node::stop));
       assembly.assemble(node);
       ProcessMetrics.bindTo(node.metrics);
+      ProcessMetrics.bindCertificate(node.metrics, node.certificate);
       LOG.log(
           Level.INFO,
           "{0} started, pid {1}",

@@ -22,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import toystore.node.metrics.Meters;
+import toystore.tls.ProcessCertificate;
 
 /**
  * The metrics of a node's process: Micrometer's standard ones, and those with the names of
@@ -86,6 +88,17 @@ final class ProcessMetrics {
         "The wall clock of the node, as seconds since 1970.",
         () -> System.currentTimeMillis() / 1e3);
     bindProcess(registry);
+  }
+
+  static void bindCertificate(MeterRegistry registry, @Nullable ProcessCertificate certificate) {
+    Meters.gauge(
+        registry,
+        "toystore.certificate.expiry.seconds",
+        "The end of the certificate of the node, as seconds since 1970; +Inf without one.",
+        () ->
+            certificate == null
+                ? Double.POSITIVE_INFINITY
+                : certificate.expiry().toEpochMilli() / 1e3);
   }
 
   private static void bindMemory(MeterRegistry registry, MemoryMXBean memory) {

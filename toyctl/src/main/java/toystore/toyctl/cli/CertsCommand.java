@@ -31,18 +31,19 @@ import toystore.toyctl.cluster.ToyctlException;
       "Issues the certificates of a store whose nodes run on several hosts.",
       "The setting security.certificates contains the directory of the certificates."
     },
-    synopsisSubcommandLabel = "(init | issue | renew)")
+    synopsisSubcommandLabel = "(init | issue | renew | replace-authority)")
 final class CertsCommand {
   private static final String INIT = "toyctl certs init";
+  private static final String REPLACE =
+      "toyctl certs replace-authority   # only if no host has ca-key.pem";
 
   /** The options that all subcommands have. */
   static final class Validity {
     @Option(
         names = "--days",
         paramLabel = "N",
-        defaultValue = "90",
         description = "How long the certificates are valid. Default: ${DEFAULT-VALUE}.")
-    private int days;
+    private int days = 90;
 
     Duration duration() {
       if (days < 1 || days > 3650) {
@@ -53,11 +54,11 @@ final class CertsCommand {
   }
 
   /** The certificates of the store in the settings, and the output of the subcommands. */
-  private static final class Issuer {
+  static final class Issuer {
     private final CommandContext context;
-    private final StoreConfig config;
-    private final CertificateFiles files;
-    private final CertificateAuthority authority;
+    final StoreConfig config;
+    final CertificateFiles files;
+    final CertificateAuthority authority;
     private final Duration validity;
     private final List<Row> issued = new ArrayList<>();
 
@@ -96,7 +97,7 @@ final class CertsCommand {
             ExitCode.USAGE,
             "certificate authority",
             "its private key " + files.authorityKey() + " is not on this host",
-            authority.exists() ? null : INIT);
+            authority.exists() ? REPLACE : INIT);
       }
       return this;
     }
@@ -149,8 +150,8 @@ final class CertsCommand {
       name = "init",
       description = {
         "Creates a certificate authority, and certificates for all nodes, toyctl and Prometheus.",
-        "Copy the directory to the other hosts of the store, except the file ca-key.pem: whoever"
-            + " has this file can issue certificates."
+        "'toyctl config pack' gives the other hosts their files. Keep ca-key.pem safe: whoever has"
+            + " this file can issue certificates."
       })
   static final class InitCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -169,7 +170,7 @@ final class CertsCommand {
             ExitCode.USAGE,
             issuer.files.directory().toString(),
             "the directory already contains a certificate authority; nothing was changed",
-            "toyctl certs renew");
+            issuer.authority.canIssue() ? "toyctl certs renew" : REPLACE);
       }
       issuer.authority.create();
       for (Node node : issuer.config.nodes()) {
@@ -288,7 +289,7 @@ final class CertsCommand {
     @Parameters(
         paramLabel = "NAME",
         arity = "0..*",
-        description = "The owners. Default: all owners of certificates in the directory.")
+        description = "The owners. Default: all nodes, and all other owners in the directory.")
     private List<String> names = List.of();
 
     @Mixin private final Validity validity = new Validity();
@@ -310,6 +311,12 @@ final class CertsCommand {
               "toyctl certs issue " + name);
         }
         issuer.renew(name);
+      }
+      // A host that has taken over the authority lacks the files of the other hosts.
+      for (Node node : issuer.config.nodes()) {
+        if (names.isEmpty() && !owners.contains(node.name())) {
+          issuer.issue(node, List.of());
+        }
       }
       return issuer.report();
     }

@@ -31,9 +31,7 @@ final class StatusCommand implements Callable<Integer> {
 
   private int show() throws InterruptedException {
     StoreConfig config = context.ownConfig();
-    StatusReader reader = new StatusReader(config, context.dataDirectory());
-    StatusReport states = reader.read();
-    StatusReport report = states.withWarnings(reader.differentSettings(states));
+    StatusReport report = new StatusReader(config, context.dataDirectory()).inspect().report();
     context
         .output()
         .data(

@@ -183,7 +183,8 @@ public final class ToyctlMain {
             new CommandLine(new ConfigCommand())
                 .addSubcommand(new ConfigCommand.ShowCommand(context))
                 .addSubcommand(new ConfigCommand.ValidateCommand(context))
-                .addSubcommand(new ConfigInitCommand(context)));
+                .addSubcommand(new ConfigInitCommand(context))
+                .addSubcommand(new ConfigPackCommand(context)));
     commands.put("top", () -> new TopCommand(context));
     commands.put("events", () -> new EventsCommand(context));
     commands.put("logs", () -> new LogsCommand(context));
@@ -231,7 +232,8 @@ public final class ToyctlMain {
             new CommandLine(new CertsCommand())
                 .addSubcommand(new CertsCommand.InitCommand(context))
                 .addSubcommand(new CertsCommand.IssueCommand(context))
-                .addSubcommand(new CertsCommand.RenewCommand(context)));
+                .addSubcommand(new CertsCommand.RenewCommand(context))
+                .addSubcommand(new ReplaceAuthorityCommand(context)));
     commands.put(
         "token",
         () ->

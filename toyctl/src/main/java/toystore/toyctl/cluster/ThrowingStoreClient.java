@@ -1,6 +1,7 @@
 package toystore.toyctl.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import toystore.client.Deadline;
 import toystore.client.PurchaseOutcome;
 import toystore.client.StoreClient;
 import toystore.client.StoreResult;
+import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Spelling;
@@ -218,6 +220,14 @@ public final class ThrowingStoreClient {
               what,
               refused.message(),
               remedy(what, refused.status()));
+      case StoreResult.Unanswered<?>(_, IOException cause)
+          when FailureText.isRefusedCertificate(cause) ->
+          new ToyctlException(
+              ExitCode.FAILED,
+              "front end",
+              ErrorText.reason(cause) + "; nothing was sent",
+              "toyctl doctor",
+              cause);
       case StoreResult.Unanswered<?> unanswered ->
           switch (unanswered.reason()) {
             case UNREACHABLE ->

@@ -80,12 +80,12 @@ public final class FakeNode {
     serve(server, ApiPaths.MEMBERS, new GroupMembers(List.of("order-1", "order-2", "order-3")));
     HttpServer observe =
         HttpServer.create(new InetSocketAddress(self.host(), config.observePort(self)), 0);
-    serve(observe, NodeSettings.PATH, new NodeSettings(config.sharedValues()));
+    serve(observe, NodeSettings.PATH, new NodeSettings(config.sharedValues(), null));
     observe.start();
     server.start();
   }
 
-  private static void serve(HttpServer server, String path, Object value) {
+  static void serve(HttpServer server, String path, Object value) {
     byte[] body = Json.toJson(value);
     server.createContext(
         path,

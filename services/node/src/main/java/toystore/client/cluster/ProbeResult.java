@@ -9,6 +9,14 @@ public sealed interface ProbeResult {
   /** Nothing listens at the node's address. */
   record Refused() implements ProbeResult {}
 
-  /** The node did not send a valid answer in time, but its process might be running. */
-  record Silent(String why) implements ProbeResult {}
+  /**
+   * The node did not send a valid answer in time, but its process might be running.
+   *
+   * @param untrusted whether the cause is the certificate of either side
+   */
+  record Silent(String why, boolean untrusted) implements ProbeResult {
+    public Silent(String why) {
+      this(why, false);
+    }
+  }
 }

@@ -107,7 +107,7 @@ public final class StatusClient {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      return new ProbeResult.Silent(FailureText.reason(e));
+      return new ProbeResult.Silent(FailureText.reason(e), FailureText.isRefusedCertificate(e));
     }
   }
 

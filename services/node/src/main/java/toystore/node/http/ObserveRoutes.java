@@ -10,15 +10,18 @@ import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import toystore.client.cluster.NodeSettings;
 import toystore.config.StoreConfig;
 import toystore.node.access.Access;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeStatus;
+import toystore.tls.CertificateSummary;
 
 /** The routes of the observe listener: the metrics of the node for Prometheus, and its health. */
 final class ObserveRoutes {
@@ -38,7 +41,8 @@ final class ObserveRoutes {
         .get(
             NodeSettings.PATH,
             (request, response) ->
-                ApiResponses.sendJson(request, response, new NodeSettings(config.sharedValues())))
+                ApiResponses.sendJson(
+                    request, response, new NodeSettings(config.sharedValues(), presented(request))))
         .get(Access.MONITOR, ApiPaths.METRICS, routes::metrics)
         .get(Access.MONITOR, ApiPaths.HEALTH, routes::health);
   }
@@ -68,5 +72,13 @@ final class ObserveRoutes {
         now.ready() ? 200 : 503,
         HeaderValues.CONTENT_TYPE_JSON,
         Json.toJson(Map.of("status", now.ready() ? "UP" : "DOWN", "state", now.state())));
+  }
+
+  private static @Nullable CertificateSummary presented(ServerRequest request) {
+    return request
+        .localPeer()
+        .tlsCertificates()
+        .map(chain -> CertificateSummary.of((X509Certificate) chain[0]))
+        .orElse(null);
   }
 }

@@ -17,6 +17,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +52,10 @@ public final class FailureText {
       case SocketTimeoutException _ -> "no answer in time";
       case UnknownHostException _ -> "the name of the host cannot be resolved";
       case ClosedByInterruptException _ -> "interrupted";
+      case SSLException _ when hasCause(e, CertificateExpiredException.class) ->
+          "its certificate has expired";
+      case SSLException _ when hasCause(e, CertificateNotYetValidException.class) ->
+          "its certificate is not valid yet, or a clock is wrong";
       case SSLException _ -> "the encrypted connection was refused, or a certificate is invalid";
       case SocketException _, ClosedChannelException _ -> "the connection was lost";
       case NoSuchFileException _ -> "there is no such file";
@@ -64,6 +71,15 @@ public final class FailureText {
           reason(e.getCause());
       default -> isForUsers(e) ? firstLine(e) : UNEXPECTED;
     };
+  }
+
+  /** Whether this side has refused the certificate of the other side, and so has sent nothing. */
+  public static boolean isRefusedCertificate(Throwable e) {
+    return hasCause(e, CertificateException.class);
+  }
+
+  private static boolean hasCause(Throwable e, Class<? extends Throwable> type) {
+    return type.isInstance(e) || (e.getCause() != null && hasCause(e.getCause(), type));
   }
 
   /** Like {@link #reason}, but begins with the path of the file if the exception names a file. */

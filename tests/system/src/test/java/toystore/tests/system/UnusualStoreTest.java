@@ -28,7 +28,9 @@ import org.junit.jupiter.api.TestInstance;
 import toystore.protocol.message.MessageFrames;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
+import toystore.tls.CertificateSummary;
 import toystore.tls.PeerRole;
+import toystore.tls.ProcessCertificate;
 
 /**
  * A store with unusual hosts, in a directory with an unusual name. Other computers can reach some
@@ -110,6 +112,20 @@ class UnusualStoreTest {
             () ->
                 assertThat(other.run("status").out())
                     .containsPattern("cache.size is '9' on .*log-2.*'77'"));
+  }
+
+  @Test
+  @DisplayName("A node reports the end of its certificate, as a metric and to toyctl")
+  void expiryIsReported() throws IOException {
+    CertificateSummary certificate = CertificateSummary.read(files.of("log-3"));
+    SSLContext operator =
+        ProcessCertificate.open(files, CertificateFiles.OPERATOR).context(_ -> true);
+    int port = place.portBase() + 5 + TestStore.OBSERVE_OFFSET;
+
+    assertThat(encrypted(operator, port, TlsProbe.request("GET", "/metrics")))
+        .contains("toystore_certificate_expiry_seconds " + certificate.expiryMs() / 1e3);
+    assertThat(encrypted(operator, port, TlsProbe.request("GET", "/settings")))
+        .contains("\"expiry_ms\":" + certificate.expiryMs());
   }
 
   /** The ports on which the process of each node listens, as the kernel reports them. */

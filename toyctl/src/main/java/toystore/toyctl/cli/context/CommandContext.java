@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.Distribution;
@@ -258,6 +260,11 @@ public final class CommandContext {
    */
   public ThrowingStoreClient store(StoreConfig config, ApiHttpClient http)
       throws InterruptedException {
+    Optional<String> problem = CertificateChecks.ownProblem(config);
+    if (problem.isPresent()) {
+      throw new ToyctlException(
+          ExitCode.FAILED, "nothing was sent", problem.get(), "toyctl certs renew");
+    }
     List<Node> all = frontEnds(config);
     return new ThrowingStoreClient(
         new StoreClient(http, frontEndUrls(config), firstToAnswer(config, all, http)));

@@ -17,7 +17,7 @@ import toystore.toyctl.cluster.doctor.SettingsChecks;
 @Command(
     name = "config",
     description = "Shows, checks and writes settings.",
-    synopsisSubcommandLabel = "(show | validate | init)")
+    synopsisSubcommandLabel = "(show | validate | init | pack)")
 public final class ConfigCommand {
   /** {@code toyctl config show} */
   @Command(

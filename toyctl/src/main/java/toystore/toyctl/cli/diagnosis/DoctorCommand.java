@@ -14,15 +14,14 @@ import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.HostChecks;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.status.StatusReader;
-import toystore.toyctl.cluster.status.StatusReport;
 
 /** {@code toyctl doctor} */
 @Command(
     name = "doctor",
     description = {
       "Checks whether this host and the settings are suitable for the store.",
-      "Checks Java, ports, disk space, the time of a sync, limits, clocks, and settings that work"
-          + " against each other. The exit code is 1 if there is a problem."
+      "Checks Java, ports, disk space, the time of a sync, limits, clocks, certificates, and"
+          + " settings that work against each other. The exit code is 1 if there is a problem."
     })
 public final class DoctorCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -35,14 +34,22 @@ public final class DoctorCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     StoreConfig config = context.config();
     List<Finding> findings = new ArrayList<>(new HostChecks(config, context.dataDirectory()).run());
-    StatusReader reader = new StatusReader(config, context.dataDirectory());
-    StatusReport report = reader.read();
+    StatusReader.Inspection inspection =
+        new StatusReader(config, context.dataDirectory()).inspect();
     findings.add(
         finding(
             "clocks",
-            report.wrongClocks().lines().toList(),
+            inspection.report().wrongClocks().lines().toList(),
             "the clocks of all nodes that answer are equal"));
-    findings.add(settings(reader.differentSettings(report)));
+    findings.add(settings(SettingsChecks.differences(config, inspection.running())));
+    findings.addAll(inspection.certificates());
+    if (config.security().encrypted() && inspection.certificates().isEmpty()) {
+      findings.add(
+          new Finding(
+              "certificates",
+              Finding.Result.OK,
+              "those of this host and of all nodes that answer last three more weeks"));
+    }
     context.output().data(findings, () -> table(findings).render());
     return findings.stream().anyMatch(finding -> finding.result() == Finding.Result.PROBLEM)
         ? ExitCode.FAILED

@@ -3,8 +3,10 @@ package toystore.toyctl.cluster.doctor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import toystore.client.cluster.NodeSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -62,5 +64,28 @@ public final class SettingsChecks {
                     + ", so the store stops when this host fails");
           }
         });
+  }
+
+  /** One sentence for each value with which running nodes differ from the settings. */
+  public static List<String> differences(StoreConfig config, Map<Node, NodeSettings> answers) {
+    record Difference(String key, String used, String wanted) {}
+    Map<Difference, List<String>> nodes = new LinkedHashMap<>();
+    for (Map.Entry<String, String> wanted : config.sharedValues().entrySet()) {
+      answers.forEach(
+          (node, settings) -> {
+            String used = settings.values().get(wanted.getKey());
+            if (used != null && !used.equals(wanted.getValue())) {
+              Difference difference = new Difference(wanted.getKey(), used, wanted.getValue());
+              nodes.computeIfAbsent(difference, _ -> new ArrayList<>()).add(node.name());
+            }
+          });
+    }
+    List<String> sentences = new ArrayList<>();
+    nodes.forEach(
+        (one, names) ->
+            sentences.add(
+                "%s is '%s' on %s, but '%s' in the settings of this host"
+                    .formatted(one.key(), one.used(), String.join(", ", names), one.wanted())));
+    return sentences;
   }
 }

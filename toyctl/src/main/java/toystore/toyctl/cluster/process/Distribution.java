@@ -199,6 +199,15 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return aotCaches().areCurrent() && !aotCaches(engine).areCurrent();
   }
 
+  /** The files and directories that another host needs, as far as they exist. */
+  public List<Path> parts() {
+    return Stream.concat(
+            Stream.of("LICENSE", "bin", "config", "docs", "grafana").map(home::resolve),
+            Stream.of("lib", "ratis", "aot", "man", "completion").map(directory(home)::resolve))
+        .filter(Files::exists)
+        .toList();
+  }
+
   /** The file with the products of a new catalog. */
   public Path shippedCatalog() {
     return home.resolve("config").resolve("catalog.csv");

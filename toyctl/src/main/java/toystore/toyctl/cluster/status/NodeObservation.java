@@ -56,6 +56,7 @@ public record NodeObservation(
       case ProbeResult.Refused _ when run != null -> StatusReport.State.STARTING;
       case ProbeResult.Refused _ ->
           local ? StatusReport.State.STOPPED : StatusReport.State.UNREACHABLE;
+      case ProbeResult.Silent _ when untrusted() -> StatusReport.State.UNREACHABLE;
       case ProbeResult.Silent _ ->
           local && run == null ? StatusReport.State.STOPPED : StatusReport.State.UNREACHABLE;
     };
@@ -71,8 +72,13 @@ public record NodeObservation(
         : exitReason;
   }
 
+  /** Whether a certificate keeps toyctl from asking the node. */
+  boolean untrusted() {
+    return answer.result() instanceof ProbeResult.Silent silent && silent.untrusted();
+  }
+
   boolean running() {
-    return alive || (run == null && answer.status() != null);
+    return alive || untrusted() || (run == null && answer.status() != null);
   }
 
   /** The status that the node reported, or null if the node is neither ready nor starting. */

@@ -3,11 +3,13 @@ package toystore.toyctl.cluster.status;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import toystore.client.cluster.NodeAnswer;
 import toystore.client.cluster.NodeSettings;
+import toystore.client.cluster.ProbeResult;
 import toystore.client.cluster.StatusClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -16,6 +18,9 @@ import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.doctor.CertificateChecks;
+import toystore.toyctl.cluster.doctor.Finding;
+import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.monitoring.Monitoring;
 import toystore.toyctl.cluster.process.NodePorts;
 
@@ -41,46 +46,54 @@ public final class StatusReader {
   }
 
   public StatusReport read() throws InterruptedException {
+    return report(ParallelTasks.forEach(config.nodes(), this::observe).values());
+  }
+
+  private StatusReport report(Collection<NodeObservation> observations) {
     return StatusReport.of(
             config,
-            List.copyOf(ParallelTasks.forEach(config.nodes(), this::observe).values()),
+            List.copyOf(observations),
             runs.supervisor().flatMap(RunFile::process).map(ProcessHandle::pid).orElse(null))
         .with(new Monitoring(data).running());
   }
 
-  /** One sentence for each value with which nodes of the report differ from the settings. */
-  public List<String> differentSettings(StatusReport report) throws InterruptedException {
-    record Difference(String key, String used, String wanted) {}
-    List<Node> running =
+  /**
+   * A report with warnings, and the facts behind them.
+   *
+   * @param running the settings of the nodes that have answered
+   * @param certificates the warnings and problems of certificates
+   */
+  public record Inspection(
+      StatusReport report, Map<Node, NodeSettings> running, List<Finding> certificates) {}
+
+  /** Does the same as {@link #read}, and also checks the settings and certificates of the nodes. */
+  public Inspection inspect() throws InterruptedException {
+    Map<Node, NodeObservation> observed = ParallelTasks.forEach(config.nodes(), this::observe);
+    Map<Node, ProbeResult> probes = new LinkedHashMap<>();
+    observed.forEach((node, observation) -> probes.put(node, observation.answer().result()));
+    StatusReport report = report(observed.values());
+    List<Node> answering =
         config.nodes().stream().filter(node -> report.isRunning(node.name())).toList();
-    Map<Node, Map<String, String>> answers =
-        ParallelTasks.forEach(
-            running,
-            node -> client.settings(node, timeout).map(NodeSettings::values).orElse(Map.of()));
-    Map<Difference, List<String>> nodes = new LinkedHashMap<>();
-    for (Map.Entry<String, String> wanted : config.sharedValues().entrySet()) {
-      answers.forEach(
-          (node, values) -> {
-            String used = values.get(wanted.getKey());
-            if (used != null && !used.equals(wanted.getValue())) {
-              Difference difference = new Difference(wanted.getKey(), used, wanted.getValue());
-              nodes.computeIfAbsent(difference, _ -> new ArrayList<>()).add(node.name());
-            }
-          });
-    }
-    List<String> sentences = new ArrayList<>();
-    nodes.forEach(
-        (one, names) ->
-            sentences.add(
-                "%s is '%s' on %s, but '%s' in the settings of this host"
-                    .formatted(one.key(), one.used(), String.join(", ", names), one.wanted())));
-    return sentences;
+    Map<Node, NodeSettings> running = new LinkedHashMap<>();
+    ParallelTasks.forEach(answering, node -> client.settings(node, timeout))
+        .forEach((node, answer) -> answer.ifPresent(settings -> running.put(node, settings)));
+    List<Finding> certificates = CertificateChecks.run(config, probes, running);
+    List<String> warnings = new ArrayList<>(SettingsChecks.differences(config, running));
+    certificates.forEach(finding -> warnings.add(finding.details()));
+    return new Inspection(report.withWarnings(warnings), running, certificates);
   }
 
   private NodeObservation observe(Node node) throws InterruptedException {
     RunFile run = runs.read(node.name()).orElse(null);
     boolean alive = run != null && run.process().isPresent();
     NodeAnswer answer = client.ask(node, timeout);
+    // A node that refuses the certificate of toyctl can close the connection without a reason.
+    if (answer.result() instanceof ProbeResult.Silent silent
+        && !silent.untrusted()
+        && CertificateChecks.ownProblem(config).isPresent()) {
+      ProbeResult refused = new ProbeResult.Silent("toyctl has no valid certificate", true);
+      answer = new NodeAnswer(node, refused, answer.answerMs(), null);
+    }
     String exitReason =
         run == null || alive
             ? null

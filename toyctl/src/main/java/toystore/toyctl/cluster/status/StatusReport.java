@@ -53,6 +53,8 @@ public record StatusReport(
     DEGRADED(ExitCode.DEGRADED),
     /** At least one node is running, but a group has no leader. */
     NO_QUORUM(ExitCode.NO_QUORUM),
+    /** Certificates keep toyctl from asking enough nodes. Their open connections may still work. */
+    INVALID_CERTIFICATES(ExitCode.STATE_UNKNOWN),
     /** No node is running. */
     DOWN(ExitCode.NOT_RUNNING);
 

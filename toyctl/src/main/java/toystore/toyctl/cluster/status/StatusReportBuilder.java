@@ -74,7 +74,10 @@ final class StatusReportBuilder {
       return Health.DOWN;
     }
     return switch (cluster.health()) {
-      case NO_QUORUM -> Health.NO_QUORUM;
+      case NO_QUORUM ->
+          observations.stream().anyMatch(NodeObservation::untrusted)
+              ? Health.INVALID_CERTIFICATES
+              : Health.NO_QUORUM;
       case DEGRADED -> Health.DEGRADED;
       case HEALTHY -> Health.HEALTHY;
     };

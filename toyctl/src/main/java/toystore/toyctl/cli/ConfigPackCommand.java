@@ -1,0 +1,163 @@
+package toystore.toyctl.cli;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.config.RememberedSettings;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.tls.CertificateFiles;
+import toystore.tls.CertificateSummary;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.hosts.HostArchive;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.process.NodePorts;
+
+/** {@code toyctl config pack} */
+@Command(
+    name = "pack",
+    description = {
+      "Writes toystore-HOST.tar with the programs, the settings and only the keys of that host.",
+      "There, 'tar -xf FILE -C /' puts them at the same paths as here."
+    })
+final class ConfigPackCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "HOST",
+      description = "Hosts, as the settings name them. Default: all except this one.")
+  private List<String> hosts = List.of();
+
+  @Option(
+      names = "--directory",
+      paramLabel = "DIR",
+      description = "Where to write the files (default: the current directory).")
+  private Path directory = Path.of("");
+
+  @Option(
+      names = "--certificates-only",
+      description = "Pack only keys and certificates, for a host whose nodes run.")
+  private boolean certificatesOnly;
+
+  ConfigPackCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON output for one host. */
+  record Packed(String host, List<String> nodes, String file) {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    context.interruption().interruptThisThread();
+    CertsCommand.Issuer issuer =
+        new CertsCommand.Issuer(context, new CertsCommand.Validity()).requireAuthority();
+    List<String> chosen = chosenHosts(issuer.config);
+    List<Path> common = certificatesOnly ? List.of() : commonFiles(issuer);
+    List<Packed> packed = new ArrayList<>();
+    TextTable table = new TextTable("HOST", "NODES", "FILE");
+    for (String host : chosen) {
+      Packed one = pack(issuer, host, common);
+      packed.add(one);
+      table.row(host, String.join(", ", one.nodes()), one.file());
+    }
+    context.output().data(packed, table::render);
+    context.output().hint("tar -xf FILE -C /   # on its host; then delete it, since it has keys");
+    return ExitCode.OK;
+  }
+
+  private List<String> chosenHosts(StoreConfig config) throws InterruptedException {
+    List<String> all = config.nodes().stream().map(Node::host).distinct().toList();
+    List<String> others = new ArrayList<>(all);
+    NodePorts.local(config.nodes()).forEach(node -> others.remove(node.host()));
+    List<String> chosen = hosts.isEmpty() ? others : hosts;
+    if (chosen.isEmpty() || !all.containsAll(chosen)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "HOST",
+          "name hosts of the store, which are " + String.join(", ", all),
+          "toyctl config pack --help");
+    }
+    return chosen;
+  }
+
+  private List<Path> commonFiles(CertsCommand.Issuer issuer) throws IOException {
+    List<Path> files = new ArrayList<>(List.of(settingsFile(issuer.config)));
+    if (Files.exists(issuer.files.tokens())) {
+      files.add(issuer.files.tokens());
+    }
+    for (Path part : context.distribution().parts()) {
+      try (Stream<Path> all = Files.walk(part, FileVisitOption.FOLLOW_LINKS)) {
+        // A user may keep keys, their temporary files, or the archives of other hosts in config/.
+        all.filter(Files::isRegularFile)
+            .filter(file -> !file.getFileName().toString().matches("[.].*|.*[.](pem|tar).*"))
+            .forEach(files::add);
+      }
+    }
+    return files;
+  }
+
+  /** The settings file, which must describe the store without this host's data directory. */
+  private Path settingsFile(StoreConfig config) {
+    Path given = context.configFile();
+    Path file = given == null ? RememberedSettings.file(context.dataDirectory()) : given;
+    if (file == null || !identity(StoreConfig.loadOnly(file)).equals(identity(config))) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--config",
+          "the other hosts need a settings file with the present name, nodes, port base, engine and"
+              + " certificates of the store",
+          "toyctl config show --changed");
+    }
+    return file;
+  }
+
+  private static List<Object> identity(StoreConfig config) {
+    return List.of(
+        config.cluster(),
+        Set.copyOf(config.nodes()),
+        config.portBase(),
+        config.replication().engine(),
+        config.security().certificates());
+  }
+
+  private Packed pack(CertsCommand.Issuer issuer, String host, List<Path> common)
+      throws IOException, InterruptedException {
+    CertificateFiles files = issuer.files;
+    List<String> nodes =
+        issuer.config.nodes().stream()
+            .filter(node -> node.host().equals(host))
+            .map(Node::name)
+            .toList();
+    // tar and scp take a name with a colon for a file on another host.
+    Path target = directory.resolve("toystore-" + host.replace(':', '-') + ".tar");
+    try (HostArchive archive = new HostArchive(target)) {
+      for (Path file : common) {
+        archive.add(file);
+      }
+      archive.add(files.authority());
+      long lastExpiryMs = System.currentTimeMillis();
+      for (String node : nodes) {
+        archive.add(files.of(node));
+        lastExpiryMs = Math.max(lastExpiryMs, CertificateSummary.read(files.of(node)).expiryMs());
+      }
+      // No metric shows the end of this certificate, so it outlasts those of the nodes.
+      Duration validity = Duration.ofMillis(lastExpiryMs - System.currentTimeMillis()).plusDays(2);
+      issuer.authority.issueOperator(archive.place(files.of(CertificateFiles.OPERATOR)), validity);
+      archive.write();
+    }
+    return new Packed(host, nodes, target.toString());
+  }
+}
