@@ -83,6 +83,10 @@ class ContainerImageTest {
     JsonNode manifest = json(blob(json("index.json").get("manifests").get(0)));
     assertThat(json(blob(manifest.get("config"))).at("/config/Entrypoint/0").asText())
         .isEqualTo("run-store");
+    JsonNode forDocker = json("manifest.json").get(0);
+    assertThat(forDocker.get("Config").asText()).isEqualTo(blob(manifest.get("config")));
+    assertThat(forDocker.at("/Layers/0").asText()).isEqualTo(blob(manifest.at("/layers/0")));
+    assertThat(forDocker.at("/RepoTags/0").asText()).startsWith("toystore:");
     var _ = run("sh", "-c", "mkdir root && tar -xf " + blob(manifest.at("/layers/0")) + " -C root");
 
     String printed =
