@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
-import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
@@ -95,8 +94,7 @@ final class RestartCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     List<ReadyNode> ready = new ArrayList<>();
     for (Node node : wanted) {
-      cluster.stop(List.of(node.name()), false, Deadline.in(context.timeout())).requireGone(false);
-      ready.addAll(cluster.start(List.of(node), Deadline.in(waitTimeout)));
+      ready.add(cluster.restart(node, context.timeout(), waitTimeout, context.output()::progress));
     }
     return ready;
   }

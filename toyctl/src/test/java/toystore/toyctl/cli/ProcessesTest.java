@@ -366,6 +366,23 @@ class ProcessesTest {
     cli.succeeds("stop", "catalog", "--kill");
   }
 
+  @Test
+  @DisplayName("Each kind of restart kills a node that does not stop in time, and starts it again")
+  void restartAlwaysStartsTheNode() throws IOException {
+    String config = config("jvm:\n  catalog: -Dfake.stubborn=true\n").toString();
+    cli.succeeds("start", "catalog", "--config", config);
+
+    for (String kind : new String[] {"--rolling=false", "--rolling"}) {
+      Map<String, Long> before = pids();
+      CliHarness.Result restart =
+          cli.run("restart", "catalog", kind, "--timeout", "0.3", "--config", config);
+
+      assertThat(restart.exitCode()).as(restart.err()).isZero();
+      assertThat(restart.out() + restart.err()).contains("catalog did not stop in time");
+      assertThat(pids()).containsKey("catalog").isNotEqualTo(before);
+    }
+  }
+
   @ParameterizedTest
   @DisplayName("If a node cannot start, up stops the other nodes and prints the reason")
   @CsvSource({"6, 6", "2, 2", "1, 1", "3, 1"})

@@ -107,8 +107,7 @@ public final class RollingRestart {
     if (inGroup) {
       leadership.moveAwayFrom(node, Deadline.in(TRANSFER_TIMEOUT));
     }
-    cluster.stop(List.of(node.name()), false, Deadline.in(stopTime)).requireGone(false);
-    ReadyNode ready = cluster.start(List.of(node), Deadline.in(startTime)).getFirst();
+    ReadyNode ready = cluster.restart(node, stopTime, startTime, progress);
     if (inGroup && others.stream().allMatch(other -> other.id() < node.id())) {
       // This node takes over leadership soon. If the next node stopped at that moment, clients
       // would wait for both changes.

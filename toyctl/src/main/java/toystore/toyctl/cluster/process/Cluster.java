@@ -264,6 +264,24 @@ public final class Cluster {
   }
 
   /**
+   * Stops a node and starts it again. A node that does not stop in time is killed, which loses no
+   * acknowledged change. Otherwise it would end later, and stay stopped.
+   *
+   * @param progress receives a sentence if the node is killed
+   */
+  public ReadyNode restart(
+      Node node, Duration stopTime, Duration startTime, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    List<String> late = stop(List.of(node.name()), false, Deadline.in(stopTime)).stillRunning();
+    Deadline deadline = Deadline.in(startTime);
+    if (!late.isEmpty()) {
+      progress.accept(node.name() + " did not stop in time and is killed");
+      stop(late, true, deadline).requireGone(true);
+    }
+    return start(List.of(node), deadline).getFirst();
+  }
+
+  /**
    * Stops the supervisor and all nodes that toyctl started on this host. The front ends stop before
    * the other nodes, so that the front ends can still answer pending requests.
    */
