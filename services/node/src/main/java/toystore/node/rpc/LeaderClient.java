@@ -3,6 +3,7 @@ package toystore.node.rpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -26,7 +27,11 @@ import toystore.protocol.message.NodeReply;
  * client requests the status of the other nodes to find out whether another node leads.
  */
 public final class LeaderClient {
-  private static final Duration SILENCE_BEFORE_PROBE = Duration.ofMillis(400);
+  private static final Duration SILENCE_BEFORE_PROBE = Duration.ofMillis(250);
+
+  /** The time between two probes, which all waiting calls share. */
+  private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
+
   private static final long FIRST_PAUSE_MS = 5;
   private static final long MAX_PAUSE_MS = 40;
 
@@ -34,6 +39,7 @@ public final class LeaderClient {
   private final Supplier<StoreConfig> settings;
   private final Function<StoreConfig, List<Topology.Node>> nodes;
   private final LeaderObserver observer;
+  private final AtomicLong nextProbeNanos = new AtomicLong(System.nanoTime());
   private volatile GroupTargets group;
   private volatile @Nullable GroupTarget leader;
 
@@ -162,8 +168,10 @@ public final class LeaderClient {
   private NodeReply attempt(
       GroupTarget target, String path, byte @Nullable [] body, Deadline deadline)
       throws IOException {
+    Deadline firstProbe = Deadline.in(SILENCE_BEFORE_PROBE);
+    GroupTarget before = leader;
     SilentNodePolicy silence =
-        new SilentNodePolicy(SILENCE_BEFORE_PROBE, () -> noOtherLeader(target));
+        new SilentNodePolicy(PROBE_INTERVAL, () -> keepWaiting(target, before, firstProbe));
     try {
       return caller.send(target.url() + path, body, deadline.left(), silence);
     } catch (IOException e) {
@@ -171,6 +179,26 @@ public final class LeaderClient {
     } catch (InterruptedException e) {
       throw stopping();
     }
+  }
+
+  /**
+   * Whether a call continues to wait for a silent node.
+   *
+   * @param before the known leader when the call began
+   */
+  private boolean keepWaiting(
+      GroupTarget silent, @Nullable GroupTarget before, Deadline firstProbe) {
+    GroupTarget known = leader;
+    if (known != null && !known.equals(silent) && !known.equals(before)) {
+      return false;
+    }
+    long now = System.nanoTime();
+    long next = nextProbeNanos.get();
+    boolean probes =
+        firstProbe.passed()
+            && now - next >= 0
+            && nextProbeNanos.compareAndSet(next, now + PROBE_INTERVAL.toNanos());
+    return !probes || noOtherLeader(silent);
   }
 
   /**

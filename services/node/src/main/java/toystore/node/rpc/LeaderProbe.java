@@ -3,13 +3,10 @@ package toystore.node.rpc;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
@@ -36,25 +33,34 @@ final class LeaderProbe {
    * @return a node that reports that it leads and is ready, or null if no node reports this
    */
   @Nullable GroupTarget find(@Nullable GroupTarget except) throws InterruptedException {
-    Map<GroupTarget, CompletableFuture<NodeReply>> replies = new LinkedHashMap<>();
-    for (GroupTarget target : targets) {
-      if (!target.equals(except)) {
-        replies.put(target, caller.call(target.url() + ApiPaths.STATUS, null, TIMEOUT));
-      }
+    List<GroupTarget> asked = targets.stream().filter(target -> !target.equals(except)).toList();
+    BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+    for (GroupTarget target : asked) {
+      caller
+          .call(target.url() + ApiPaths.STATUS, null, TIMEOUT)
+          .whenComplete((reply, _) -> answers.add(new Answer(target, reply)));
     }
-    for (Map.Entry<GroupTarget, CompletableFuture<NodeReply>> entry : replies.entrySet()) {
+    // Takes the answers as they arrive, so that a silent node does not delay the result.
+    for (int i = 0; i < asked.size(); i++) {
+      Answer answer = answers.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      if (answer == null) {
+        break;
+      }
+      NodeReply reply = answer.reply();
       try {
-        NodeReply reply = entry.getValue().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        if (reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class))) {
-          return entry.getKey();
+        if (reply != null && reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class))) {
+          return answer.from();
         }
-      } catch (ExecutionException | TimeoutException | IOException e) {
+      } catch (IOException e) {
         // A node that does not return its status does not count as the leader.
-        LOG.log(Level.DEBUG, "no status from " + entry.getKey().name(), e);
+        LOG.log(Level.DEBUG, "no status from " + answer.from().name(), e);
       }
     }
     return null;
   }
+
+  /** The reply of a node, or null if the call has failed. */
+  private record Answer(GroupTarget from, @Nullable NodeReply reply) {}
 
   private static boolean leads(NodeStatus status) {
     return status.ready() && status.node().equals(status.leader());

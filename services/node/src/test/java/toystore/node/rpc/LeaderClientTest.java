@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.Deadline;
+import toystore.client.http.SilentNodePolicy;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.ApiException;
@@ -304,5 +305,55 @@ class LeaderClientTest {
     LeaderClient none = client(new Replicas(Node.FOLLOWS, Node.STARTS, Node.DEAD));
     assertThat(none.findLeader()).isFalse();
     assertThat(none.leader()).isNull();
+  }
+
+  @Test
+  @DisplayName("The search for the leader ends with its answer, although an earlier node is silent")
+  void searchDoesNotWaitForASilentNode() throws InterruptedException {
+    Replicas replicas = new Replicas(Node.FOLLOWS, Node.LEADS, Node.HANGS);
+    CompletableFuture<NodeReply> silence =
+        new CompletableFuture<>() {
+          @Override
+          public NodeReply get(long timeout, java.util.concurrent.TimeUnit unit) {
+            throw new AssertionError("the search waits for the silent node");
+          }
+        };
+    LeaderClient client =
+        new LeaderClient(
+            (url, body, timeout) -> {
+              CompletableFuture<NodeReply> reply = replicas.call(url, body, timeout);
+              return reply.isDone() ? reply : silence;
+            },
+            CONFIG,
+            CONFIG.nodes(Role.ORDER),
+            LeaderObserver.NONE);
+
+    assertThat(client.findLeader()).isTrue();
+    assertThat(client.leader()).isEqualTo("order-2");
+  }
+
+  @Test
+  @DisplayName("A call leaves a silent node as soon as another search has found the new leader")
+  void callFollowsAnotherSearch() throws Exception {
+    CompletableFuture<SilentNodePolicy> policy = new CompletableFuture<>();
+    Replicas replicas =
+        new Replicas(Node.FOLLOWS, Node.FOLLOWS, Node.LEADS) {
+          @Override
+          public NodeReply send(
+              String url, byte @Nullable [] body, Duration timeout, SilentNodePolicy silence) {
+            policy.complete(silence);
+            return new NodeReply(200, BODY, null);
+          }
+        };
+    LeaderClient client = client(replicas);
+    call(client);
+    assertThat(policy.get().interval()).isLessThanOrEqualTo(Duration.ofMillis(50));
+    assertThat(policy.get().keepWaiting().getAsBoolean()).isTrue();
+
+    replicas.nodes.putAll(Map.of("order-3", Node.HANGS, "order-2", Node.LEADS));
+    assertThat(client.findLeader()).isTrue();
+    replicas.nodes.put("order-2", Node.HANGS);
+
+    assertThat(policy.get().keepWaiting().getAsBoolean()).isFalse();
   }
 }
