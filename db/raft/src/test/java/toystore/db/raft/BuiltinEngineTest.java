@@ -26,6 +26,7 @@ import toystore.tests.conformance.LogSizeSuite;
 import toystore.tests.conformance.MemberRejoinSuite;
 import toystore.tests.conformance.MembershipSuite;
 import toystore.tests.conformance.MissedEntriesSuite;
+import toystore.tests.conformance.NetworkSuite;
 import toystore.tests.conformance.RecordedEvents;
 import toystore.tests.conformance.SteadyGroupSuite;
 import toystore.tests.conformance.TestGroup;
@@ -67,6 +68,14 @@ class BuiltinEngineTest {
   @Execution(ExecutionMode.CONCURRENT)
   class LeaderLoss extends LeaderLossSuite {
     LeaderLoss() {
+      super(new BuiltinLogEngine());
+    }
+  }
+
+  @Nested
+  @Execution(ExecutionMode.CONCURRENT)
+  class Network extends NetworkSuite {
+    Network() {
       super(new BuiltinLogEngine());
     }
   }

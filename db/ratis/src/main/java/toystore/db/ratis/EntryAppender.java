@@ -2,6 +2,7 @@ package toystore.db.ratis;
 
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -67,6 +68,14 @@ final class EntryAppender extends GrpcLogAppender {
       RatisStateMachine.entriesUsed(getServer(), request.getEntriesList());
     }
     return request;
+  }
+
+  /**
+   * The superclass needs the object behind the proxy that {@link RatisTransport} gives to Ratis.
+   */
+  @Override
+  public GrpcServicesImpl getServerRpc() {
+    return RatisTransport.of(getServer()).services();
   }
 
   boolean isStopped() {

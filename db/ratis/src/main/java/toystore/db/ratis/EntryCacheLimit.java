@@ -1,6 +1,7 @@
 package toystore.db.ratis;
 
-import java.lang.reflect.Field;
+import static toystore.db.ratis.RatisInternals.field;
+
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -40,16 +41,6 @@ final class EntryCacheLimit {
     this.files = files;
     this.transactions =
         (Map<?, ?>) field(field(files.division(), "transactionManager"), "contexts");
-  }
-
-  private static Object field(Object owner, String name) {
-    try {
-      Field field = owner.getClass().getDeclaredField(name);
-      field.setAccessible(true);
-      return field.get(owner);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("this version of Ratis has no field " + name, e);
-    }
   }
 
   private static Method method(Class<?> owner, String name, Class<?>... parameters) {

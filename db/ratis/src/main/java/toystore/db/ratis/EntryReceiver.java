@@ -2,7 +2,6 @@ package toystore.db.ratis;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
@@ -11,12 +10,13 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the requests of the leader from the transport to a follower, and corrects a mistake of
+ * Passes the requests of the leader from the transport to a follower, and corrects two mistakes of
  * Ratis 3.3.0.
  *
  * <p>A follower of Ratis first adopts the configurations in a request, and then removes the entries
@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * conflict onwards, also the new ones. Until its next start, it would use outdated members and
  * priorities. This class therefore delivers a request with a configuration twice. The second
  * delivery finds no conflict, so the follower keeps the configuration.
+ *
+ * <p>A follower that receives entries again forgets all configurations after them, although they
+ * stay in its log. This class delivers such a request as a heartbeat.
  */
 final class EntryReceiver implements InvocationHandler {
   private final RaftServer server;
@@ -45,16 +48,42 @@ final class EntryReceiver implements InvocationHandler {
   public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     if (method.getName().equals("appendEntriesAsync")) {
       AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[0];
-      CompletableFuture<AppendEntriesReplyProto> reply = append(request);
+
       RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
-      RatisStateMachine.entriesUsed(server.getDivision(group), request.getEntriesList());
+      RaftServer.Division division = server.getDivision(group);
+      CompletableFuture<AppendEntriesReplyProto> reply =
+          request.getEntriesCount() == 0
+              ? server.appendEntriesAsync(request)
+              : receiveEntries(division.getRaftLog(), request);
+      RatisStateMachine.entriesUsed(division, request.getEntriesList());
       return reply;
     }
-    try {
-      return method.invoke(server, arguments);
-    } catch (InvocationTargetException e) {
-      throw e.getCause();
+    return RatisInternals.forward(server, method, arguments);
+  }
+
+  /** Synchronized, because a request on an abandoned connection can meet its repetition. */
+  private synchronized CompletableFuture<AppendEntriesReplyProto> receiveEntries(
+      RaftLog log, AppendEntriesRequestProto request) throws IOException {
+    TermIndex last = TermIndex.valueOf(request.getEntriesList().getLast());
+    // Ratis rejects committed entries before they do harm.
+    if (request.getEntries(0).getIndex() <= log.getLastCommittedIndex() || !log.contains(last)) {
+      return append(request);
     }
+    if (log.getFlushIndex() < last.getIndex()) {
+      // Ratis would acknowledge them at once. After this failure, the leader tries again.
+      throw new IOException("the entries up to " + last + " are still being written");
+    }
+    return server
+        .appendEntriesAsync(
+            request.toBuilder().clearEntries().setPreviousLog(last.toProto()).build())
+        .thenApply(
+            heartbeat -> {
+              AppendEntriesReplyProto.Builder reply = heartbeat.toBuilder().setIsHearbeat(false);
+              if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+                reply.setMatchIndex(last.getIndex()).setNextIndex(last.getIndex() + 1);
+              }
+              return reply.build();
+            });
   }
 
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)

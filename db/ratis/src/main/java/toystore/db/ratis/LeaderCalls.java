@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.client.RaftClientRpc;
+import org.apache.ratis.grpc.client.GrpcClientRpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -29,7 +29,8 @@ final class LeaderCalls implements Closeable {
   private final ClientId client = ClientId.randomId();
   private final RaftServer server;
   private final RaftGroupId group;
-  private final RaftClientRpc rpc;
+  private final GrpcClientRpc rpc;
+  private final PeerConnections connections;
 
   LeaderCalls(RaftServer server, RaftGroupId group, Collection<RaftPeer> peers) {
     this.server = server;
@@ -37,6 +38,11 @@ final class LeaderCalls implements Closeable {
     this.rpc =
         ((RatisTransport) server.getFactory()).newRaftClientRpc(client, server.getProperties());
     rpc.addRaftPeers(peers);
+    this.connections = PeerConnections.of(rpc);
+  }
+
+  PeerConnections connections() {
+    return connections;
   }
 
   /**
@@ -81,7 +87,7 @@ final class LeaderCalls implements Closeable {
         .handle(
             (reply, e) -> {
               if (e != null) {
-                reconnect(leader, e);
+                connections.reconnect(leader);
                 throw new CompletionException(new IOException(leader + " does not answer", e));
               }
               return requireSuccess(leader, reply).getLogIndex();
@@ -105,7 +111,7 @@ final class LeaderCalls implements Closeable {
                   new SetConfigurationRequest(
                       client, leader, group, CallId.getAndIncrement(), arguments)));
     } catch (IOException e) {
-      reconnect(leader, e);
+      connections.reconnect(leader);
       throw e;
     } catch (CompletionException e) {
       throw new IOException(e.getCause());
@@ -133,7 +139,7 @@ final class LeaderCalls implements Closeable {
       throw new IOException("this member does not know the address of " + leader + " yet");
     }
     // The leader may have joined the group after this member started.
-    rpc.addRaftPeers(peer);
+    connections.add(peer);
     return leader;
   }
 
@@ -145,12 +151,9 @@ final class LeaderCalls implements Closeable {
     return reply;
   }
 
-  private void reconnect(RaftPeerId leader, Throwable failure) {
-    rpc.handleException(leader, failure, true);
-  }
-
   @Override
   public void close() throws IOException {
+    connections.close();
     rpc.close();
   }
 }

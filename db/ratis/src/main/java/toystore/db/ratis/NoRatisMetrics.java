@@ -14,6 +14,7 @@ import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.util.TimeDuration;
 
 /**
@@ -37,6 +38,30 @@ public final class NoRatisMetrics extends MetricRegistries {
    */
   static void reportSyncTimes(String member, LongConsumer consumer) {
     SYNC_TIMES.put(member, consumer);
+  }
+
+  /** The actions of {@link #afterTask}, by member and name of the timer. */
+  private static final Map<String, Runnable> AFTER_TASKS = new ConcurrentHashMap<>();
+
+  /**
+   * Runs an action on the thread that writes a member's log, after each task of this kind and
+   * before the next task. A timer is the only hook that Ratis has there.
+   *
+   * @param task the name of a task class of {@code SegmentedRaftLogWorker}, in lower case
+   */
+  static void afterTask(RaftGroupMemberId member, String task, Runnable action) {
+    AFTER_TASKS.put(member + task + "ExecutionTime", action);
+  }
+
+  private static Timekeeper taskTimer(MetricRegistryInfo info, String name) {
+    Runnable action = AFTER_TASKS.get(info.getPrefix() + name);
+    return action == null
+        ? TIMEKEEPER
+        : () ->
+            () -> {
+              action.run();
+              return 0L;
+            };
   }
 
   private static Timekeeper syncTimer(MetricRegistryInfo info) {
@@ -71,7 +96,9 @@ public final class NoRatisMetrics extends MetricRegistries {
   private record Registry(MetricRegistryInfo getMetricRegistryInfo) implements RatisMetricRegistry {
     @Override
     public Timekeeper timer(String name) {
-      return name.equals(SYNC) ? syncTimer(getMetricRegistryInfo) : TIMEKEEPER;
+      return name.equals(SYNC)
+          ? syncTimer(getMetricRegistryInfo)
+          : taskTimer(getMetricRegistryInfo, name);
     }
 
     @Override

@@ -277,7 +277,10 @@ final class RatisLog implements ReplicatedLog {
     try (server;
         leaderCalls) {
       LOG.log(Level.DEBUG, "closing the Raft log of {0}", self);
-      EntryCacheLimit.stopEviction(division().getRaftLog());
+      RaftServer.Division division = division();
+      EntryCacheLimit.stopEviction(division.getRaftLog());
+      division.close();
+      RatisTransport.of(division).connections().close();
     } catch (IOException e) {
       LOG.log(Level.WARNING, "the Raft log did not close cleanly", e);
     }

@@ -43,9 +43,10 @@ final class RatisMembership implements GroupMembership {
   }
 
   static RaftPeer peer(Member member) {
+    String host = member.host().contains(":") ? "[" + member.host() + "]" : member.host();
     return RaftPeer.newBuilder()
         .setId(member.name())
-        .setAddress(member.host() + ":" + member.port())
+        .setAddress(host + ":" + member.port())
         .setPriority(member.id())
         .build();
   }
@@ -67,10 +68,14 @@ final class RatisMembership implements GroupMembership {
   public void addMember(Member added, Duration timeout) throws IOException {
     change(
         timeout,
-        (present, committed, deadline) ->
-            names(present).contains(added.name())
-                ? present
-                : Stream.concat(present.stream(), Stream.of(peer(added))).toList());
+        (present, committed, deadline) -> {
+          if (names(present).contains(added.name())) {
+            return present;
+          }
+          // An earlier member or attempt with this name may have had another address.
+          RatisTransport.of(division).connections().moveTo(peer(added));
+          return Stream.concat(present.stream(), Stream.of(peer(added))).toList();
+        });
   }
 
   @Override

@@ -57,6 +57,7 @@ final class RatisMonitor implements AutoCloseable {
   private final RaftServer server;
   private final RaftGroupId group;
   private final LeaderCalls leaderCalls;
+  private final PeerMonitor peerMonitor;
   private final LogListener listener;
   private final LeadershipTransferPolicy transferPolicy;
   private final ServingPriority priority;
@@ -81,6 +82,7 @@ final class RatisMonitor implements AutoCloseable {
     this.server = server;
     this.group = group;
     this.leaderCalls = leaderCalls;
+    this.peerMonitor = new PeerMonitor(members, leaderCalls.connections());
     this.listener = listener;
     this.transferPolicy = new LeadershipTransferPolicy(settings.caughtUpFor().toNanos());
     this.priority = new ServingPriority(self.id(), settings.caughtUpFor());
@@ -130,6 +132,7 @@ final class RatisMonitor implements AutoCloseable {
         listener.fatal(CommitStallDetector.FAILURE, null);
         return;
       }
+      peerMonitor.check(division);
       List<RaftPeer> peers = List.copyOf(division.getRaftConf().getCurrentPeers());
       if (info.isLeaderReady()) {
         transferLeadership(division, peers);

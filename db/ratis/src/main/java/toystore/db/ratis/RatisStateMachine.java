@@ -65,6 +65,7 @@ final class RatisStateMachine extends BaseStateMachine {
         .startAndTransition(
             () -> {
               super.initialize(server, groupId, storage);
+              DirectorySync.install(division(), storage, listener);
               LogPosition recovered = state.recoveredPosition();
               continueFrom(recovered);
               RatisLogFiles files =
@@ -149,7 +150,7 @@ final class RatisStateMachine extends BaseStateMachine {
       if (transaction.getServerRole() == RaftPeerRole.LEADER
           && !(transaction.getStateMachineContext() instanceof Submission)) {
         // A barrier of a follower, which waits until it may apply this entry.
-        sendCommitIndex();
+        RatisTransport.of(division()).sendCommitIndex();
       }
       entriesUsed(division(), List.of(entry));
       limitLog(position.index(), entry.getSerializedSize());
@@ -180,12 +181,6 @@ final class RatisStateMachine extends BaseStateMachine {
     LogRetention limit = Objects.requireNonNull(retention);
     limit.applied(entryBytes);
     limit.deleteIfDue(appliedIndex);
-  }
-
-  private void sendCommitIndex() throws IOException {
-    if (division().getRaftServer().getFactory() instanceof RatisTransport transport) {
-      transport.sendCommitIndex();
-    }
   }
 
   /** Ratis calls this method for its own entries, which contain no command. */

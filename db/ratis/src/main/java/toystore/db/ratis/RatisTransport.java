@@ -1,23 +1,48 @@
 package toystore.db.ratis;
 
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.apache.ratis.util.MemoizedSupplier;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import toystore.tls.ProcessCertificate;
 
-/** The gRPC transport of Ratis, corrected by {@link EntryAppender} and {@link EntryReceiver}. */
+/**
+ * The gRPC transport of Ratis, corrected by {@link EntryAppender}, {@link EntryReceiver}, {@link
+ * VoteRequests} and {@link PeerConnections}.
+ */
 final class RatisTransport extends GrpcFactory {
   private final Set<EntryAppender> appenders = ConcurrentHashMap.newKeySet();
+
+  private final VoteRequests votes = new VoteRequests();
+
+  /** Null until Ratis has created its server. */
+  private volatile @Nullable GrpcServicesImpl services;
+
+  /** Created at the first use, because the server has no id yet when it creates its transport. */
+  private final Supplier<PeerConnections> connections =
+      MemoizedSupplier.valueOf(() -> PeerConnections.of(services()));
 
   private RatisTransport(Parameters parameters) {
     super(parameters);
@@ -46,15 +71,64 @@ final class RatisTransport extends GrpcFactory {
     if (certificate != null) {
       GrpcConfigKeys.TLS.setConf(
           parameters,
-          new GrpcTlsConfig(
-              certificate.keyManager(), certificate.trustManager(certificate::hasSameRole), true));
+          GrpcTlsConfig.newBuilder()
+              .setKeyManager(certificate.keyManager())
+              .setTrustManager(certificate.trustManager(certificate::hasSameRole))
+              .setMutualTls(true)
+              // The default is a native library, which needs libgcc_s and must be executable in
+              // /tmp.
+              .setSslProvider(SslProvider.JDK)
+              .build());
     }
     return parameters;
   }
 
   @Override
   public GrpcServices newRaftServerRpc(RaftServer server) {
-    return super.newRaftServerRpc(EntryReceiver.inFrontOf(server));
+    GrpcServicesImpl original =
+        (GrpcServicesImpl) super.newRaftServerRpc(EntryReceiver.inFrontOf(server));
+    services = original;
+
+    return (GrpcServices)
+        Proxy.newProxyInstance(
+            GrpcServices.class.getClassLoader(),
+            new Class<?>[] {GrpcServices.class},
+            (_, method, arguments) ->
+                method.getName().equals("requestVote")
+                    ? requestVote(server, (RequestVoteRequestProto) arguments[0])
+                    : RatisInternals.forward(original, method, arguments));
+  }
+
+  private RequestVoteReplyProto requestVote(RaftServer server, RequestVoteRequestProto request)
+      throws IOException {
+    RaftPeerId voter = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
+    RaftServer.Division candidate =
+        server.getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+    return votes.send(
+        candidate,
+        voter,
+        () -> {
+          try {
+            return services().requestVote(request);
+          } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+              connections().requestFailed(voter);
+            }
+            throw e;
+          }
+        });
+  }
+
+  static RatisTransport of(RaftServer.Division division) {
+    return (RatisTransport) division.getRaftServer().getFactory();
+  }
+
+  GrpcServicesImpl services() {
+    return Objects.requireNonNull(services);
+  }
+
+  PeerConnections connections() {
+    return connections.get();
   }
 
   @Override

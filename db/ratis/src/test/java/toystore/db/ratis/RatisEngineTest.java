@@ -10,6 +10,7 @@ import toystore.tests.conformance.LogSizeSuite;
 import toystore.tests.conformance.MemberRejoinSuite;
 import toystore.tests.conformance.MembershipSuite;
 import toystore.tests.conformance.MissedEntriesSuite;
+import toystore.tests.conformance.NetworkSuite;
 import toystore.tests.conformance.SteadyGroupSuite;
 
 /** Runs the tests that every engine must pass with Apache Ratis. */
@@ -41,6 +42,14 @@ class RatisEngineTest {
   @Execution(ExecutionMode.CONCURRENT)
   class LeaderLoss extends LeaderLossSuite {
     LeaderLoss() {
+      super(new RatisLogEngine());
+    }
+  }
+
+  @Nested
+  @Execution(ExecutionMode.CONCURRENT)
+  class Network extends NetworkSuite {
+    Network() {
       super(new RatisLogEngine());
     }
   }

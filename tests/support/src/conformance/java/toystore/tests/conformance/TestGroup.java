@@ -81,6 +81,9 @@ public final class TestGroup implements AutoCloseable {
   /** Whether the members have changed since the group was created. */
   private boolean changed;
 
+  /** Null if the members connect to each other directly. */
+  private @Nullable TestNetwork network;
+
   private CountDownLatch leadershipGate = new CountDownLatch(0);
 
   private TestGroup(
@@ -127,6 +130,28 @@ public final class TestGroup implements AutoCloseable {
             engine, id, directory, List.copyOf(changed), snapshotEntries, electionTimeout);
     group.previous = this;
     return group;
+  }
+
+  /** Like {@link #withSize}, for settings in which these members have this host and new ports. */
+  public TestGroup withHost(String host, Integer... moved) {
+    List<Member> changed =
+        members.stream()
+            .map(
+                m ->
+                    List.of(moved).contains(m.id())
+                        ? new Member(m.name(), m.id(), host, TestPorts.next())
+                        : m)
+            .toList();
+    TestGroup group =
+        new TestGroup(engine, id, directory, changed, snapshotEntries, electionTimeout);
+    group.previous = this;
+    return group;
+  }
+
+  /** Lets members that are started from now on connect through this network. */
+  public TestGroup on(TestNetwork relays) {
+    network = relays;
+    return this;
   }
 
   /** Lets members that are started from now on know that a leader has changed the members. */
@@ -212,7 +237,8 @@ public final class TestGroup implements AutoCloseable {
 
   /** The group from the point of view of this member. */
   public LogGroup asMember(int member) {
-    return new LogGroup(id, members.get(member - 1), members, changed);
+    List<Member> seen = network == null ? members : network.seenBy(member, members);
+    return new LogGroup(id, members.get(member - 1), seen, changed);
   }
 
   /** Sends the requests of a member that rejoins to the running members. */

@@ -133,7 +133,24 @@ final class Membership {
     use(changed);
   }
 
+  /** A member that was removed may return with another address, which the settings do not know. */
+  private void adoptNewAddresses(MemberHistory changed) {
+    Map<String, Member> listed = new HashMap<>();
+    MemberList previous = changed.initial();
+    for (MemberList list : changed.lists()) {
+      for (Member member : list.others(self)) {
+        Member before = listed.put(member.name(), member);
+        boolean returns = before != null && previous.isKnown() && !previous.contains(member.name());
+        if (returns && !member.equals(before) && !history.lists().contains(list)) {
+          known.put(member.name(), member);
+        }
+      }
+      previous = list;
+    }
+  }
+
   private void use(MemberHistory changed) {
+    adoptNewAddresses(changed);
     history = changed;
     current = withKnownAddresses(changed.latest());
     includesSelf = current.contains(self.name());

@@ -1,0 +1,31 @@
+package toystore.db.ratis;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Reflection for the corrections for which Ratis 3.3.0 has no public methods. */
+final class RatisInternals {
+  private RatisInternals() {}
+
+  static Object field(Object owner, String name) {
+    try {
+      Field field = owner.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(owner);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of Ratis has no field " + name, e);
+    }
+  }
+
+  /** Passes a call of a proxy on to the object behind it. */
+  static @Nullable Object forward(Object target, Method method, Object[] arguments)
+      throws Throwable {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+}

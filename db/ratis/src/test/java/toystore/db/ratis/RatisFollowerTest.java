@@ -1,0 +1,134 @@
+package toystore.db.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.tests.conformance.TestGroup;
+
+/** Plays the leader for one follower of Ratis. */
+@Timeout(90)
+class RatisFollowerTest {
+  @TempDir Path directory;
+
+  private TestGroup group;
+  private RaftServer follower;
+  private RaftServer.Division division;
+
+  @BeforeEach
+  void start() throws IOException {
+    group = TestGroup.withElectionTimeout(new RatisLogEngine(), directory, 3, Duration.ofHours(1));
+    follower =
+        EntryReceiver.inFrontOf((RaftServer) RatisInternals.field(group.start(1).log(), "server"));
+    division = follower.getDivision(RaftGroupId.valueOf(group.id()));
+  }
+
+  @AfterEach
+  void stop() {
+    group.close();
+  }
+
+  @Test
+  @DisplayName("A follower keeps its newest configuration if it receives an older entry again")
+  void repeatedEntryKeepsLaterConfiguration() throws IOException {
+    for (int index = 0; index < 3; index++) {
+      append(1, index);
+    }
+
+    AppendEntriesReplyProto reply = append(1, 1);
+
+    assertThat(division.getRaftConf().getLogEntryIndex()).isEqualTo(2);
+    assertThat(reply.getMatchIndex()).isEqualTo(1);
+    assertThat(reply.getNextIndex()).isEqualTo(2);
+    assertThat(reply.getIsHearbeat()).isFalse();
+
+    append(2, 1);
+    assertThat(division.getRaftConf().getLogEntryIndex()).as("after a conflict").isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("A vote, a new segment and a truncation are durable before the follower answers")
+  void namesAreDurableBeforeTheAnswer() throws Exception {
+    RequestVoteRequestProto vote =
+        RequestVoteRequestProto.newBuilder().setServerRequest(header()).setCandidateTerm(1).build();
+
+    assertThat(syncedDuring(() -> follower.requestVote(vote))).endsWith("current");
+    assertThat(syncedDuring(() -> append(1, 0))).endsWith("current", "log_inprogress_0");
+    assertThat(syncedDuring(() -> append(1, 1))).containsExactly("log_inprogress_0");
+    assertThat(syncedDuring(() -> append(2, 1)))
+        .containsSubsequence("log_0-0", "current", "log_inprogress_1");
+  }
+
+  /** The names of the files and directories of the log that are synced during an action. */
+  private List<String> syncedDuring(Callable<?> action) throws Exception {
+    Path events = Files.createTempFile(directory, "syncs", ".jfr");
+    try (Recording recording = new Recording()) {
+      recording.enable("jdk.FileForce").withoutThreshold();
+      recording.start();
+      action.call();
+      recording.stop();
+      recording.dump(events);
+    }
+    return RecordingFile.readAllEvents(events).stream()
+        .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+        .map(event -> Path.of(String.valueOf(event.getString("path"))))
+        .filter(path -> path.startsWith(group.raftDirectory(1)))
+        .map(path -> String.valueOf(path.getFileName()))
+        .toList();
+  }
+
+  /** Sends a configuration, which follows an entry of term 1. */
+  private AppendEntriesReplyProto append(long term, long index) throws IOException {
+    RaftConfigurationProto.Builder members = RaftConfigurationProto.newBuilder();
+    group.members().forEach(m -> members.addPeers(RatisMembership.peer(m).getRaftPeerProto()));
+    AppendEntriesRequestProto.Builder request =
+        AppendEntriesRequestProto.newBuilder()
+            .setServerRequest(header())
+            .setLeaderTerm(term)
+            .setLeaderCommit(-1)
+            .addEntries(
+                LogEntryProto.newBuilder()
+                    .setTerm(term)
+                    .setIndex(index)
+                    .setConfigurationEntry(members));
+    if (index > 0) {
+      request.setPreviousLog(TermIndex.valueOf(1, index - 1).toProto());
+    }
+    AppendEntriesReplyProto reply = TestGroup.get(follower.appendEntriesAsync(request.build()));
+    assertThat(reply.getResult()).isEqualTo(AppendEntriesReplyProto.AppendResult.SUCCESS);
+    return reply;
+  }
+
+  private RaftRpcRequestProto header() {
+    return RaftRpcRequestProto.newBuilder()
+        .setRequestorId(RaftPeerId.valueOf(group.name(3)).toByteString())
+        .setReplyId(follower.getId().toByteString())
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.valueOf(group.id())))
+        .build();
+  }
+}
