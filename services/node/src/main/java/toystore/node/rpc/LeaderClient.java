@@ -43,6 +43,9 @@ public final class LeaderClient {
   private volatile GroupTargets group;
   private volatile @Nullable GroupTarget leader;
 
+  /** Whether the last {@link #findLeader} found none. Calls then probe after the first interval. */
+  private volatile boolean searchFailed;
+
   // The leader in the last leaderChanged notification, and the leader in the last leaderReached
   // notification. While no leader is known, both fields keep their values.
   private @Nullable String lastLeader;
@@ -168,7 +171,7 @@ public final class LeaderClient {
   private NodeReply attempt(
       GroupTarget target, String path, byte @Nullable [] body, Deadline deadline)
       throws IOException {
-    Deadline firstProbe = Deadline.in(SILENCE_BEFORE_PROBE);
+    Deadline firstProbe = Deadline.in(searchFailed ? Duration.ZERO : SILENCE_BEFORE_PROBE);
     GroupTarget before = leader;
     SilentNodePolicy silence =
         new SilentNodePolicy(PROBE_INTERVAL, () -> keepWaiting(target, before, firstProbe));
@@ -253,6 +256,7 @@ public final class LeaderClient {
    */
   public boolean findLeader() throws InterruptedException {
     GroupTarget target = probe().find(null);
+    searchFailed = target == null;
     if (target != null) {
       found(target);
     }

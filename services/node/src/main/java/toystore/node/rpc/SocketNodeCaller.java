@@ -1,13 +1,17 @@
 package toystore.node.rpc;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.http.HttpConnection;
@@ -132,7 +136,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     ConnectionPool pool = body == null ? callee.forHttp : callee.forMessages;
     while (!deadline.passed()) {
       PersistentConnection kept = pool.take();
-      PersistentConnection connection = kept != null ? kept : open(pool, deadline);
+      PersistentConnection connection = kept != null ? kept : open(pool, deadline, silence);
       try {
         return exchange(connection, request, deadline, silence, pool);
       } catch (PersistentConnection.StaleException e) {
@@ -170,11 +174,48 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     }
   }
 
-  private PersistentConnection open(ConnectionPool pool, Deadline deadline) throws IOException {
+  /** Connects on another thread, so that the policy can end the wait for a silent host. */
+  private PersistentConnection open(
+      ConnectionPool pool, Deadline deadline, SilentNodePolicy silence) throws IOException {
     if (closed) {
       throw new IOException("the connections to other nodes are closed");
     }
-    return pool.open((int) Math.min(connectMs, deadline.left().toMillis()));
+    CompletableFuture<PersistentConnection> opened = new CompletableFuture<>();
+    Thread.ofVirtual()
+        .name("connect")
+        .start(
+            () -> {
+              try {
+                opened.complete(pool.open((int) Math.min(connectMs, deadline.left().toMillis())));
+              } catch (IOException | RuntimeException | Error e) {
+                opened.completeExceptionally(e);
+              }
+            });
+    try {
+      return await(opened, silence);
+    } catch (IOException | RuntimeException e) {
+      opened.thenAccept(PersistentConnection::close);
+      throw e;
+    }
+  }
+
+  /** Needs no deadline, because each step of connecting has a time limit. */
+  private static PersistentConnection await(
+      CompletableFuture<PersistentConnection> opened, SilentNodePolicy silence) throws IOException {
+    while (true) {
+      try {
+        return opened.get(silence.interval().toMillis(), TimeUnit.MILLISECONDS);
+      } catch (TimeoutException _) {
+        if (!silence.keepWaiting().getAsBoolean()) {
+          throw new SocketTimeoutException("the node does not accept a connection");
+        }
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted while connecting");
+      }
+    }
   }
 
   @Override

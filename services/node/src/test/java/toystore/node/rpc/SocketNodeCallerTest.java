@@ -311,4 +311,17 @@ class SocketNodeCallerTest {
       assertThat(checks).hasValue(3);
     }
   }
+
+  @Test
+  @DisplayName("The policy for a silent node also ends the wait for a new connection")
+  void silenceEndsTheWaitForAConnection() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        SocketNodeCaller patient = new SocketNodeCaller(Duration.ofSeconds(10))) {
+      String url = "https://127.0.0.1:" + silent.getLocalPort() + "/status";
+      SilentNodePolicy givesUp = new SilentNodePolicy(Duration.ofMillis(10), () -> false);
+
+      assertThatThrownBy(() -> patient.send(url, null, Duration.ofSeconds(10), givesUp))
+          .hasMessage("the node does not accept a connection");
+    }
+  }
 }

@@ -1,0 +1,54 @@
+package toystore.frontend;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.node.rpc.NodeCaller;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.NodeStatus;
+
+class PurchaseReadinessTest {
+  private static final StoreConfig CONFIG = StoreConfig.load(null);
+
+  /** The name of the node whose answers do not arrive. */
+  private final AtomicReference<String> silent = new AtomicReference<>("");
+
+  @Test
+  @DisplayName("A front end is not ready while a leader is silent, although followers name it")
+  void notReadyWhileALeaderIsSilent() {
+    try (PurchaseReadiness readiness =
+        new PurchaseReadiness(client(Role.CATALOG, "catalog"), client(Role.ORDER, "order-3"))) {
+      for (String node : List.of("order-1", "order-3", "", "catalog", "")) {
+        silent.set(node);
+        boolean leads = node.equals("order-3") || node.equals("catalog");
+        Awaitility.await("readiness without " + node).until(() -> readiness.ready() != leads);
+      }
+    }
+  }
+
+  private LeaderClient client(Role role, String leader) {
+    NodeCaller caller =
+        (url, body, timeout) -> {
+          String name =
+              CONFIG.nodes(role).stream()
+                  .filter(node -> url.startsWith(CONFIG.url(node)))
+                  .findFirst()
+                  .orElseThrow()
+                  .name();
+          NodeStatus status =
+              NodeStatus.withoutLog(name, "replica", "ready", "toy-store", leader, 1, 1, 1);
+          return name.equals(silent.get())
+              ? new CompletableFuture<>()
+              : CompletableFuture.completedFuture(new NodeReply(200, Json.toJson(status), null));
+        };
+    return new LeaderClient(caller, () -> CONFIG, role, LeaderObserver.NONE);
+  }
+}
