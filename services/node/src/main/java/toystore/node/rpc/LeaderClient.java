@@ -3,7 +3,7 @@ package toystore.node.rpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,7 +30,13 @@ public final class LeaderClient {
   private static final Duration SILENCE_BEFORE_PROBE = Duration.ofMillis(250);
 
   /** The time between two probes, which all waiting calls share. */
-  private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(40);
+
+  /** How often a waiting call looks at the result of the probes. */
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(25);
+
+  /** A node has reported that it leads, in a search that began at this time. */
+  private record Sighting(GroupTarget leader, long askedNanos) {}
 
   private static final long FIRST_PAUSE_MS = 5;
   private static final long MAX_PAUSE_MS = 40;
@@ -39,7 +45,8 @@ public final class LeaderClient {
   private final Supplier<StoreConfig> settings;
   private final Function<StoreConfig, List<Topology.Node>> nodes;
   private final LeaderObserver observer;
-  private final AtomicLong nextProbeNanos = new AtomicLong(System.nanoTime());
+  private final AtomicBoolean probing = new AtomicBoolean();
+  private volatile @Nullable Sighting sighting;
   private volatile GroupTargets group;
   private volatile @Nullable GroupTarget leader;
 
@@ -171,10 +178,9 @@ public final class LeaderClient {
   private NodeReply attempt(
       GroupTarget target, String path, byte @Nullable [] body, Deadline deadline)
       throws IOException {
-    Deadline firstProbe = Deadline.in(searchFailed ? Duration.ZERO : SILENCE_BEFORE_PROBE);
-    GroupTarget before = leader;
+    long sentNanos = System.nanoTime();
     SilentNodePolicy silence =
-        new SilentNodePolicy(PROBE_INTERVAL, () -> keepWaiting(target, before, firstProbe));
+        new SilentNodePolicy(CHECK_INTERVAL, () -> keepWaiting(target, sentNanos));
     try {
       return caller.send(target.url() + path, body, deadline.left(), silence);
     } catch (IOException e) {
@@ -184,44 +190,40 @@ public final class LeaderClient {
     }
   }
 
-  /**
-   * Whether a call continues to wait for a silent node.
-   *
-   * @param before the known leader when the call began
-   */
-  private boolean keepWaiting(
-      GroupTarget silent, @Nullable GroupTarget before, Deadline firstProbe) {
-    GroupTarget known = leader;
-    if (known != null && !known.equals(silent) && !known.equals(before)) {
+  /** Whether a call continues to wait for a silent node, because no other node is seen to lead. */
+  private boolean keepWaiting(GroupTarget silent, long sentNanos) {
+    Sighting seen = sighting;
+    if (seen != null && seen.askedNanos() - sentNanos > 0 && !seen.leader().equals(silent)) {
       return false;
     }
-    long now = System.nanoTime();
-    long next = nextProbeNanos.get();
-    boolean probes =
-        firstProbe.passed()
-            && now - next >= 0
-            && nextProbeNanos.compareAndSet(next, now + PROBE_INTERVAL.toNanos());
-    return !probes || noOtherLeader(silent);
+    boolean due = searchFailed || System.nanoTime() - sentNanos >= SILENCE_BEFORE_PROBE.toNanos();
+    if (due && probing.compareAndSet(false, true)) {
+      // On the caller's thread, a probe of a silent follower would delay the leader's response.
+      Thread.ofVirtual().name("leader-probe").start(() -> probeOthers(silent));
+    }
+    return true;
   }
 
-  /**
-   * Returns false if a node other than {@code silent} reports that it leads. That node then becomes
-   * the known leader.
-   */
-  private boolean noOtherLeader(GroupTarget silent) {
+  private void probeOthers(GroupTarget silent) {
     try {
-      GroupTarget other = probe().find(silent);
-      if (other != null) {
-        leader = other;
-      }
-      return other == null;
-    } catch (InterruptedException e) {
-      throw stopping();
+      var _ = search(silent);
+      Thread.sleep(PROBE_PAUSE);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      probing.set(false);
     }
   }
 
-  private LeaderProbe probe() {
-    return new LeaderProbe(caller, group().all());
+  /** See {@link LeaderProbe#find}. The result becomes the known leader. */
+  private @Nullable GroupTarget search(@Nullable GroupTarget except) throws InterruptedException {
+    long askedNanos = System.nanoTime();
+    GroupTarget found = new LeaderProbe(caller, group().all()).find(except);
+    if (found != null) {
+      leader = found;
+      sighting = new Sighting(found, askedNanos);
+    }
+    return found;
   }
 
   private static ApiException stopping() {
@@ -255,7 +257,7 @@ public final class LeaderClient {
    * @return whether a node reports that it leads and is ready
    */
   public boolean findLeader() throws InterruptedException {
-    GroupTarget target = probe().find(null);
+    GroupTarget target = search(null);
     searchFailed = target == null;
     if (target != null) {
       found(target);

@@ -356,4 +356,26 @@ class LeaderClientTest {
 
     assertThat(policy.get().keepWaiting().getAsBoolean()).isFalse();
   }
+
+  @Test
+  @DisplayName("A call takes the answer of a slow leader while its probe waits for a silent node")
+  void probeDoesNotDelayTheAnswer() throws Exception {
+    CompletableFuture<NodeReply> answer = new CompletableFuture<>();
+    CompletableFuture<NodeReply> status = new CompletableFuture<>();
+    NodeCaller caller =
+        (url, body, timeout) -> {
+          if (body != null) {
+            return answer;
+          }
+          answer.complete(new NodeReply(200, BODY, null));
+          return CompletableFuture.completedFuture(status.join());
+        };
+    LeaderClient client = new LeaderClient(caller, () -> CONFIG, Role.ORDER, LeaderObserver.NONE);
+    try {
+      assertThat(CompletableFuture.supplyAsync(() -> call(client), Thread::startVirtualThread))
+          .succeedsWithin(Duration.ofSeconds(10));
+    } finally {
+      status.complete(new NodeReply(503, BODY, null));
+    }
+  }
 }
