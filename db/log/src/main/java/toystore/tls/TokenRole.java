@@ -8,6 +8,8 @@ public enum TokenRole {
   READ,
   /** Also buy. */
   BUY,
+  /** Also cancel orders, list checkouts, read the feed, and see who has bought. */
+  SELL,
   /** Also operate the store. */
   OPERATE;
 

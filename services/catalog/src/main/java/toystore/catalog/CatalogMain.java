@@ -103,14 +103,7 @@ public final class CatalogMain {
     replica.onceCaughtUp(() -> {});
     node.serve(
         replica.withMemberRoutes(
-            new CatalogRoutes(
-                    replica,
-                    service,
-                    opening,
-                    comparison,
-                    publisher,
-                    sessions,
-                    config.http().requestDeadline())
+            new CatalogRoutes(replica, service, opening, comparison, publisher, sessions, config)
                 .routes()),
         () -> {
           NodeStatus status =

@@ -28,6 +28,7 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final int MAX_DOUBTFUL = 1_000;
   private static final int PRUNES_PER_RETENTION = 1_440;
   private static final long MEMORY_CHECK_MS = 1_000;
+  private static final Duration RESOLVE_INTERVAL = Duration.ofMillis(100);
   private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
 
   /**
@@ -84,7 +85,7 @@ final class CatalogMaintenance implements AutoCloseable {
     timer.scheduleWithFixedDelay(
         opening::releaseFirstProducts, MEMORY_CHECK_MS, MEMORY_CHECK_MS, TimeUnit.MILLISECONDS);
     every(settings.restockInterval(), "restocking", this::restock);
-    every(settings.doubtAfter().dividedBy(10), "resolving doubtful holds", this::resolve);
+    every(RESOLVE_INTERVAL, "resolving doubtful holds", this::resolve);
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
     every(settings.doubtAfter(), "accounting for orders", comparison::closeGaps);
     every(settings.retention().dividedBy(PRUNES_PER_RETENTION), "pruning", this::prune);
@@ -124,7 +125,9 @@ final class CatalogMaintenance implements AutoCloseable {
    */
   private void resolve() throws Exception {
     List<Hold.InDoubt> doubtful =
-        state.doubtful(proposer.timeMs() - settings.doubtAfter().toMillis(), MAX_DOUBTFUL);
+        state.doubtful(
+            Math.max(service.doubtBeforeMs(), proposer.timeMs() - settings.doubtAfter().toMillis()),
+            MAX_DOUBTFUL);
     if (doubtful.isEmpty()) {
       return;
     }
@@ -137,6 +140,10 @@ final class CatalogMaintenance implements AutoCloseable {
       throw new IOException("the order leader responded with status " + reply.status());
     }
     Hold.Report outcomes = MessageCodec.fromCbor(reply.body(), Hold.Report.class);
+    if (outcomes.isEmpty()) {
+      // The journal has taken these holds, and its moves are on their way.
+      return;
+    }
     service.hold(new Hold.Batch(List.of(), outcomes));
     settled.increment(outcomes.settled().size());
     released.increment(outcomes.released().size());

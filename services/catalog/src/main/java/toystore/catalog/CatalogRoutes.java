@@ -1,5 +1,7 @@
 package toystore.catalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
@@ -18,6 +20,7 @@ import toystore.catalog.state.CatalogCatchUp;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.EndedHoldKey;
 import toystore.catalog.state.ProductRow;
+import toystore.config.StoreConfig;
 import toystore.node.access.Access;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -34,6 +37,8 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.SalePaths;
 import toystore.tls.PeerRole;
 
 /**
@@ -49,6 +54,7 @@ final class CatalogRoutes {
   private final ChangePublisher publisher;
   private final CacheSessions sessions;
   private final Duration timeout;
+  private final boolean refills;
   private final LeaderReadCheck readCheck;
 
   CatalogRoutes(
@@ -58,14 +64,15 @@ final class CatalogRoutes {
       OrderComparison comparison,
       ChangePublisher publisher,
       CacheSessions sessions,
-      Duration timeout) {
+      StoreConfig config) {
     this.replica = replica;
     this.service = service;
     this.opening = opening;
     this.comparison = comparison;
     this.publisher = publisher;
     this.sessions = sessions;
-    this.timeout = timeout;
+    this.timeout = config.http().requestDeadline();
+    this.refills = config.catalog().restockTo() > 0;
     this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
   }
 
@@ -101,6 +108,24 @@ final class CatalogRoutes {
             CacheLeaseMessages.Return.class,
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::leaseReturn))
+        .message(
+            SalePaths.HOLDS,
+            BasketHold.Batch.class,
+            Set.of(PeerRole.ORDER),
+            replica.readGuard().leaderOnly(this::baskets))
+        .message(
+            SalePaths.CHANGES,
+            ProductChanges.class,
+            Set.of(PeerRole.FRONTEND),
+            replica.readGuard().leaderOnly(this::changeProducts))
+        .get(
+            SalePaths.FULL + ApiPaths.PRODUCTS + "/{name}",
+            replica.readGuard().leaderOnly(this::product))
+        .get(SalePaths.FULL + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
+        .get(
+            Access.NODE,
+            SalePaths.KNOWN,
+            (request, response) -> ApiResponses.sendJson(request, response, true))
         .get(ApiPaths.PRODUCTS + "/{name}", replica.readGuard().leaderOnly(this::product))
         .get(ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.HOLDS + "/{id}", replica.readGuard().leaderOnly(this::holdStatus))
@@ -124,6 +149,19 @@ final class CatalogRoutes {
     return new Hold.Answers(replica.state().logTimeMs(), answers);
   }
 
+  private BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
+    opening.awaitOpen(timeout);
+    return service.baskets(batch);
+  }
+
+  /** The view of a product that a request asks for. */
+  private Object view(ServerRequest request, Product.Versioned published) {
+    return request.path().path().startsWith(SalePaths.FULL)
+        ? requireNonNull(replica.state().product(published.product().name()))
+            .full(published, refills)
+        : published.product();
+  }
+
   private ProductReadRequest.Answers productReads(ProductReadRequest reads) throws Exception {
     readCheck.await();
     return new ProductReadRequest.Answers(reads.names().stream().map(publisher::read).toList());
@@ -141,15 +179,15 @@ final class CatalogRoutes {
       throw ApiException.retired(name);
     }
     response.header(ETAG, "\"" + product.version() + "\"");
-    ApiResponses.sendData(request, response, product.product());
+    ApiResponses.sendData(request, response, view(request, product));
   }
 
   private void products(ServerRequest request, ServerResponse response) throws Exception {
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
     readCheck.await();
     String after = RequestParameters.afterName(request);
-    List<Product> products =
-        published(after, limit).stream().map(Product.Versioned::product).toList();
+    List<Object> products =
+        published(after, limit).stream().map(product -> view(request, product)).toList();
     ApiResponses.sendData(request, response, products);
   }
 
@@ -205,15 +243,11 @@ final class CatalogRoutes {
   private void productChanges(ServerRequest request, ServerResponse response) throws Exception {
     replica.readGuard().awaitAllCommitted(timeout);
     var _ = replica.state().persist().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    boolean full = RequestParameters.wantsFullView(request);
+    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE);
     List<ProductChanges.Listed> recorded =
-        replica
-            .state()
-            .changesAfter(
-                RequestParameters.after(request),
-                Long.MAX_VALUE,
-                RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE))
-            .stream()
-            .map(row -> ProductChanges.Listed.of(row.recorded()))
+        replica.state().history(RequestParameters.after(request), full, limit).stream()
+            .map(row -> ProductChanges.Listed.of(row.recorded(), full ? row.changeId() : null))
             .toList();
     ApiResponses.sendData(request, response, recorded);
   }

@@ -1,29 +1,43 @@
 package toystore.catalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.ProductRow;
+import toystore.client.Deadline;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.metrics.Meters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.StockMove;
 
 /**
  * The operations of a leading catalog. This class proposes holds, outcomes of holds, and restocks
@@ -41,6 +55,9 @@ final class CatalogService {
   /** If a restock changes more products than this, the log message says only how many. */
   private static final int MAX_NAMED = 10;
 
+  /** How long an undecided hold may keep a basket waiting before the order log must decide it. */
+  private static final long CONTENDED_MS = 1_000;
+
   private final CatalogState state;
   private final CatalogProposer proposer;
   private final CatalogOpening opening;
@@ -50,6 +67,15 @@ final class CatalogService {
 
   /** Whether the log may have applied a command whose changes are not published yet. */
   private volatile boolean unpublished;
+
+  /**
+   * Lets one change of the journal's cursor or one late publication run at a time. So whoever has
+   * the lock and has published knows that readers see all moves up to the cursor.
+   */
+  private final ReentrantLock following = new ReentrantLock();
+
+  /** Holds from before this time of the log are doubtful, however young they are. */
+  private final AtomicLong doubtBeforeMs = new AtomicLong();
 
   private volatile NodeDetails.@Nullable Restock lastRestock;
 
@@ -102,6 +128,75 @@ final class CatalogService {
     }
     result.answers().forEach(this::count);
     return result.answers();
+  }
+
+  /** Answers the order leader's call about baskets, and waits until the changes are published. */
+  BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
+    doubtBeforeMs.accumulateAndGet(proposer.timeMs() - batch.leadsForMs(), Math::max);
+    accounted.awaitCompared(CatalogProposer.TIMEOUT);
+    BasketHold.Answers answers = follow(batch.moves(), batch.released(), batch.holds());
+    if (answers.followed() > batch.moves().count()) {
+      // The call is late, or the order replicas got older files.
+      onUnknownHold.run();
+    }
+    if (answers.answers().stream()
+        .anyMatch(answer -> answer instanceof BasketHold.Denied(SaleAnswer.Undecided _))) {
+      doubtBeforeMs.accumulateAndGet(proposer.timeMs() - CONTENDED_MS, Math::max);
+    }
+    return answers;
+  }
+
+  /** Commits a {@link CatalogCommand.Baskets}. */
+  BasketHold.Answers follow(StockMove.Page moves, List<UUID> released, List<BasketHold> holds)
+      throws Exception {
+    Set<String> announced = new HashSet<>();
+    holds.stream()
+        .map(BasketHold::lines)
+        .filter(lines -> lines.stream().allMatch(line -> isPublished(line.name(), line.quantity())))
+        .forEach(lines -> lines.forEach(line -> announced.add(line.name())));
+    List<Hold.Settled> orders = new ArrayList<>();
+    for (StockMove move : moves.moves()) {
+      for (int i = 0; i < move.lines().size(); i++) {
+        if (move.way().taken() < 0) {
+          announced.add(move.lines().get(i).name());
+        } else if (move.way().sold() > 0) {
+          orders.add(new Hold.Settled(requireNonNull(move.holdId()), move.firstOrder() + i));
+        }
+      }
+    }
+    following.lockInterruptibly();
+    try {
+      CatalogCommand.Result result =
+          commit(new CatalogCommand.Baskets(proposer.timeMs(), moves, released, holds), announced);
+      publishMissed();
+      // The journal accounts for its orders, so the comparison need not fetch them.
+      accounted.settled(orders, Set.of());
+      return new BasketHold.Answers(state.logTimeMs(), state.followed(), result.baskets());
+    } finally {
+      following.unlock();
+    }
+  }
+
+  void rewind(long records) throws Exception {
+    var _ = proposer.apply(new CatalogCommand.Rewind(proposer.timeMs(), records));
+  }
+
+  long doubtBeforeMs() {
+    return doubtBeforeMs.get();
+  }
+
+  /** Waits until corrections may be made: the stock is right, and every replica knows them. */
+  private void awaitUpgraded() throws InterruptedException {
+    accounted.awaitCompared(CatalogProposer.TIMEOUT);
+    // A store that has just started begins its journal within this time.
+    Deadline deadline = Deadline.in(Duration.ofSeconds(2));
+    while (state.followed() == 0) {
+      if (deadline.passed()) {
+        throw new ApiException(
+            SalePaths.NOT_UPGRADED, "one runs an older version or does not answer");
+      }
+      deadline.pause(Duration.ofMillis(20));
+    }
   }
 
   /**
@@ -196,11 +291,15 @@ final class CatalogService {
   /**
    * Restocks the products that are out of stock.
    *
-   * @param wanted the quantity on hand afterwards
+   * @param wanted the quantity on hand afterwards; 0 restocks nothing
    * @return whether any product was out of stock
    */
   boolean restock(long wanted) throws Exception {
     publishMissed();
+
+    if (wanted == 0) {
+      return false;
+    }
     boolean any = false;
     List<ProductRow> empty;
     do {
@@ -240,6 +339,9 @@ final class CatalogService {
    * @throws ApiException if one of the changes is impossible; then nothing has changed
    */
   ProductChanges.Changed edit(ProductChanges request) throws Exception {
+    if (request.needsUpgrade()) {
+      awaitUpgraded();
+    }
     publishMissed();
     Set<String> names =
         request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());
@@ -249,7 +351,8 @@ final class CatalogService {
                 proposer.timeMs(), request.id(), request.user(), request.changes()),
             names);
     if (result.refusal() != null) {
-      throw new ApiException(result.refusal());
+      throw ApiException.refused(
+          result.refusal(), result.reason() == null ? null : new Refusal(result.reason()));
     }
     if (request.changes().size() > MAX_NAMED) {
       LOG.log(Level.INFO, "{0} changed {1} products", request.user(), names.size());
@@ -276,14 +379,17 @@ final class CatalogService {
    * a product that they see as out of stock.
    */
   private void publishMissed() throws Exception {
-    if (unpublished) {
-      unpublished = false;
-      try {
+    following.lockInterruptibly();
+    try {
+      if (unpublished) {
+        unpublished = false;
         publisher.publish(versioned(state.products()), CatalogProposer.TIMEOUT);
-      } catch (Exception e) {
-        unpublished = true;
-        throw e;
       }
+    } catch (Exception e) {
+      unpublished = true;
+      throw e;
+    } finally {
+      following.unlock();
     }
   }
 

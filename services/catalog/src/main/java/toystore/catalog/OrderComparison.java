@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.ProductRow;
 import toystore.client.Deadline;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.rpc.LeaderClient;
@@ -13,6 +14,8 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.StockMove;
 
 /**
  * Compares the stock with the order log, and accounts for orders that the stock does not reflect.
@@ -87,8 +90,10 @@ final class OrderComparison implements LeadershipListener {
       while (!compared.isDone()) {
         try {
           if (opening.awaitDecided()) {
+            followJournal();
             accountForMissing();
             remember();
+            reportShortfalls();
             compared.complete(null);
           } else {
             Thread.sleep(PAUSE);
@@ -132,6 +137,47 @@ final class OrderComparison implements LeadershipListener {
     accounted.awaitCompared(Duration.ZERO);
     remember();
     return state.ordersBelow();
+  }
+
+  /** Fetches and applies the moves that the stock lacks. */
+  private void followJournal() throws Exception {
+    long end = Long.MAX_VALUE;
+    for (long from = state.followed(); from < end; from = state.followed()) {
+      NodeReply reply =
+          orders.call(
+              SalePaths.MOVES,
+              MessageCodec.toCbor(new StockMove.Since(from)),
+              Deadline.in(REQUEST_TIMEOUT));
+      if (reply.status() == 404) {
+        // An order leader of an older version has no journal.
+        return;
+      }
+      StockMove.Page page = decode(reply, StockMove.Page.class);
+      end = Math.min(end, page.count());
+      if (page.count() < from) {
+        LOG.log(
+            Level.ERROR,
+            "the stock reflects {0} records of the journal, but the order log contains only {1}",
+            from,
+            page.count());
+        service.rewind(page.count());
+      } else if (!page.moves().isEmpty()) {
+        var _ = service.follow(page, List.of(), List.of());
+      }
+    }
+  }
+
+  private void reportShortfalls() {
+    for (ProductRow product : state.products()) {
+      Long units = product.shortfall();
+      if (units != null) {
+        LOG.log(
+            Level.WARNING,
+            "shortfall of {0}: buyers have {1} units more than the catalog has stocked; count the product",
+            product.name(),
+            units);
+      }
+    }
   }
 
   private synchronized void accountForMissing() throws Exception {
@@ -224,9 +270,13 @@ final class OrderComparison implements LeadershipListener {
     if (reply.status() == 410) {
       throw new OrdersArchivedException(from);
     }
+    return decode(reply, OrdersSince.Page.class);
+  }
+
+  private static <T> T decode(NodeReply reply, Class<T> type) throws IOException {
     if (!reply.ok()) {
       throw new IOException("the order leader responded with status " + reply.status());
     }
-    return MessageCodec.fromCbor(reply.body(), OrdersSince.Page.class);
+    return MessageCodec.fromCbor(reply.body(), type);
   }
 }

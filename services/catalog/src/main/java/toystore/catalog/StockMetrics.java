@@ -33,6 +33,7 @@ final class StockMetrics {
     for (ProductRow product : state.productsAfter(last, maxProducts - last - 1)) {
       gauge(product.name(), "on_hand", ProductRow::onHand);
       gauge(product.name(), "held", ProductRow::held);
+      gauge(product.name(), "reserved", ProductRow::reservedUnits);
       gauge(product.name(), "sold", ProductRow::sold);
       last = product.place();
     }

@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ProductChanges;
 
@@ -157,11 +159,14 @@ public final class StoreClient {
     byte[] body = purchaseBody(name, quantity);
     return frontEnds.attempt(
         frontEnd -> http.post(frontEnd + ApiPaths.ORDERS, body, key, deadline.timeLimit()),
-        response ->
-            new Purchase(
-                data(response, new TypeReference<Data<PurchaseAnswer>>() {}).orderNumber,
-                version(response.header(ApiPaths.PRODUCT_VERSION)),
-                "true".equals(response.header(ApiPaths.REPLAYED))));
+        StoreClient::purchase);
+  }
+
+  static Purchase purchase(ApiHttpClient.Response response) throws IOException {
+    return new Purchase(
+        data(response, new TypeReference<Data<PurchaseAnswer>>() {}).orderNumber,
+        version(response.header(ApiPaths.PRODUCT_VERSION)),
+        "true".equals(response.header(ApiPaths.REPLAYED)));
   }
 
   /**
@@ -189,7 +194,19 @@ public final class StoreClient {
    */
   public StoreResult<JsonNode> productChanges(long after, int limit, Deadline deadline)
       throws InterruptedException {
-    String path = ApiPaths.PRODUCT_CHANGES + "?after=" + after + "&limit=" + limit;
+    return productChanges(after, limit, false, deadline);
+  }
+
+  /** Like the other method. The full view also contains the automatic restocks. */
+  public StoreResult<JsonNode> productChanges(
+      long after, int limit, boolean full, Deadline deadline) throws InterruptedException {
+    String path =
+        ApiPaths.PRODUCT_CHANGES
+            + "?after="
+            + after
+            + "&limit="
+            + limit
+            + (full ? "&view=full" : "");
     return frontEnds.attempt(
         frontEnd -> http.get(frontEnd + path, deadline.timeLimit()),
         response -> Json.tree(response.body()).path("data"));
@@ -300,6 +317,29 @@ public final class StoreClient {
         return new PurchaseOutcome.Undecided(failure);
       }
     }
+  }
+
+  /** Sends one request of {@link Sales}, which is a POST if it has a body. */
+  <T> StoreResult<T> exchange(
+      String path,
+      byte @Nullable [] body,
+      @Nullable String key,
+      Deadline deadline,
+      Sales.Content<T> content,
+      Consumer<@Nullable Refusal> onConflict)
+      throws InterruptedException {
+    return frontEnds.attempt(
+        frontEnd -> {
+          ApiHttpClient.Response response =
+              body == null
+                  ? http.get(frontEnd + path, deadline.timeLimit())
+                  : http.post(frontEnd + path, body, key, deadline.timeLimit());
+          if (response.status() == 409) {
+            onConflict.accept(Refusal.in(Json.tree(response.body()).path("error")));
+          }
+          return response;
+        },
+        content::of);
   }
 
   private <T> StoreResult<T> get(String path, TypeReference<Data<T>> type, Deadline deadline)

@@ -92,6 +92,11 @@ public final class ToyStore implements AutoCloseable {
     return uri.getScheme() + "://" + uri.getAuthority();
   }
 
+  /** Checkouts, cancellations and the feed, on the connections of this client. */
+  public Sales sales() {
+    return new Sales(client, timeLimit, true);
+  }
+
   /** Returns all products, in the order of the catalog. */
   public List<Product> products() throws InterruptedException {
     return read("products", StoreClient::products).orElseThrow();
@@ -164,7 +169,7 @@ public final class ToyStore implements AutoCloseable {
         text(what, failure) + "; the purchase may still happen", key, failure);
   }
 
-  private static String text(String what, StoreResult.Failed<?> failure) {
+  static String text(String what, StoreResult.Failed<?> failure) {
     return what
         + ": "
         + switch (failure) {

@@ -23,6 +23,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.protocol.sale.SalePaths;
 
 /**
  * Reads published products from the catalog leader. Queries that wait at the same time share one
@@ -74,6 +75,11 @@ final class CatalogReader implements AutoCloseable {
       throw ApiException.unavailable("the catalog answered " + reply.status());
     }
     return reply.body();
+  }
+
+  /** Returns the full view of a product or of a page in JSON, which no cache keeps. */
+  byte[] readFull(String path) throws IOException, InterruptedException {
+    return NodeErrors.bodyOf(await(pages.submit(SalePaths.FULL + path), Deadline.in(timeout)));
   }
 
   /**

@@ -66,11 +66,18 @@ public final class FrontendMain {
         "Live streams with a reader.",
         streams::openStreams);
     streams.start();
+    CheckoutRoutes sales =
+        new CheckoutRoutes(
+            node.onStop("checkouts", new SaleForwarder(orders, config)),
+            new SaleRefusals(products, node.metrics()),
+            config.http().maxBodyBytes());
     NodeRoutes all =
         new FrontendRoutes(
                 requests.measured(
-                    new PurchaseRoute(purchases, products, config.http().maxBodyBytes())),
+                    new PurchaseRoute(purchases, sales, products, config.http().maxBodyBytes())),
                 new QueryRoutes(products, orderReader),
+                sales,
+                new CheckoutQueries(orderReader),
                 new OrderOriginRoute(orders, config.http().requestDeadline()),
                 new ProductChangesRoute(catalog, config.http()),
                 streams,

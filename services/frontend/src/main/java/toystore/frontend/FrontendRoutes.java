@@ -3,6 +3,7 @@ package toystore.frontend;
 import static toystore.node.access.Access.BUY;
 import static toystore.node.access.Access.OPERATE;
 import static toystore.node.access.Access.READ;
+import static toystore.node.access.Access.SELL;
 
 import io.helidon.webserver.http.Handler;
 import java.util.Set;
@@ -23,6 +24,8 @@ import toystore.tls.PeerRole;
 record FrontendRoutes(
     Handler purchase,
     QueryRoutes queries,
+    CheckoutRoutes sales,
+    CheckoutQueries checkouts,
     OrderOriginRoute origin,
     ProductChangesRoute changes,
     EventStreams streams,
@@ -37,6 +40,16 @@ record FrontendRoutes(
         .get(READ, ApiPaths.ORDERS + "/{number}", reads.measured("order", queries::order))
         .get(READ, ApiPaths.PRODUCTS, reads.measured("products", queries::products))
         .get(READ, ApiPaths.ORDERS, reads.measured("orders", queries::orders))
+        .post(BUY, ApiPaths.CHECKOUTS, sales::create)
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", sales::confirm)
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/release", sales::release)
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/extend", sales::extend)
+        .get(BUY, ApiPaths.CHECKOUTS + "/{id}", checkouts::checkout)
+        .get(SELL, ApiPaths.CHECKOUTS, checkouts::checkouts)
+        .post(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, sales::cancel)
+        .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, checkouts::cancellations)
+        .get(SELL, ApiPaths.EVENTS, checkouts::events)
+        .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, streams::events)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)
         .get(READ, ApiPaths.STREAMS + "/products", streams::products)

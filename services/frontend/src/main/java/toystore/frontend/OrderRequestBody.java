@@ -13,10 +13,10 @@ import toystore.protocol.api.Spelling;
 import toystore.protocol.codec.Json;
 
 /**
- * The body of {@code POST /orders}, for example {@code {"name":"Tux","quantity":10}}. No other
- * fields are allowed.
+ * The body of {@code POST /orders}, for example {@code {"name":"Tux","quantity":10}}. Only {@code
+ * customer} may be added.
  */
-record OrderRequestBody(String name, int quantity) {
+record OrderRequestBody(String name, int quantity, @Nullable String customer) {
   /**
    * Parses a body token by token, so that the error message can say what is wrong.
    *
@@ -29,25 +29,27 @@ record OrderRequestBody(String name, int quantity) {
       }
       String name = null;
       Integer quantity = null;
+      String customer = null;
       while (json.nextToken() == JsonToken.FIELD_NAME) {
         String field = json.currentName();
         json.nextToken();
         switch (field) {
           case "name" -> name = name(json);
           case "quantity" -> quantity = quantity(json);
+          case "customer" -> customer = customer(json);
           default ->
               throw new ApiException(
                   new ApiProblem(
                       400,
                       "unknown field '" + printable(field) + "'",
                       printable(field),
-                      Spelling.nearest(printable(field), List.of("name", "quantity"))));
+                      Spelling.nearest(printable(field), List.of("name", "quantity", "customer"))));
         }
       }
       if (json.nextToken() != null) {
         throw ApiException.badRequest("unexpected content after the JSON object");
       }
-      return new OrderRequestBody(present("name", name), present("quantity", quantity));
+      return new OrderRequestBody(present("name", name), present("quantity", quantity), customer);
     } catch (JsonParseException e) {
       boolean twice = String.valueOf(e.getOriginalMessage()).startsWith("Duplicate field");
       throw new ApiException(
@@ -62,6 +64,14 @@ record OrderRequestBody(String name, int quantity) {
       throw ApiException.badRequest("name must be a string");
     }
     return InputLimits.checkName(json.getText());
+  }
+
+  private static @Nullable String customer(JsonParser json) throws IOException {
+    return switch (json.currentToken()) {
+      case VALUE_NULL -> null;
+      case VALUE_STRING -> InputLimits.checkText("customer", json.getText(), InputLimits.MAX_LABEL);
+      default -> throw ApiException.badRequest("customer must be a string");
+    };
   }
 
   private static int quantity(JsonParser json) throws IOException {
@@ -84,7 +94,7 @@ record OrderRequestBody(String name, int quantity) {
   }
 
   /** Shortens a field name and replaces its control characters, for use in an error message. */
-  private static String printable(String field) {
+  static String printable(String field) {
     String printable = field.replaceAll("\\p{Cntrl}", "?");
     return printable.length() <= 40 ? printable : printable.substring(0, 40) + "…";
   }

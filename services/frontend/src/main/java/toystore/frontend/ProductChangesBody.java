@@ -1,11 +1,10 @@
 package toystore.frontend;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ProductCsv;
@@ -13,7 +12,7 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.ProductName;
-import toystore.protocol.codec.Json;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 
@@ -36,41 +35,12 @@ final class ProductChangesBody {
    * @throws ApiException with status 400 if the body is not valid
    */
   static ProductChanges parse(byte[] bytes, UUID id, @Nullable String client) {
-    JsonNode body = object(tree(bytes), "the body", Set.of("user", "changes"));
-    JsonNode items = body.path("changes");
-    if (!items.isArray() || items.isEmpty() || items.size() > MAX_CHANGES) {
-      throw ApiException.badRequest("changes must be a list of 1 to " + MAX_CHANGES + " changes");
-    }
+    BodyFields body = BodyFields.of(BodyFields.tree(bytes), "the body", "user", "changes");
+    JsonNode items = body.list("changes", MAX_CHANGES);
     List<ProductChanges.Change> changes = new ArrayList<>();
     items.forEach(item -> changes.add(change(item)));
-    return new ProductChanges(id, client == null ? user(body.path("user")) : client, changes);
-  }
-
-  private static JsonNode tree(byte[] bytes) {
-    try {
-      return Json.mapper().readTree(bytes);
-    } catch (IOException e) {
-      throw new ApiException(400, "the body is not valid JSON", e);
-    }
-  }
-
-  private static JsonNode object(JsonNode node, String what, Set<String> known) {
-    if (!node.isObject()) {
-      throw ApiException.badRequest(what + " must be a JSON object");
-    }
-    node.fieldNames()
-        .forEachRemaining(
-            field -> {
-              if (!known.contains(field)) {
-                throw ApiException.badRequest(
-                    what + " has an unknown field; known are " + String.join(", ", sorted(known)));
-              }
-            });
-    return node;
-  }
-
-  private static List<String> sorted(Set<String> names) {
-    return names.stream().sorted().toList();
+    return new ProductChanges(
+        id, client == null ? user(body.object().path("user")) : client, changes);
   }
 
   private static String user(JsonNode node) {
@@ -86,56 +56,53 @@ final class ProductChangesBody {
 
   private static ProductChanges.Change change(JsonNode node) {
     Action action = action(node.path("action"));
-    Set<String> known =
+    String[] known =
         switch (action) {
-          case ADD -> Set.of("action", "name", "price", "quantity");
-          case PRICE -> Set.of("action", "name", "price");
-          case RESTOCK -> Set.of("action", "name", "quantity");
-          case RETIRE -> Set.of("action", "name");
+          case ADD -> new String[] {"action", "name", "price", "quantity", "restock", "limit"};
+          case PRICE -> new String[] {"action", "name", "price"};
+          case RESTOCK -> new String[] {"action", "name", "quantity"};
+          case RETIRE -> new String[] {"action", "name"};
+          case SET -> new String[] {"action", "name", "restock", "limit"};
+          case ADJUST -> new String[] {"action", "name", "quantity", "reason"};
+          case COUNT -> new String[] {"action", "name", "quantity", "if_version", "reason"};
         };
-    JsonNode change = object(node, "a change with the action " + action, known);
+    BodyFields change = BodyFields.of(node, "a change with the action " + action, known);
+    if (action == Action.SET && !change.has("restock") && !change.has("limit")) {
+      throw ApiException.badRequest("a change with the action set needs restock or limit");
+    }
+    String name = change.text("name");
+    long least =
+        action == Action.ADJUST ? -ProductCsv.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
     return new ProductChanges.Change(
         action,
-        name(change.path("name"), action),
-        known.contains("price") ? priceCents(change.path("price")) : 0,
-        known.contains("quantity") ? quantity(change.path("quantity"), action) : 0);
+        action == Action.ADD ? InputLimits.checkNewName(name) : InputLimits.checkName(name),
+        action == Action.ADD || action == Action.PRICE ? priceCents(change.decimal("price")) : 0,
+        action.hasQuantity() ? change.number("quantity", least, ProductCsv.MAX_QUANTITY) : 0,
+        change.has("restock") ? RestockPolicy.named(node.path("restock").textValue()) : null,
+        change.has("limit") ? change.number("limit", 0, ProductCsv.MAX_QUANTITY) : null,
+        action == Action.COUNT ? change.number("if_version", 0, Long.MAX_VALUE) : null,
+        change.optionalText("reason", InputLimits.MAX_REASON));
   }
 
   private static Action action(JsonNode node) {
     return Arrays.stream(Action.values())
         .filter(action -> action.toString().equals(node.textValue()))
         .findFirst()
-        .orElseThrow(() -> ApiException.badRequest("action must be add, price, restock or retire"));
+        .orElseThrow(
+            () ->
+                ApiException.badRequest(
+                    "action must be add, price, restock, retire, set, adjust or count"));
   }
 
-  private static String name(JsonNode node, Action action) {
-    String name = node.textValue();
-    if (name == null) {
-      throw ApiException.badRequest("name must be a string");
-    }
-    return action == Action.ADD ? InputLimits.checkNewName(name) : InputLimits.checkName(name);
-  }
-
-  private static long priceCents(JsonNode node) {
-    if (!node.isNumber()) {
-      throw ApiException.badRequest("price must be a number");
-    }
+  /**
+   * Some programs write the nearest double of 15.99 with 17 digits. Each price has one of its own.
+   */
+  private static long priceCents(BigDecimal price) {
+    double nearest = price.doubleValue();
     try {
-      return Price.of(node.decimalValue()).cents();
+      return Price.of(Double.isFinite(nearest) ? BigDecimal.valueOf(nearest) : price).cents();
     } catch (IllegalArgumentException e) {
       throw new ApiException(400, String.valueOf(e.getMessage()), e);
     }
-  }
-
-  private static long quantity(JsonNode node, Action action) {
-    int least = action == Action.ADD ? 0 : 1;
-    if (!node.isIntegralNumber()
-        || !node.canConvertToLong()
-        || node.longValue() < least
-        || node.longValue() > ProductCsv.MAX_QUANTITY) {
-      throw ApiException.badRequest(
-          "quantity must be a whole number from " + least + " to " + ProductCsv.MAX_QUANTITY);
-    }
-    return node.longValue();
   }
 }

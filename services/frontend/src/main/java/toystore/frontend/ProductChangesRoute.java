@@ -1,6 +1,5 @@
 package toystore.frontend;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -16,11 +15,9 @@ import toystore.node.http.RequestParameters;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
-import toystore.protocol.api.ApiProblem;
-import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
-import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.sale.SalePaths;
 
 /**
  * Changes products ({@code POST /product-changes}), and lists all changes ({@code GET
@@ -43,7 +40,10 @@ final class ProductChangesRoute {
     ProductChanges changes =
         ProductChangesBody.parse(
             body, PurchaseRoute.orderId(request), client == null ? null : client.name());
-    byte[] answer = call(ApiPaths.PRODUCT_CHANGES, MessageCodec.toCbor(changes));
+    byte[] answer =
+        call(
+            changes.needsUpgrade() ? SalePaths.CHANGES : ApiPaths.PRODUCT_CHANGES,
+            MessageCodec.toCbor(changes));
     ApiResponses.sendData(
         request, response, MessageCodec.fromCbor(answer, ProductChanges.Changed.class).products());
   }
@@ -53,7 +53,8 @@ final class ProductChangesRoute {
         "?after="
             + RequestParameters.after(request)
             + "&limit="
-            + RequestParameters.limit(request, MAX_LISTED);
+            + RequestParameters.limit(request, MAX_LISTED)
+            + (RequestParameters.wantsFullView(request) ? "&view=full" : "");
     byte[] page = call(ApiPaths.PRODUCT_CHANGES + query, null);
     response.header(HeaderNames.ETAG, ContentTag.of(page));
     ApiResponses.sendEncoded(request, response, page);
@@ -65,16 +66,6 @@ final class ProductChangesRoute {
    * @throws ApiException with the error of the catalog
    */
   private byte[] call(String path, byte @Nullable [] body) throws IOException {
-    NodeReply reply = catalog.call(path, body, Deadline.in(settings.requestDeadline()));
-    if (reply.ok()) {
-      return reply.body();
-    }
-    JsonNode error = Json.tree(reply.body()).path("error");
-    throw new ApiException(
-        new ApiProblem(
-            reply.status(),
-            error.path("message").asText(),
-            error.path("requested").textValue(),
-            error.path("suggestion").textValue()));
+    return NodeErrors.bodyOf(catalog.call(path, body, Deadline.in(settings.requestDeadline())));
   }
 }

@@ -1,6 +1,7 @@
 package toystore.frontend;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -123,5 +124,10 @@ final class ProductReader {
    */
   byte[] page(@Nullable String after, int limit) throws InterruptedException {
     return catalog.readPage(after, limit);
+  }
+
+  /** See {@link CatalogReader#readFull}. */
+  byte[] full(String path) throws IOException, InterruptedException {
+    return catalog.readFull(path);
   }
 }

@@ -58,7 +58,8 @@ final class PurchaseForwarder implements AutoCloseable {
 
   /**
    * Sends a purchase to the order leader, and retries until the outcome is known. The returned
-   * answer is final, so it is never {@link PurchaseRequest.Undecided}.
+   * answer is final, so it is never {@link PurchaseRequest.Undecided}, except for {@link
+   * PurchaseRequest#NEEDS_CUSTOMER}.
    *
    * @throws ApiException with status 503 if the deadline passes before the outcome is known
    */
@@ -70,7 +71,8 @@ final class PurchaseForwarder implements AutoCloseable {
       try {
         PurchaseRequest.Answer answer =
             deadline.await(batches.submit(new DeadlineItem<>(purchase, deadline)));
-        if (!(answer instanceof PurchaseRequest.Undecided undecided)) {
+        if (!(answer instanceof PurchaseRequest.Undecided undecided)
+            || answer.equals(PurchaseRequest.NEEDS_CUSTOMER)) {
           return answer;
         }
         sent = true;

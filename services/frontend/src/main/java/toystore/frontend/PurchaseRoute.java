@@ -18,16 +18,19 @@ import toystore.protocol.message.PurchaseRequest;
 
 /** Handles purchases ({@code POST /orders}). */
 final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
-  private static final HeaderName KEY = HeaderNames.create(ApiPaths.IDEMPOTENCY_KEY);
+  static final HeaderName KEY = HeaderNames.create(ApiPaths.IDEMPOTENCY_KEY);
   private static final HeaderName VERSION = HeaderNames.create(ApiPaths.PRODUCT_VERSION);
-  private static final Header REPLAYED =
+  static final Header REPLAYED =
       HeaderValues.createCached(HeaderNames.create(ApiPaths.REPLAYED), "true");
 
   private final PurchaseForwarder purchases;
+  private final CheckoutRoutes sales;
   private final ProductReader products;
   private final int maxBodyBytes;
 
-  PurchaseRoute(PurchaseForwarder purchases, ProductReader products, int maxBodyBytes) {
+  PurchaseRoute(
+      PurchaseForwarder purchases, CheckoutRoutes sales, ProductReader products, int maxBodyBytes) {
+    this.sales = sales;
     this.purchases = purchases;
     this.products = products;
     this.maxBodyBytes = maxBodyBytes;
@@ -41,7 +44,8 @@ final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
       throws Exception {
     OrderRequestBody body = OrderRequestBody.parse(RequestBody.readJson(request, maxBodyBytes));
     PurchaseRequest purchase = new PurchaseRequest(orderId(request), body.name(), body.quantity());
-    return switch (purchases.buy(purchase)) {
+    String customer = body.customer();
+    return switch (customer == null ? purchases.buy(purchase) : sales.buy(purchase, customer)) {
       case PurchaseRequest.Placed placed -> {
         response.header(VERSION, Long.toString(placed.productVersion()));
         // If the request has no Idempotency-Key, only this front end can have sent the purchase
@@ -79,7 +83,7 @@ final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
               new ApiException(
                   422,
                   "this Idempotency-Key was used for another purchase, order " + reused.number()));
-      case PurchaseRequest.Undecided undecided -> throw ApiException.unavailable(undecided.why());
+      case PurchaseRequest.Undecided _ -> throw ApiException.needsCustomer(body.name());
     };
   }
 

@@ -7,6 +7,7 @@ import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.frontend.stream.OrderView;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.ContentTag;
 import toystore.node.http.RequestParameters;
@@ -14,7 +15,6 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.codec.Json;
-import toystore.protocol.message.NodeReply;
 
 /** Answers the queries for products and orders. */
 final class QueryRoutes {
@@ -32,6 +32,10 @@ final class QueryRoutes {
 
   void product(ServerRequest request, ServerResponse response) throws Exception {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
+    if (RequestParameters.wantsFullView(request)) {
+      send(request, response, products.full(ApiPaths.product(name)));
+      return;
+    }
     ProductReader.Found found = products.product(name);
     EncodedProducts.Encoded encoded = encodedProducts.of(found.product());
     response.header(encoded.tag());
@@ -44,37 +48,44 @@ final class QueryRoutes {
   void products(ServerRequest request, ServerResponse response) throws Exception {
     String after = RequestParameters.afterName(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
-    byte[] page = products.page(after, limit);
-    response.header(HeaderNames.ETAG, ContentTag.of(page));
-    ApiResponses.sendEncoded(request, response, page);
+    send(
+        request,
+        response,
+        RequestParameters.wantsFullView(request)
+            ? products.full(ApiPaths.products(after, limit))
+            : products.page(after, limit));
   }
 
   void order(ServerRequest request, ServerResponse response) throws Exception {
     long number =
         RequestParameters.number("order number", request.path().pathParameters().get("number"));
-    NodeReply reply = orders.get(ApiPaths.ORDERS + "/" + number);
-    if (reply.status() == 404) {
-      throw ApiException.notFound("order not found", Long.toString(number), null);
-    }
-    send(request, response, reply);
+    send(request, response, read(request, "/" + number));
   }
 
   void orders(ServerRequest request, ServerResponse response) throws Exception {
+    if (request.query().contains("customer") || request.query().contains("reference")) {
+      throw ApiException.badRequest(
+          "orders cannot be searched; GET " + ApiPaths.CHECKOUTS + " takes customer and reference");
+    }
     int newest = RequestParameters.newest(request, MAX_ORDERS);
     if (newest > 0) {
-      send(request, response, orders.get(ApiPaths.ORDERS + "?newest=" + newest));
+      send(request, response, read(request, "?newest=" + newest));
       return;
     }
     long after = RequestParameters.after(request);
     int limit = RequestParameters.limit(request, MAX_ORDERS);
     // Without a position, a replica begins with the first order that is not archived.
-    NodeReply reply =
-        orders.get(ApiPaths.ORDERS + "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
-    String next = reply.ok() ? nextPage(reply.body(), limit) : null;
+    byte[] page = read(request, "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
+    String next = nextPage(page, limit);
     if (next != null) {
-      response.header(HeaderNames.LINK, "<" + next + ">; rel=\"next\"");
+      response.header(
+          HeaderNames.LINK,
+          "<"
+              + next
+              + (RequestParameters.wantsFullView(request) ? "&view=full" : "")
+              + ">; rel=\"next\"");
     }
-    send(request, response, reply);
+    send(request, response, page);
   }
 
   /** Returns the path of the page after a full page of orders, or null if the page is not full. */
@@ -90,11 +101,13 @@ final class QueryRoutes {
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Numbered(long number) {}
 
-  /** Sends the response of an order replica, and a tag for conditional requests. */
-  private static void send(ServerRequest request, ServerResponse response, NodeReply reply)
-      throws IOException {
-    OrderReader.requireOk(reply);
-    response.header(HeaderNames.ETAG, ContentTag.of(reply.body()));
-    ApiResponses.sendEncoded(request, response, reply.body());
+  private byte[] read(ServerRequest request, String rest) throws IOException, InterruptedException {
+    return NodeErrors.bodyOf(orders.get(OrderView.of(request).path(rest)));
+  }
+
+  /** Sends the response of another node, and a tag for conditional requests. */
+  private static void send(ServerRequest request, ServerResponse response, byte[] json) {
+    response.header(HeaderNames.ETAG, ContentTag.of(json));
+    ApiResponses.sendEncoded(request, response, json);
   }
 }

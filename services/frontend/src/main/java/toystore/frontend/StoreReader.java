@@ -64,10 +64,8 @@ final class StoreReader implements StreamSources {
   }
 
   @Override
-  public byte[] orders(String query) throws Exception {
-    NodeReply reply = orders.get(ApiPaths.ORDERS + query);
-    OrderReader.requireOk(reply);
-    return reply.body();
+  public byte[] read(String path) throws Exception {
+    return NodeErrors.bodyOf(orders.get(path));
   }
 
   @Override

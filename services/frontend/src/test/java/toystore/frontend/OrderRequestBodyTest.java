@@ -36,14 +36,14 @@ class OrderRequestBodyTest {
         " \n{ \"name\" : \"T\\u0075x\" , \"quantity\" : 10 }\r\n ",
       })
   void orderAndWhiteSpaceDoNotMatter(String json) {
-    assertThat(parse(json)).isEqualTo(new OrderRequestBody("Tux", 10));
+    assertThat(parse(json)).isEqualTo(new OrderRequestBody("Tux", 10, null));
   }
 
   @Test
   @DisplayName("Names may contain any printable characters")
   void namesMayContainAnyCharacters() {
     assertThat(parse("{\"name\":\"Käthe 🐧 \\\"x\\\"\",\"quantity\":1000000}"))
-        .isEqualTo(new OrderRequestBody("Käthe 🐧 \"x\"", 1_000_000));
+        .isEqualTo(new OrderRequestBody("Käthe 🐧 \"x\"", 1_000_000, null));
   }
 
   @ParameterizedTest

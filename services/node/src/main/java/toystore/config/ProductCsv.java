@@ -17,17 +17,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.api.RestockPolicy;
 
 /**
  * Reads the file with the products of a new store. The file has a header line and the columns
- * {@code name,price,quantity}. Spreadsheets write such files in several dialects, which this class
- * accepts: with commas, semicolons or tabs between columns, with a decimal comma, with any line
- * ends, with or without a byte order mark, and with empty lines.
+ * {@code name,price,quantity}, which {@code restock} and {@code limit} may follow. Spreadsheets
+ * write such files in several dialects, which this class accepts: with commas, semicolons or tabs
+ * between columns, with a decimal comma, with any line ends, with or without a byte order mark, and
+ * with empty lines.
  */
 public final class ProductCsv {
   /** The largest number of products of a store. */
@@ -42,12 +45,19 @@ public final class ProductCsv {
   /** A comma before the last one or two digits cannot separate thousands. */
   private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[0-9]+,[0-9]{1,2}");
 
-  private static final List<String> HEADER = List.of("name", "price", "quantity");
-
   private ProductCsv() {}
 
-  /** One line of the file: a product and its initial stock. */
-  public record Item(String name, Price price, long quantity) {}
+  /** One line of the file: a product and its initial stock. A rule that the line omits is null. */
+  public record Item(
+      String name,
+      Price price,
+      long quantity,
+      @Nullable RestockPolicy restock,
+      @Nullable Long limit) {
+    public Item(String name, Price price, long quantity) {
+      this(name, price, quantity, null, null);
+    }
+  }
 
   /**
    * Reads a product file.
@@ -77,10 +87,10 @@ public final class ProductCsv {
     int line = 1;
     try (CsvParser rows = rows(text)) {
       Products products = new Products();
-      requireHeader(rows);
+      List<String> header = header(rows);
       while (rows.nextToken() != null) {
         line = rows.currentLocation().getLineNr();
-        products.add(row(rows), line);
+        products.add(header, row(rows), line);
       }
       require(!products.items.isEmpty(), "there are no products");
       return products.items;
@@ -114,14 +124,16 @@ public final class ProductCsv {
     return header.indexOf(';') >= 0 ? ';' : header.indexOf('\t') >= 0 ? '\t' : ',';
   }
 
-  private static void requireHeader(CsvParser rows) throws IOException {
-    List<String> header = rows.nextToken() == null ? List.of() : row(rows);
+  private static List<String> header(CsvParser rows) throws IOException {
+    List<String> header =
+        rows.nextToken() == null
+            ? List.of()
+            : row(rows).stream().map(column -> column.strip().toLowerCase(Locale.ROOT)).toList();
     require(
-        header.stream()
-            .map(column -> column.strip().toLowerCase(Locale.ROOT))
-            .toList()
-            .equals(HEADER),
-        "the first line must be name,price,quantity");
+        String.join("\n", header)
+            .matches("name\nprice\nquantity(\nrestock(\nlimit)?|\nlimit(\nrestock)?)?"),
+        "the first line must be name,price,quantity; the columns restock and limit may follow");
+    return header;
   }
 
   /** Reads the columns of a row. The caller has already read the start token of the row. */
@@ -140,10 +152,10 @@ public final class ProductCsv {
     /** Maps {@link ProductName#ignoringCase} of each name to the number of its line. */
     private final Map<String, Integer> lines = new HashMap<>();
 
-    void add(List<String> row, int line) {
+    void add(List<String> header, List<String> row, int line) {
       require(
           items.size() < MAX_PRODUCTS, "a store can have at most " + MAX_PRODUCTS + " products");
-      Item item = item(row);
+      Item item = item(header, row);
       Integer earlier = lines.putIfAbsent(ProductName.ignoringCase(item.name()), line);
       require(
           earlier == null,
@@ -152,23 +164,37 @@ public final class ProductCsv {
     }
   }
 
-  private static Item item(List<String> row) {
+  private static Item item(List<String> header, List<String> row) {
     require(
-        row.size() == 3,
-        "a row must have 3 columns, not "
+        row.size() == header.size(),
+        "a row must have "
+            + header.size()
+            + " columns, not "
             + row.size()
-            + (row.size() > 3 ? "; put a value that contains a separator in quotation marks" : ""));
+            + (row.size() > header.size()
+                ? "; put a value that contains a separator in quotation marks"
+                : ""));
     return new Item(
-        column(row, 0, InputLimits::checkNewName),
-        column(row, 1, ProductCsv::price),
-        column(row, 2, ProductCsv::quantity));
+        column(header, row, 0, text -> InputLimits.checkNewName(SpreadsheetText.unescape(text))),
+        column(header, row, 1, ProductCsv::price),
+        column(header, row, 2, text -> number("quantity", text)),
+        optional(
+            header, row, "restock", text -> RestockPolicy.named(text.toLowerCase(Locale.ROOT))),
+        optional(header, row, "limit", text -> number("limit", text)));
   }
 
-  private static <T> T column(List<String> row, int index, Function<String, T> parser) {
+  private static <T> @Nullable T optional(
+      List<String> header, List<String> row, String name, Function<String, T> parser) {
+    int index = header.indexOf(name);
+    return index < 0 || row.get(index).isBlank() ? null : column(header, row, index, parser);
+  }
+
+  private static <T> T column(
+      List<String> header, List<String> row, int index, Function<String, T> parser) {
     try {
       return parser.apply(row.get(index));
     } catch (IllegalArgumentException | ApiException e) {
-      String column = "column " + (index + 1) + " (" + HEADER.get(index) + "): ";
+      String column = "column " + (index + 1) + " (" + header.get(index) + "): ";
       throw new IllegalArgumentException(column + e.getMessage(), e);
     }
   }
@@ -183,15 +209,15 @@ public final class ProductCsv {
     }
   }
 
-  private static long quantity(String text) {
+  private static long number(String what, String text) {
     try {
       long quantity = Long.parseLong(text);
       require(
-          quantity >= 0 && quantity <= MAX_QUANTITY, "quantity must be from 0 to " + MAX_QUANTITY);
+          quantity >= 0 && quantity <= MAX_QUANTITY, what + " must be from 0 to " + MAX_QUANTITY);
       return quantity;
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "'" + text + "' is not a quantity; a quantity is a whole number", e);
+          "'" + text + "' is not a " + what + "; a " + what + " is a whole number", e);
     }
   }
 

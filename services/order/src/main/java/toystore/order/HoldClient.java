@@ -106,6 +106,11 @@ final class HoldClient implements AutoCloseable {
     return holdIds.next(catalogClock.estimateMs());
   }
 
+  /** Notes a time that the log of the catalog has reached. */
+  void observeCatalogTime(long logTimeMs) {
+    catalogClock.observe(logTimeMs);
+  }
+
   /** Reports that an order refers to this hold. */
   void reportSettled(Hold.Settled hold) {
     synchronized (lock) {

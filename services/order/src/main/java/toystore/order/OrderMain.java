@@ -58,6 +58,7 @@ public final class OrderMain {
             (database, flushPolicy) -> new OrderLog(database, flushPolicy, missedOrders));
     OrderLog log = replica.state();
     replica.onLeadership(log.leaderObserver());
+    replica.onLeadership(log);
     OrderHistoryReader histories =
         new OrderHistoryReader(node.name(), log, replica.logEnd(), System.currentTimeMillis());
     LeaderClient catalog =
@@ -93,8 +94,18 @@ public final class OrderMain {
     OrderRoutes orders = new OrderRoutes(replica, purchases, proposer, histories, timeout);
     ArchiveRoutes archive =
         new ArchiveRoutes(replica, proposer, catalog, peers, node::config, timeout);
+    BasketClient baskets = new BasketClient(catalog, holds, log.journal());
+    replica.onLeadership(baskets);
+    SaleUpgrade upgrade = new SaleUpgrade(log.journal(), proposer, peers, node::config);
+    SaleMetrics.bind(
+        node.metrics(),
+        log,
+        node.onStop(
+            "checkouts", new SaleMaintenance(replica.log(), log, proposer, baskets, upgrade)));
+    SaleRoutes sales =
+        new SaleRoutes(replica, new SaleService(log, proposer, baskets), upgrade, timeout);
     node.serve(
-        replica.withMemberRoutes(archive.addTo(orders.routes())),
+        replica.withMemberRoutes(archive.addTo(sales.addTo(orders.routes()))),
         () -> {
           // Read first, so that "ready" never comes with orders or a report from before that.
           boolean caughtUp = replica.caughtUp();

@@ -32,9 +32,12 @@ final class OrderPlacement {
     this.proposer = proposer;
     this.catalog = catalog;
     this.pendingPurchases = pendingPurchases;
-    this.placed =
-        Meters.counter(
-            metrics, "toystore.orders.placed", "Orders that this replica has placed as leader.");
+    this.placed = placed(metrics);
+  }
+
+  static Counter placed(MeterRegistry metrics) {
+    return Meters.counter(
+        metrics, "toystore.orders.placed", "Orders that this replica has placed as leader.");
   }
 
   /**

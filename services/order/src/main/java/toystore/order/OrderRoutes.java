@@ -6,6 +6,7 @@ import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import toystore.client.Deadline;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.access.Access;
@@ -14,6 +15,7 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.limit.Bulkhead;
 import toystore.node.replica.Replica;
+import toystore.order.log.FullOrders;
 import toystore.order.log.OrderCatchUp;
 import toystore.order.log.OrderHistoryReader;
 import toystore.order.log.OrderLog;
@@ -26,6 +28,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.SalePaths;
 import toystore.tls.PeerRole;
 
 /** The HTTP endpoints of an order replica. */
@@ -66,6 +69,8 @@ final class OrderRoutes {
             replica.readGuard().leaderOnly(this::purchases))
         .get(ApiPaths.ORDERS + "/{number}", this::order)
         .get(ApiPaths.ORDERS, this::orders)
+        .get(SalePaths.FULL + ApiPaths.ORDERS + "/{number}", this::order)
+        .get(SalePaths.FULL + ApiPaths.ORDERS, this::orders)
         .message(
             ApiPaths.RESOLUTIONS,
             Hold.InDoubtBatch.class,
@@ -85,7 +90,29 @@ final class OrderRoutes {
 
   private PurchaseRequest.Answers purchases(PurchaseRequest.Batch batch) {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
-    return new PurchaseRequest.Answers(purchases.buy(batch.purchases(), deadline));
+    return new PurchaseRequest.Answers(
+        purchases.buy(batch.purchases(), deadline).stream()
+            .map(this::unlessBoughtByCustomer)
+            .toList());
+  }
+
+  /** A purchase without a customer does not repeat one that had a customer. */
+  private PurchaseRequest.Answer unlessBoughtByCustomer(PurchaseRequest.Answer answer) {
+    return answer instanceof PurchaseRequest.Placed placed
+            && placed.replayed()
+            && log.journal().placing(placed.number()) != null
+        ? new PurchaseRequest.OrderIdReused(placed.number())
+        : answer;
+  }
+
+  /** The view of orders that a request asks for. */
+  private Function<LoggedOrder, Object> view(ServerRequest request) {
+    if (!request.path().path().startsWith(SalePaths.FULL)) {
+      return LoggedOrder::order;
+    }
+    return request.query().contains("buyers")
+        ? new FullOrders(log.journal())::withBuyer
+        : FullOrders::withoutBuyer;
   }
 
   private Hold.Report resolutions(Hold.InDoubtBatch doubtful) throws Exception {
@@ -123,8 +150,13 @@ final class OrderRoutes {
 
   private void fence(ServerRequest request, ServerResponse response) throws Exception {
     ReplicatedLog.Applied fence = proposer.fence();
+    long records =
+        log.journal()
+            .countWhile(log.journal().count(), record -> record.stamp().logIndex() < fence.index());
     ApiResponses.sendJson(
-        request, response, new LoggedOrder.Fence(fence.index(), (Long) fence.result()));
+        request,
+        response,
+        new LoggedOrder.Fence(fence.index(), (Long) fence.result(), records == 0 ? null : records));
   }
 
   /**
@@ -140,7 +172,7 @@ final class OrderRoutes {
     if (row == null) {
       throw ApiException.notFound("order not found", Long.toString(number), null);
     }
-    ApiResponses.sendData(request, response, row.order());
+    ApiResponses.sendData(request, response, view(request).apply(row));
   }
 
   private void orders(ServerRequest request, ServerResponse response) throws Exception {
@@ -156,7 +188,7 @@ final class OrderRoutes {
                 Json.toJson(
                     new ApiResponses.Data(
                         (namesFirst ? after(after, limit) : keptAfter(after, limit))
-                            .stream().map(LoggedOrder::order).toList())));
+                            .stream().map(view(request)).toList())));
     ApiResponses.sendEncoded(request, response, listing);
   }
 
@@ -201,6 +233,8 @@ final class OrderRoutes {
         response,
         200,
         HeaderValues.CONTENT_TYPE_OCTET_STREAM,
-        OrderCatchUp.page(log, new OrderPage.Key(archived, from)));
+        OrderCatchUp.page(
+            log,
+            new OrderPage.Key(archived, from, RequestParameters.number(request, "journal", 0))));
   }
 }

@@ -159,6 +159,8 @@ final class PurchaseService {
         case AwaitedResult.Value<Hold.Answer>(Hold.AlreadyEnded over) -> again.add(pending);
         case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough) ->
             refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left()));
+        case AwaitedResult.Value<Hold.Answer>(Hold.NeedsCustomer _) ->
+            refused.put(pending, PurchaseRequest.NEEDS_CUSTOMER);
         case AwaitedResult.Value<Hold.Answer>(Hold.NoSuchProduct unknown) ->
             refused.put(pending, new PurchaseRequest.UnknownProduct());
       }

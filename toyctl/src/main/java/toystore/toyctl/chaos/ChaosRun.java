@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import toystore.client.Deadline;
 import toystore.toyctl.chaos.check.AcknowledgementTimes;
+import toystore.toyctl.chaos.check.SaleCheck;
+import toystore.toyctl.chaos.check.SaleLedger;
 import toystore.toyctl.chaos.check.WorkloadMonitor;
 import toystore.toyctl.chaos.check.WorkloadProfile;
 import toystore.toyctl.chaos.report.ChartScale;
@@ -47,6 +49,10 @@ public final class ChaosRun {
       List.of(
           "Tux", "Fox", "Lego", "Whale", "Barbie", "Marbles", "Bicycle", "Kite", "Drum", "Puzzle");
 
+  /** Baskets compete with purchases for a product that sells out. A ticket has a limit. */
+  private static final List<String> IN_BASKETS =
+      List.of("Tux", "Fox", "Lego", "Whale", "Kite", "Puzzle", "Ticket");
+
   /**
    * When a run ends.
    *
@@ -69,11 +75,14 @@ public final class ChaosRun {
 
   /** The initial products of a store for this run, as CSV text. */
   public static String catalog() {
-    StringBuilder csv = new StringBuilder("name,price,quantity\n");
+    StringBuilder csv = new StringBuilder("name,price,quantity,limit\n");
     for (int i = 0; i < PRODUCTS.size(); i++) {
-      csv.append(PRODUCTS.get(i)).append(",9.99,").append(i < 8 ? 1_000_000_000 : 100).append("\n");
+      csv.append(PRODUCTS.get(i))
+          .append(",9.99,")
+          .append(i < 8 ? 1_000_000_000 : 100)
+          .append(",0\n");
     }
-    return csv.toString();
+    return csv.append("Ticket,9.99,100,4\n").toString();
   }
 
   /**
@@ -97,10 +106,14 @@ public final class ChaosRun {
         new RandomFaults(
             store, seed, tenth.compareTo(LONGEST_FAULT) < 0 ? tenth : LONGEST_FAULT, only);
     try (ChaosExperiment experiment =
-        ChaosExperiment.start(store, PRODUCTS, WorkloadProfile.READERS, clients, seed, listener)) {
+            ChaosExperiment.start(
+                store, PRODUCTS, WorkloadProfile.READERS, clients, seed, listener);
+        SaleCheck sales = new SaleCheck(store.frontEnds(), experiment.monitor().violations())) {
+      sales.startRandom(clients, IN_BASKETS, seed);
       ChaosRun chaos = new ChaosRun(experiment, randomFaults);
       chaos.injectUntil(Deadline.in(length.duration), length.faults);
-      PromiseReport proof = experiment.finish();
+      SaleLedger.Totals checkouts = sales.finish();
+      PromiseReport proof = experiment.finish().with(checkouts);
       WorkloadMonitor monitor = experiment.monitor();
       return new ChaosReport(
           seed,

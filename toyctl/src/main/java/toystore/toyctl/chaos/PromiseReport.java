@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import toystore.config.StoreConfig;
+import toystore.protocol.codec.Added;
 import toystore.protocol.message.LoggedOrder;
 import toystore.toyctl.chaos.check.AcknowledgedOrders;
+import toystore.toyctl.chaos.check.SaleLedger;
 import toystore.toyctl.chaos.check.WorkloadMonitor;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -25,15 +28,31 @@ import toystore.toyctl.cluster.verify.VerifyReport;
  * @param stockExact whether the stock matches the orders (promise P3)
  * @param findings descriptions of the first violations, including violations that clients observed
  * @param findingCount the number of all violations
+ * @param sales the checkouts with which promises P9 to P11 were checked, or null
  */
 public record PromiseReport(
     AcknowledgedOrders.Result ledger,
     boolean replicasEqual,
     boolean stockExact,
     List<String> findings,
-    long findingCount) {
+    long findingCount,
+    @Added SaleLedger.@Nullable Totals sales) {
   public PromiseReport {
     findings = List.copyOf(findings);
+  }
+
+  /** A report about clients that used no checkouts. */
+  public PromiseReport(
+      AcknowledgedOrders.Result ledger,
+      boolean replicasEqual,
+      boolean stockExact,
+      List<String> findings,
+      long findingCount) {
+    this(ledger, replicasEqual, stockExact, findings, findingCount, null);
+  }
+
+  public PromiseReport with(SaleLedger.@Nullable Totals checked) {
+    return new PromiseReport(ledger, replicasEqual, stockExact, findings, findingCount, checked);
   }
 
   /** Whether all promises held. */
@@ -107,18 +126,19 @@ public record PromiseReport(
 
   /** The results as text, for a terminal. */
   public String text() {
-    return String.format(
-        Locale.ROOT,
-        "orders: acknowledged %d, found %d, lost %d, duplicated %d, wrong %d, missing numbers %d\n"
-            + "replicas equal: %s; stock exact: %s; violations: %d",
-        ledger.acknowledged(),
-        ledger.found(),
-        ledger.lost(),
-        ledger.duplicated(),
-        ledger.wrong(),
-        ledger.gaps(),
-        replicasEqual ? "yes" : "NO",
-        stockExact ? "yes" : "NO",
-        findingCount);
+    return (sales == null ? "" : sales.text() + "\n")
+        + String.format(
+            Locale.ROOT,
+            "orders: acknowledged %d, found %d, lost %d, duplicated %d, wrong %d, missing numbers %d\n"
+                + "replicas equal: %s; stock exact: %s; violations: %d",
+            ledger.acknowledged(),
+            ledger.found(),
+            ledger.lost(),
+            ledger.duplicated(),
+            ledger.wrong(),
+            ledger.gaps(),
+            replicasEqual ? "yes" : "NO",
+            stockExact ? "yes" : "NO",
+            findingCount);
   }
 }

@@ -37,8 +37,10 @@ final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--what",
-      paramLabel = "purchase|read",
-      description = "The kind of request: a purchase or a product query (default: purchase).")
+      paramLabel = "purchase|read|checkout",
+      description =
+          "The kind of request: a purchase, a product query, or a basket of three lines that is"
+              + " reserved and confirmed (default: purchase).")
   private BenchRequest what = BenchRequest.PURCHASE;
 
   @Option(

@@ -1,20 +1,17 @@
 package toystore.toyctl.cli;
 
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
 import toystore.config.StoreConfig;
-import toystore.protocol.api.ApiException;
-import toystore.protocol.api.Uuids;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl buy NAME QUANTITY} */
 @Command(
@@ -30,12 +27,12 @@ final class BuyCommand implements Callable<Integer> {
   private long quantity;
 
   @Option(
-      names = "--key",
-      paramLabel = "KEY",
-      description =
-          "Idempotency-Key of the purchase. Several requests with the same key buy only once"
-              + " (default: a new key).")
-  private @Nullable String key;
+      names = "--customer",
+      paramLabel = "TEXT",
+      description = "The buyer. A product with a limit needs one.")
+  private @Nullable String customer;
+
+  @Mixin private final KeyOption key = new KeyOption();
 
   BuyCommand(CommandContext context) {
     this.context = context;
@@ -52,19 +49,25 @@ final class BuyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    String idempotencyKey = key == null ? UUID.randomUUID().toString() : checked(key);
+    String idempotencyKey = key.value();
     StoreConfig config = context.config();
     context.interruption().interruptThisThread();
     try (ApiHttpClient http = new ApiHttpClient()) {
+      String buyer = customer;
       StoreClient.Purchase bought =
-          context
-              .store(config, http)
-              .buy(
-                  name,
-                  quantity,
-                  idempotencyKey,
-                  Deadline.in(context.timeout()),
-                  () -> context.isFrontEndRunning(config));
+          buyer != null
+              ? context.sales(
+                  "buy",
+                  key.howToRepeat(),
+                  sales -> sales.buy(name, quantity, buyer, idempotencyKey))
+              : context
+                  .store(config, http)
+                  .buy(
+                      name,
+                      quantity,
+                      idempotencyKey,
+                      Deadline.in(context.timeout()),
+                      () -> context.isFrontEndRunning(config));
       context
           .output()
           .data(
@@ -87,16 +90,5 @@ final class BuyCommand implements Callable<Integer> {
                           + (bought.replayed() ? " (already bought with this key)" : ""));
     }
     return ExitCode.OK;
-  }
-
-  // A key that no front end would accept is a usage error.
-  private static String checked(String key) {
-    try {
-      var _ = Uuids.fromIdempotencyKey(key);
-      return key;
-    } catch (ApiException e) {
-      throw new ToyctlException(
-          ExitCode.USAGE, "--key", String.valueOf(e.getMessage()), "toyctl buy --help", e);
-    }
   }
 }

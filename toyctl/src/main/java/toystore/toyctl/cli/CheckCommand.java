@@ -8,11 +8,15 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import toystore.client.ApiHttpClient;
+import toystore.client.Sales;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Product;
 import toystore.toyctl.chaos.PromiseReport;
 import toystore.toyctl.chaos.check.LatencySummary;
+import toystore.toyctl.chaos.check.SaleCheck;
+import toystore.toyctl.chaos.check.SaleLedger;
 import toystore.toyctl.chaos.check.Workload;
 import toystore.toyctl.chaos.check.WorkloadMonitor;
 import toystore.toyctl.chaos.check.WorkloadProfile;
@@ -20,6 +24,7 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -28,7 +33,7 @@ import toystore.toyctl.cluster.nodes.NodeClient;
     name = "check",
     description =
         "Runs clients against the running store and checks every promise of the store. You may"
-            + " stop or kill nodes during the check.")
+            + " stop or kill nodes during the check. The clients buy, so do not check a real sale.")
 final class CheckCommand implements Callable<Integer> {
   private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(60);
 
@@ -94,12 +99,25 @@ final class CheckCommand implements Callable<Integer> {
     long begun = System.nanoTime();
     WorkloadMonitor monitor = new WorkloadMonitor();
     try (ApiHttpClient http = new ApiHttpClient()) {
+      ThrowingStoreClient store = context.store(config, http);
       List<String> products =
-          context.store(config, http).products(context.timeout()).stream()
-              .map(Product::name)
-              .toList();
+          store.products(context.timeout()).stream().map(Product::name).toList();
+
+      List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
+      List<String> withoutLimit =
+          full == null
+              ? products
+              : full.stream()
+                  .filter(product -> product.limit() == 0)
+                  .map(FullProduct::name)
+                  .toList();
+      if (full == null) {
+        context.output().warn("check: not all nodes know checkouts, so they are left out");
+      }
+      SaleLedger.Totals checkouts;
       try (Workload workload =
-          new Workload(frontEnds, products, WorkloadProfile.READERS, seed, monitor)) {
+              new Workload(frontEnds, withoutLimit, WorkloadProfile.READERS, seed, monitor);
+          SaleCheck sales = full == null ? null : new SaleCheck(frontEnds, monitor.violations())) {
         Interruption interruption = context.interruption();
         interruption.awaitEndOfCommand();
         context
@@ -112,16 +130,21 @@ final class CheckCommand implements Callable<Integer> {
                         + " reads, "
                         + monitor.violations().count()
                         + " violations");
-        workload.start(clients);
+        workload.start(withoutLimit.isEmpty() ? 0 : clients);
+        if (sales != null) {
+          sales.startRandom(clients, products, seed);
+        }
         interruption.sleep(duration);
         if (!workload.stop(DECISION_TIMEOUT) || monitor.ledger().undecided() > 0) {
           monitor
               .violations()
               .add(monitor.ledger().undecided() + " purchases have no known outcome");
         }
+        checkouts = sales == null ? null : sales.finish();
       }
       PromiseReport proof =
-          PromiseReport.of(config, new NodeClient(http, config), monitor, false, context.timeout());
+          PromiseReport.of(config, new NodeClient(http, config), monitor, false, context.timeout())
+              .with(checkouts);
       Checked checked =
           new Checked(
               seed,

@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +15,9 @@ import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
+import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Order;
+import toystore.protocol.api.Price;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.WatchOption;
@@ -28,8 +32,8 @@ import toystore.toyctl.cluster.origin.OrderOriginReader;
 /** {@code toyctl order …} */
 @Command(
     name = "order",
-    description = "Shows orders.",
-    synopsisSubcommandLabel = "(get | list | export | why)")
+    description = "Shows and cancels orders.",
+    synopsisSubcommandLabel = "(get | list | export | why | cancel)")
 final class OrderCommand {
   private static final int PAGE = 1_000;
 
@@ -106,7 +110,10 @@ final class OrderCommand {
                         "order " + number,
                         "the order exists, but no order replica answers this command",
                         "toyctl status"));
-        context.output().data(found, () -> found.text(ZoneId.systemDefault()));
+        OrderOrigin whole =
+            requireNonNullElse(
+                context.store(config, http).ifKnown(context.timeout(), found::withSale), found);
+        context.output().data(whole, () -> whole.text(ZoneId.systemDefault()));
       }
       return ExitCode.OK;
     }
@@ -129,6 +136,34 @@ final class OrderCommand {
         description = "Print only orders whose number is higher than NUMBER.")
     private @Nullable Long after;
 
+    @Option(
+        names = "--full",
+        description = "Add the price, the time, the checkout, the customer and the reference.")
+    private boolean full;
+
+    /** Every order has all columns, because the first page determines the header. */
+    record Row(
+        long number,
+        String name,
+        int quantity,
+        Price unitPrice,
+        String placedAt,
+        @Nullable String checkout,
+        @Nullable String customer,
+        @Nullable String reference) {
+      static Row of(FullOrder o) {
+        return new Row(
+            o.number(),
+            o.name(),
+            o.quantity(),
+            o.unitPrice(),
+            o.placedAt(),
+            o.checkout(),
+            o.customer(),
+            o.reference());
+      }
+    }
+
     ExportCommand(CommandContext context) {
       this.context = context;
     }
@@ -139,19 +174,29 @@ final class OrderCommand {
         ThrowingStoreClient store = context.store(context.config(), http);
         Long last = after;
         boolean first = true;
-        List<Order> page;
+        List<?> page;
         do {
-          page = store.orders(last, PAGE, context.timeout());
+          Long from = last;
+          page =
+              full
+                  ? store
+                      .sales(
+                          "order export",
+                          null,
+                          context.timeout(),
+                          sales -> sales.orders(from, PAGE))
+                      .stream()
+                      .map(Row::of)
+                      .toList()
+                  : store.orders(last, PAGE, context.timeout());
           if (page.isEmpty()) {
             break;
           }
-          if (last == null && page.getFirst().number() > 0) {
-            context
-                .output()
-                .warn("the orders before " + page.getFirst().number() + " are archived");
+          if (last == null && number(page.getFirst()) > 0) {
+            context.output().warn("the orders before " + number(page.getFirst()) + " are archived");
           }
-          last = page.getLast().number();
-          List<Order> orders = page;
+          last = number(page.getLast());
+          List<?> orders = page;
           boolean header = first;
           if (!context.output().elements(orders, header, () -> DataText.csv(orders, header))) {
             break;
@@ -160,6 +205,10 @@ final class OrderCommand {
         } while (page.size() == PAGE);
       }
       return ExitCode.OK;
+    }
+
+    private static long number(Object order) {
+      return order instanceof Row row ? row.number() : ((Order) order).number();
     }
   }
 

@@ -1,21 +1,30 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
+import toystore.client.Sales;
 import toystore.config.ProductCsv;
+import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
@@ -47,12 +56,24 @@ final class ProductChangeCommands {
     /** The fields of the change in the API, without the name. */
     abstract Map<String, Object> fields();
 
+    /** Whether the output says if the product refills itself. */
+    boolean setsRules() {
+      return false;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
       try (ApiHttpClient http = new ApiHttpClient()) {
-        ProductChanges.State product =
-            context.store(context.config(), http).changeProduct(name, fields(), context.timeout());
+        ThrowingStoreClient store = context.store(context.config(), http);
+        ProductChanges.State product = store.changeProduct(name, fields(), context.timeout());
         context.output().outcome(product, () -> text(product));
+        FullProduct full =
+            setsRules() && context.output().isVerbose()
+                ? store.ifKnown(context.timeout(), sales -> sales.product(name))
+                : null;
+        if (full != null) {
+          context.output().say(StockCommands.Rules.inWords(full));
+        }
       }
       return ExitCode.OK;
     }
@@ -79,13 +100,20 @@ final class ProductChangeCommands {
         description = "Units to put in stock (default: 0).")
     private long quantity;
 
+    @Mixin private final StockCommands.Rules rules = new StockCommands.Rules();
+
     AddCommand(CommandContext context) {
       super(context);
     }
 
     @Override
     Map<String, Object> fields() {
-      return Map.of("action", ADD, PRICE, price, QUANTITY, quantity);
+      return rules.addTo(Map.of("action", ADD, PRICE, price, QUANTITY, quantity));
+    }
+
+    @Override
+    boolean setsRules() {
+      return true;
     }
   }
 
@@ -144,7 +172,8 @@ final class ProductChangeCommands {
         "Adds the products of a file, and changes the prices of products that exist.",
         "The file has the columns name, price and quantity, like config/catalog.csv. The quantity"
             + " applies only to products that the command adds. A retired product is sold again,"
-            + " and the quantity is added to its stock."
+            + " and the quantity is added to its stock.",
+        "The optional columns restock (auto or never) and limit also apply to products that exist."
       })
   static final class ImportCommand implements Callable<Integer> {
     /** A request with this number of changes is shorter than the smallest limit for a body. */
@@ -160,7 +189,7 @@ final class ProductChangeCommands {
     }
 
     /** The JSON output. */
-    record Imported(int added, int repriced, int unchanged) {}
+    record Imported(int added, int repriced, int unchanged, int rulesChanged) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -171,18 +200,32 @@ final class ProductChangeCommands {
         Map<String, Product> existing = new HashMap<>();
         store.products(context.timeout()).forEach(product -> existing.put(product.name(), product));
         requireNoOtherCase(items, existing);
+        Map<String, FullProduct> ruled = new HashMap<>();
+        if (items.stream().anyMatch(item -> item.restock() != null || item.limit() != null)) {
+          store
+              .sales("product import", null, context.timeout(), Sales::products)
+              .forEach(product -> ruled.put(product.name(), product));
+        }
         List<Map<String, Object>> changes =
             items.stream()
-                .map(item -> change(item, existing.get(item.name())))
+                .flatMap(
+                    item ->
+                        Stream.of(
+                            change(item, existing.get(item.name())),
+                            rules(item, ruled.get(item.name()))))
                 .filter(change -> !change.isEmpty())
                 .toList();
         for (int from = 0; from < changes.size(); from += PART) {
           change(store, changes, from);
         }
-        int added =
-            (int) changes.stream().filter(change -> ADD.equals(change.get("action"))).count();
+        List<Object> actions = changes.stream().map(change -> change.get("action")).toList();
+        int changed = (int) changes.stream().map(change -> change.get("name")).distinct().count();
         Imported imported =
-            new Imported(added, changes.size() - added, items.size() - changes.size());
+            new Imported(
+                Collections.frequency(actions, ADD),
+                Collections.frequency(actions, PRICE),
+                items.size() - changed,
+                Collections.frequency(actions, "set"));
         context
             .output()
             .outcome(
@@ -192,6 +235,9 @@ final class ProductChangeCommands {
                         + " products added, "
                         + imported.repriced()
                         + " prices changed, "
+                        + (imported.rulesChanged() == 0
+                            ? ""
+                            : imported.rulesChanged() + " rules changed, ")
                         + imported.unchanged()
                         + " products unchanged");
       }
@@ -256,18 +302,34 @@ final class ProductChangeCommands {
       }
     }
 
+    private static Map<String, Object> withRules(ProductCsv.Item item, Map<String, Object> fields) {
+      return StockCommands.with(
+          StockCommands.with(fields, "restock", item.restock()), "limit", item.limit());
+    }
+
+    /** The change that gives an existing product the rules of the file; empty if it has them. */
+    private static Map<String, Object> rules(ProductCsv.Item item, @Nullable FullProduct existing) {
+      return existing == null
+              || (requireNonNullElse(item.restock(), existing.restock()) == existing.restock()
+                  && requireNonNullElse(item.limit(), existing.limit()) == existing.limit())
+          ? Map.of()
+          : withRules(item, Map.of("action", "set", "name", item.name()));
+    }
+
     /** The change that makes a product as the file describes it; empty if there is none. */
     private static Map<String, Object> change(ProductCsv.Item item, @Nullable Product existing) {
       if (existing == null) {
-        return Map.of(
-            "action",
-            ADD,
-            "name",
-            item.name(),
-            PRICE,
-            item.price().amount(),
-            QUANTITY,
-            item.quantity());
+        return withRules(
+            item,
+            Map.of(
+                "action",
+                ADD,
+                "name",
+                item.name(),
+                PRICE,
+                item.price().amount(),
+                QUANTITY,
+                item.quantity()));
       }
       return existing.price().equals(item.price())
           ? Map.of()
@@ -289,7 +351,25 @@ final class ProductChangeCommands {
     @Override
     public Integer call() throws InterruptedException {
       try (ApiHttpClient http = new ApiHttpClient()) {
-        List<Product> products = context.store(context.config(), http).products(context.timeout());
+        ThrowingStoreClient store = context.store(context.config(), http);
+        List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
+        // A store that uses no rules gets no columns for them.
+        List<?> products =
+            full == null
+                    || full.stream()
+                        .allMatch(p -> p.restock() == RestockPolicy.AUTO && p.limit() == 0)
+                ? store.products(context.timeout())
+                : full.stream()
+                    .map(
+                        p ->
+                            new ProductCsv.Item(
+                                p.name(), p.price(), p.quantity(), p.restock(), p.limit()))
+                    .toList();
+        if (full == null) {
+          context
+              .output()
+              .warn("the store has not told the restock rules and limits, so they are missing");
+        }
         context.output().data(products, () -> DataText.csv(products, true));
       }
       return ExitCode.OK;
@@ -304,6 +384,11 @@ final class ProductChangeCommands {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Show only this product.")
     private @Nullable String name;
 
+    @Option(
+        names = "--full",
+        description = "Include the automatic restocks in the formats for programs too.")
+    private boolean full;
+
     HistoryCommand(CommandContext context) {
       this.context = context;
     }
@@ -312,7 +397,10 @@ final class ProductChangeCommands {
     public Integer call() throws InterruptedException {
       try (ApiHttpClient http = new ApiHttpClient()) {
         List<JsonNode> changes =
-            context.store(context.config(), http).productChanges(context.timeout()).stream()
+            context
+                .store(context.config(), http)
+                .productChanges(full || context.output().isVerbose(), context.timeout())
+                .stream()
                 .filter(change -> name == null || name.equals(change.path("name").asText()))
                 .toList();
         context.output().data(changes, () -> table(changes).render());
@@ -322,7 +410,7 @@ final class ProductChangeCommands {
 
     private static TextTable table(List<JsonNode> changes) {
       TextTable table =
-          new TextTable("TIME", "USER", "ACTION", "NAME", "PRICE", "QUANTITY", "VERSION");
+          new TextTable("TIME", "USER", "ACTION", "NAME", "PRICE", "QUANTITY", "VERSION", "NOTE");
       for (JsonNode change : changes) {
         table.row(
             Instant.ofEpochMilli(change.path("time_ms").longValue()),
@@ -331,7 +419,11 @@ final class ProductChangeCommands {
             change.path("name").asText(),
             change.has(PRICE) ? change.get(PRICE).decimalValue().setScale(2) : null,
             change.has(QUANTITY) ? change.get(QUANTITY).longValue() : null,
-            change.path("version").longValue());
+            change.path("version").longValue(),
+            Stream.of("restock", "limit", "reason")
+                .filter(change::has)
+                .map(field -> field + ": " + change.get(field).asText())
+                .collect(Collectors.joining(", ")));
       }
       return table;
     }

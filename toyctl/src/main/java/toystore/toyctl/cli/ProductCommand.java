@@ -7,20 +7,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
+import toystore.client.Sales;
 import toystore.client.StoreClient;
+import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ThrowingStoreClient;
 
 /** {@code toyctl product …} */
 @Command(
     name = "product",
     description = "Shows and changes products.",
     synopsisSubcommandLabel =
-        "(list | get | add | price | restock | retire | import | export | history)")
+        "(list | get | add | price | restock | set | adjust | count | retire"
+            + " | import | export | history)")
 final class ProductCommand {
   private static TextTable table(List<Product> products) {
     TextTable table = new TextTable("NAME", "PRICE", "QUANTITY");
@@ -30,8 +34,32 @@ final class ProductCommand {
     return table;
   }
 
+  private static int wide(
+      CommandContext context, ThrowingStoreClient.SalesCall<List<FullProduct>> read)
+      throws InterruptedException {
+    List<FullProduct> products = context.sales("product", null, read);
+    TextTable table =
+        new TextTable(
+            "NAME", "PRICE", "QUANTITY", "RESERVED", "SOLD", "RESTOCK", "LIMIT", "VERSION");
+    for (FullProduct p : products) {
+      table.row(
+          p.name(),
+          p.price().amount(),
+          p.quantity(),
+          p.reserved(),
+          p.sold(),
+          p.restock(),
+          p.limit() == 0 ? null : p.limit(),
+          p.version());
+    }
+    context.output().data(products, table::render);
+    return ExitCode.OK;
+  }
+
   /** {@code toyctl product list} */
-  @Command(name = "list", description = "Lists all products.")
+  @Command(
+      name = "list",
+      description = "Lists all products. With -o wide, also their reserved units and rules.")
   static final class ListCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -47,6 +75,9 @@ final class ProductCommand {
     }
 
     private int list() throws InterruptedException {
+      if (context.output().isWide()) {
+        return wide(context, Sales::products);
+      }
       try (ApiHttpClient http = new ApiHttpClient()) {
         List<Product> products = context.store(context.config(), http).products(context.timeout());
         context.output().data(products, () -> table(products).render());
@@ -72,6 +103,9 @@ final class ProductCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+      if (context.output().isWide()) {
+        return wide(context, sales -> List.of(sales.product(name)));
+      }
       try (ApiHttpClient http = new ApiHttpClient()) {
         StoreClient.ProductWithVersion found =
             context.store(context.config(), http).product(name, context.timeout());

@@ -56,10 +56,11 @@ final class TokenCommand {
 
     @Option(
         names = "--role",
-        paramLabel = "read|buy|operate",
+        paramLabel = "read|buy|sell|operate",
         required = true,
         description =
-            "What the client may do: read products and orders, also buy, or also operate the"
+            "What the client may do: read products and orders, also buy, also cancel and"
+                + " see who has bought, or also operate the"
                 + " store.")
     private TokenRole role = TokenRole.READ;
 

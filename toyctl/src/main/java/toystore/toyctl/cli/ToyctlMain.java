@@ -29,6 +29,7 @@ import toystore.toyctl.cli.experiment.ChaosCommand;
 import toystore.toyctl.cli.experiment.DemoCommand;
 import toystore.toyctl.cli.experiment.EvaluateCommand;
 import toystore.toyctl.cli.experiment.RecordedDemoCommand;
+import toystore.toyctl.cli.experiment.SaleDemoCommand;
 import toystore.toyctl.cli.experiment.SimulateCommand;
 import toystore.toyctl.cli.hosts.ConfigInitCommand;
 import toystore.toyctl.cli.hosts.ServiceCommand;
@@ -188,6 +189,8 @@ public final class ToyctlMain {
     commands.put("top", () -> new TopCommand(context));
     commands.put("events", () -> new EventsCommand(context));
     commands.put("logs", () -> new LogsCommand(context));
+    commands.put("checkout", () -> CheckoutCommand.withSubcommands(context));
+    commands.put("feed", () -> new FeedCommand(context));
     commands.put(
         "product",
         () ->
@@ -197,6 +200,9 @@ public final class ToyctlMain {
                 .addSubcommand(new ProductChangeCommands.AddCommand(context))
                 .addSubcommand(new ProductChangeCommands.PriceCommand(context))
                 .addSubcommand(new ProductChangeCommands.RestockCommand(context))
+                .addSubcommand(new StockCommands.SetCommand(context))
+                .addSubcommand(new StockCommands.AdjustCommand(context))
+                .addSubcommand(new StockCommands.CountCommand(context))
                 .addSubcommand(new ProductChangeCommands.RetireCommand(context))
                 .addSubcommand(new ProductChangeCommands.ImportCommand(context))
                 .addSubcommand(new ProductChangeCommands.ExportCommand(context))
@@ -209,7 +215,8 @@ public final class ToyctlMain {
                 .addSubcommand(new OrderCommand.GetCommand(context))
                 .addSubcommand(new OrderCommand.ListCommand(context))
                 .addSubcommand(new OrderCommand.ExportCommand(context))
-                .addSubcommand(new OrderCommand.WhyCommand(context)));
+                .addSubcommand(new OrderCommand.WhyCommand(context))
+                .addSubcommand(new CancelCommand(context)));
     commands.put("verify", () -> new VerifyCommand(context));
     commands.put("load", () -> new LoadCommand(context));
     commands.put("bench", () -> new BenchCommand(context));
@@ -218,6 +225,7 @@ public final class ToyctlMain {
         "demo",
         () ->
             new CommandLine(new DemoCommand(context))
+                .addSubcommand(new SaleDemoCommand(context))
                 .addSubcommand(new DemoCommand.CrashCommand(context))
                 .addSubcommand(new RecordedDemoCommand(context))
                 .addSubcommand(new BrokenDemoCommand(context)));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ProductName;
 
 /**
  * A table for terminals and HTML pages. Each column is as wide as its longest cell. Columns with
@@ -87,6 +88,14 @@ public final class TextTable {
   }
 
   private static String text(@Nullable Object cell) {
-    return cell == null ? "-" : cell.toString();
+    return cell == null ? "-" : printable(cell.toString());
+  }
+
+  /** Spells out the characters of a user's text that a terminal would take for commands. */
+  public static String printable(String text) {
+    return text.codePoints()
+        .mapToObj(
+            c -> ProductName.isUnprintable(c) ? "\\u%04x".formatted(c) : Character.toString(c))
+        .collect(Collectors.joining());
   }
 }

@@ -12,8 +12,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.PurchaseOutcome;
+import toystore.client.Sales;
 import toystore.client.StoreClient;
+import toystore.client.StoreException;
 import toystore.client.StoreResult;
+import toystore.client.UndecidedPurchaseException;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
@@ -137,7 +140,7 @@ public final class ThrowingStoreClient {
   }
 
   /** Reads the record of all changes of products, oldest first. */
-  public List<JsonNode> productChanges(Duration limit) throws InterruptedException {
+  public List<JsonNode> productChanges(boolean full, Duration limit) throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
     List<JsonNode> all = new ArrayList<>();
     JsonNode page;
@@ -146,7 +149,7 @@ public final class ThrowingStoreClient {
       page =
           read(
               "the history of products",
-              (store, end) -> store.productChanges(after, CHANGES_PAGE, end),
+              (store, end) -> store.productChanges(after, CHANGES_PAGE, full, end),
               deadline.timeLimit());
       page.forEach(all::add);
     } while (page.size() == CHANGES_PAGE);
@@ -201,6 +204,72 @@ public final class ThrowingStoreClient {
     } catch (InterruptedException e) {
       throw new ToyctlException(
           ExitCode.STATE_UNKNOWN, "buy", "interrupted; the purchase may still happen", repeat, e);
+    }
+  }
+
+  /** Requests about checkouts, cancellations, full views or the feed. */
+  @FunctionalInterface
+  public interface SalesCall<T> {
+    T on(Sales sales) throws InterruptedException;
+  }
+
+  /**
+   * Sends requests, each within the limit.
+   *
+   * @param what begins with the name of the command
+   * @param howToRepeat what helps if a write has no answer; null for a read
+   */
+  public <T> T sales(String what, @Nullable String howToRepeat, Duration limit, SalesCall<T> call)
+      throws InterruptedException {
+    try {
+      return call.on(new Sales(client, limit, false));
+    } catch (StoreException e) {
+      boolean unsent =
+          e.failure() instanceof StoreResult.Unanswered<?> unanswered
+              && unanswered.reason() == StoreResult.Reason.UNREACHABLE;
+      boolean refused =
+          e.status() >= 400 && e.status() < 500 && !(e instanceof UndecidedPurchaseException);
+      if (refused) {
+        throw new ToyctlException(
+            e.status() == WRONG_ARGUMENT ? ExitCode.USAGE : ExitCode.FAILED,
+            what,
+            ErrorText.reason(e.failure()),
+            "toyctl " + what.split(" ", 2)[0] + " --help",
+            e);
+      }
+      throw howToRepeat == null || unsent
+          ? failure(what, e.failure(), ExitCode.FAILED)
+          : new ToyctlException(
+              ExitCode.TIMED_OUT,
+              what,
+              "no answer ("
+                  + ErrorText.reason(e.failure())
+                  + "); it may still happen, so "
+                  + howToRepeat,
+              "toyctl status",
+              e);
+    } catch (InterruptedException e) {
+      if (howToRepeat == null) {
+        throw e;
+      }
+      throw new ToyctlException(
+          ExitCode.STATE_UNKNOWN,
+          what,
+          "interrupted; it may still happen, so " + howToRepeat,
+          "toyctl status",
+          e);
+    }
+  }
+
+  /**
+   * Reads what only adds to the output of a command. Null if the store cannot tell, as an older
+   * one.
+   */
+  public <T> @Nullable T ifKnown(Duration limit, SalesCall<T> read) throws InterruptedException {
+    try {
+      return read.on(new Sales(client, limit, false));
+    } catch (StoreException _) {
+      return null;
     }
   }
 

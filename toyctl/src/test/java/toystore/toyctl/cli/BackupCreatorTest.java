@@ -25,6 +25,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeStatus;
@@ -212,6 +213,7 @@ class BackupCreatorTest {
     assertThat(backup.products())
         .containsExactly(new Stock("Tux", 1599, STOCKED, STOCKED - 11, 0, 11, 9));
     assertThat(backup.changes())
+        .extracting(ProductChangeLine::recorded)
         .containsExactly(
             new ProductChanges.Recorded(
                 0,

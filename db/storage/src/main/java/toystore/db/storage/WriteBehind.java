@@ -29,6 +29,11 @@ public final class WriteBehind<C> {
   @FunctionalInterface
   public interface Sink<C> {
     void write(Connection transaction, List<C> changes) throws SQLException;
+
+    /** For how many ordinary changes this one counts in the limits of a {@link FlushPolicy}. */
+    default int weight(C change) {
+      return 1;
+    }
   }
 
   /**
@@ -52,6 +57,7 @@ public final class WriteBehind<C> {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition spaceAvailable = lock.newCondition();
   private List<C> pending = new ArrayList<>();
+  private int pendingWeight;
   private LogPosition last;
   private LogPosition installed = LogPosition.NONE;
   private boolean flushScheduled;
@@ -95,13 +101,13 @@ public final class WriteBehind<C> {
   public void append(LogPosition position, List<C> changes) {
     lock.lock();
     try {
-      while (pending.size() >= policy.maxPending() && failure == null) {
+      while (pendingWeight >= policy.maxPending() && failure == null) {
         spaceAvailable.awaitUninterruptibly();
       }
       throwIfFailed();
-      pending.addAll(changes);
+      add(changes);
       last = position;
-      if (pending.size() >= policy.batchSize() * share) {
+      if (pendingWeight >= policy.batchSize() * share) {
         flushNow();
       } else if (!flushScheduled) {
         flushScheduled = true;
@@ -113,6 +119,13 @@ public final class WriteBehind<C> {
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  private void add(List<C> changes) {
+    for (C change : changes) {
+      pending.add(change);
+      pendingWeight += sink.weight(change);
     }
   }
 
@@ -163,6 +176,7 @@ public final class WriteBehind<C> {
         return;
       }
       pending = new ArrayList<>();
+      pendingWeight = 0;
       spaceAvailable.signalAll();
     } finally {
       lock.unlock();
@@ -203,6 +217,12 @@ public final class WriteBehind<C> {
     }
   }
 
+  /** Commits all changes that were appended before this call, so that queries see them. */
+  public CompletableFuture<LogPosition> commit() {
+    database.writer().schedule(0, TimeUnit.MILLISECONDS, this::flush);
+    return database.write(_ -> persisted);
+  }
+
   /**
    * Writes all changes that were appended before this call, and syncs the file. The future returns
    * the position of the last log entry whose changes are durable.
@@ -225,7 +245,7 @@ public final class WriteBehind<C> {
     lock.lock();
     try {
       throwIfFailed();
-      pending.addAll(changes);
+      add(changes);
       if (position.index() > last.index()) {
         last = position;
         installed = position;
@@ -245,7 +265,7 @@ public final class WriteBehind<C> {
   public int pending() {
     lock.lock();
     try {
-      return pending.size();
+      return pendingWeight;
     } finally {
       lock.unlock();
     }

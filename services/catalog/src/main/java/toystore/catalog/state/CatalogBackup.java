@@ -1,5 +1,7 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,26 +47,40 @@ public final class CatalogBackup implements OtherCatalogs {
               stock.onHand(),
               stock.held(),
               stock.sold(),
-              stock.version() + VERSIONS_AFTER_BACKUP);
+              stock.version() + VERSIONS_AFTER_BACKUP,
+              stock.reserved(),
+              stock.shortfall(),
+              stock.restock(),
+              stock.limit());
       products.add(stock.retired() ? product.retire() : product);
     }
     return CatalogPage.at(
         new LogPosition(1, manifest.products().logIndex()),
-        new CatalogRowChange.Time(0, 0, manifest.orders().count()),
+        new CatalogRowChange.Time(
+            0,
+            0,
+            manifest.orders().count(),
+            manifest.journal() == null ? null : manifest.journal().count()),
         new CatalogRowChange.Replaced(products, List.of()),
         List.of());
   }
 
   /**
-   * Returns all changes in one page. A backup does not contain the ids of their requests, so a
-   * request from before the backup has an effect again if it is repeated after the restore.
+   * Returns all changes in one page. A backup of format 1 does not contain the ids of their
+   * requests, so a request from before the backup has an effect again if it is repeated after the
+   * restore.
    */
   @Override
   public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
       throws IOException {
     return BackupFiles.open(directory).changes().stream()
         .filter(change -> change.number() > after)
-        .map(change -> new ProductChangeRow(maxLogIndex, new UUID(0, change.number()), change))
+        .map(
+            change ->
+                new ProductChangeRow(
+                    maxLogIndex,
+                    requireNonNullElse(change.changeId(), new UUID(0, change.number())),
+                    change.recorded()))
         .toList();
   }
 }

@@ -9,6 +9,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ProductCsv;
 import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
@@ -18,6 +21,8 @@ import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.StockMove;
 
 /**
  * The commands of the catalog's log. The leader that proposes a command puts the times and prices
@@ -56,10 +61,20 @@ public sealed interface CatalogCommand extends CborRecord {
   }
 
   /** One product of an import. */
-  record Line(String name, long priceCents, long quantity) implements CborRecord {
+  record Line(
+      String name,
+      long priceCents,
+      long quantity,
+      @Added @Nullable RestockPolicy restock,
+      @Added @Nullable Long limit)
+      implements CborRecord {
+    public Line(String name, long priceCents, long quantity) {
+      this(name, priceCents, quantity, null, null);
+    }
 
     public static Line of(ProductCsv.Item item) {
-      return new Line(item.name(), item.price().cents(), item.quantity());
+      return new Line(
+          item.name(), item.price().cents(), item.quantity(), item.restock(), item.limit());
     }
   }
 
@@ -119,6 +134,15 @@ public sealed interface CatalogCommand extends CborRecord {
       sales = List.copyOf(sales);
     }
   }
+
+  /** Follows the journal of the order log, releases holds, and holds baskets, in this order. */
+  @CborTag(14)
+  record Baskets(long timeMs, StockMove.Page moves, List<UUID> released, List<BasketHold> holds)
+      implements CatalogCommand {}
+
+  /** The journal has only this many records, because the order replicas got older files. */
+  @CborTag(15)
+  record Rewind(long timeMs, long records) implements CatalogCommand {}
 
   /**
    * Changes products as a person has requested ({@link ProductChanges}).
@@ -189,12 +213,16 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param visible the new state of each product that changed visibly or that an answer describes.
    *     The catalog must publish these states before it sends the answers
    * @param refusal why an {@link Edit} changed nothing, or null
+   * @param reason the same for programs, if the API has a word for it
+   * @param baskets one answer for each basket, in order
    */
   record Result(
       List<Hold.Answer> answers,
       Set<UUID> unknown,
       Map<String, ProductRow> visible,
-      @Nullable ApiProblem refusal) {
+      @Nullable ApiProblem refusal,
+      Refusal.@Nullable Reason reason,
+      List<BasketHold.Answer> baskets) {
     static final Result EMPTY = new Result(List.of(), Map.of());
 
     public Result {
@@ -208,11 +236,11 @@ public sealed interface CatalogCommand extends CborRecord {
     }
 
     Result(List<Hold.Answer> answers, Set<UUID> unknown, Map<String, ProductRow> visible) {
-      this(answers, unknown, visible, null);
+      this(answers, unknown, visible, null, null, List.of());
     }
 
     static Result refused(ApiProblem problem) {
-      return new Result(List.of(), Set.of(), Map.of(), problem);
+      return new Result(List.of(), Set.of(), Map.of(), problem, null, List.of());
     }
   }
 

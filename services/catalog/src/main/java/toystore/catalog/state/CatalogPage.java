@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.protocol.codec.Added;
 
 /**
  * One page of the state that a catalog missed, from another catalog. The page contains ended holds
@@ -24,7 +25,8 @@ public record CatalogPage(
     long prunedBeforeMs,
     long ordersBelow,
     CatalogRowChange.@Nullable Replaced whole,
-    List<EndedHold> ended)
+    List<EndedHold> ended,
+    @Added @Nullable Long followed)
     implements MissedStateFetcher.Page<EndedHoldKey> {
   public CatalogPage {
     ended = List.copyOf(ended);
@@ -42,7 +44,8 @@ public record CatalogPage(
         time.prunedBeforeMs(),
         time.ordersBelow(),
         whole,
-        ended);
+        ended,
+        time.followed());
   }
 
   LogPosition position() {
@@ -50,7 +53,7 @@ public record CatalogPage(
   }
 
   CatalogRowChange.Time time() {
-    return new CatalogRowChange.Time(nowMs, prunedBeforeMs, ordersBelow);
+    return new CatalogRowChange.Time(nowMs, prunedBeforeMs, ordersBelow, followed);
   }
 
   @Override

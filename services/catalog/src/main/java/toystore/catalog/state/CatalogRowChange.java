@@ -1,6 +1,8 @@
 package toystore.catalog.state;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 
 /** A change of rows that is to be written to H2. */
 sealed interface CatalogRowChange {
@@ -21,8 +23,14 @@ sealed interface CatalogRowChange {
    *
    * @param prunedBeforeMs the prune horizon; ended holds that were requested before it are deleted
    * @param ordersBelow the stock accounts for all orders with numbers below this value
+   * @param followed the number of records of the journal that the stock reflects; null for none
    */
-  record Time(long nowMs, long prunedBeforeMs, long ordersBelow) implements CatalogRowChange {}
+  record Time(long nowMs, long prunedBeforeMs, long ordersBelow, @Added @Nullable Long followed)
+      implements CatalogRowChange {
+    Time(long nowMs, long prunedBeforeMs, long ordersBelow) {
+      this(nowMs, prunedBeforeMs, ordersBelow, null);
+    }
+  }
 
   /** New products and open holds, which replace all products and open holds of this catalog. */
   record Replaced(List<ProductRow> products, List<HoldRow> openHolds) implements CatalogRowChange {

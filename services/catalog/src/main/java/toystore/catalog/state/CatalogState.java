@@ -20,6 +20,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.SaleIds;
 
 /**
  * The products and holds of one catalog as its log determines them. Commands are applied in memory
@@ -160,6 +161,13 @@ public final class CatalogState implements ReplicatedState {
         connection -> ProductChangeTable.after(connection, number, maxLogIndex, limit));
   }
 
+  /** The written changes after a number, with or without the automatic restocks. */
+  public List<ProductChangeRow> history(long number, boolean withAutomatic, int limit) {
+    return withAutomatic
+        ? changesAfter(number, Long.MAX_VALUE, limit)
+        : database.read(connection -> ProductChangeTable.requestedAfter(connection, number, limit));
+  }
+
   private synchronized void addToFilter(List<EndedHold> ended) {
     state.endedHolds().addToFilter(ended);
   }
@@ -245,11 +253,14 @@ public final class CatalogState implements ReplicatedState {
   public Stock.Report report() {
     List<ProductRow> products;
     long index;
+    long followed;
     synchronized (this) {
+      followed = state.followed();
       products = state.products().all();
       index = state.applied().index();
     }
-    return new Stock.Report(index, products.stream().map(ProductRow::stock).toList());
+    return new Stock.Report(
+        index, products.stream().map(ProductRow::stock).toList(), followed == 0 ? null : followed);
   }
 
   /**
@@ -309,9 +320,11 @@ public final class CatalogState implements ReplicatedState {
     return state.logTimeMs();
   }
 
-  /** Returns those of the given sales whose hold has not ended. */
+  /** Returns those of the given sales whose hold has not ended, except those of the journal. */
   public synchronized List<OrdersSince.Sale> notEnded(List<OrdersSince.Sale> sales) {
-    return sales.stream().filter(sale -> !state.hasEnded(sale.holdId())).toList();
+    return sales.stream()
+        .filter(sale -> !SaleIds.isFromJournal(sale.holdId()) && !state.hasEnded(sale.holdId()))
+        .toList();
   }
 
   /** The order number below which the stock accounts for all orders. */
@@ -325,6 +338,11 @@ public final class CatalogState implements ReplicatedState {
    */
   public synchronized boolean leasesEnded() {
     return state.leasesEnded();
+  }
+
+  /** The number of records of the journal that the stock reflects. */
+  public synchronized long followed() {
+    return state.followed();
   }
 
   public LogClock clock() {

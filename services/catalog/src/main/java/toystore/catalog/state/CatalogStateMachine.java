@@ -1,5 +1,7 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,6 +17,8 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.SaleAnswer;
 
 /**
  * Applies the commands of the catalog's log in memory and collects the changes of rows that they
@@ -29,6 +33,9 @@ final class CatalogStateMachine {
   private LogPosition applied;
   private long prunedBeforeMs;
   private long ordersBelow;
+
+  /** The number of records of the journal that the stock reflects. */
+  private long followed;
 
   /** See {@link #leasesEnded}. It is not stored, because false is always safe. */
   private boolean leasesEnded;
@@ -56,6 +63,7 @@ final class CatalogStateMachine {
     this.logTimeMs = time.nowMs();
     this.prunedBeforeMs = time.prunedBeforeMs();
     this.ordersBelow = time.ordersBelow();
+    followed = requireNonNullElse(time.followed(), 0L);
     this.endedHolds = new EndedHolds(database, applied);
     this.edits = new ProductEdits(database);
   }
@@ -101,6 +109,10 @@ final class CatalogStateMachine {
     return leasesEnded;
   }
 
+  long followed() {
+    return followed;
+  }
+
   EndedHolds endedHolds() {
     return endedHolds;
   }
@@ -144,8 +156,14 @@ final class CatalogStateMachine {
           case CatalogCommand.Rename rename -> rename(changes);
           case CatalogCommand.Change change -> change(change, position, changes);
           case CatalogCommand.Account account -> account(account, position, changes);
-          case CatalogCommand.Edit edit -> edits.apply(products, edit, position, changes);
-          case CatalogCommand.Restock restock -> restock(restock, changes);
+          case CatalogCommand.Edit edit ->
+              edits.apply(products, edit, position, followed > 0, changes);
+          case CatalogCommand.Baskets baskets -> baskets(baskets, position, changes);
+          case CatalogCommand.Rewind rewind -> {
+            followed = rewind.records();
+            yield CatalogCommand.Result.EMPTY;
+          }
+          case CatalogCommand.Restock restock -> restock(restock, position, changes);
           case CatalogCommand.Prune prune -> {
             prunedBeforeMs = Math.max(prunedBeforeMs, prune.beforeMs());
             yield CatalogCommand.Result.EMPTY;
@@ -167,7 +185,8 @@ final class CatalogStateMachine {
   }
 
   private CatalogRowChange.Time time() {
-    return new CatalogRowChange.Time(logTimeMs, prunedBeforeMs, ordersBelow);
+    return new CatalogRowChange.Time(
+        logTimeMs, prunedBeforeMs, ordersBelow, followed == 0 ? null : followed);
   }
 
   private void keepFence(long index) {
@@ -246,7 +265,26 @@ final class CatalogStateMachine {
   }
 
   private CommandInventory inventory(LogPosition position, List<CatalogRowChange> changes) {
-    return new CommandInventory(products, openHolds, endedHolds, prunedBeforeMs, position, changes);
+    return new CommandInventory(
+        products, openHolds, endedHolds, prunedBeforeMs, followed > 0, position, changes);
+  }
+
+  private CatalogCommand.Result baskets(
+      CatalogCommand.Baskets baskets, LogPosition position, List<CatalogRowChange> changes) {
+    CommandInventory inventory =
+        new CommandInventory(
+            products, openHolds, endedHolds, prunedBeforeMs, true, position, changes);
+    followed = BasketRules.follow(inventory, followed, ordersBelow, baskets.moves());
+    baskets.released().forEach(holdId -> HoldRules.release(inventory, holdId));
+    List<BasketHold.Answer> answers = new ArrayList<>();
+    for (BasketHold basket : baskets.holds()) {
+      answers.add(
+          followed < baskets.moves().count()
+              ? new BasketHold.Denied(new SaleAnswer.Undecided("the catalog lacks returned units"))
+              : BasketRules.hold(inventory, basket, logTimeMs));
+      basket.lines().forEach(line -> inventory.publishBeforeAnswer(line.name()));
+    }
+    return new CatalogCommand.Result(List.of(), Set.of(), inventory.visible(), null, null, answers);
   }
 
   private CatalogCommand.Result account(
@@ -263,13 +301,16 @@ final class CatalogStateMachine {
   }
 
   private CatalogCommand.Result restock(
-      CatalogCommand.Restock restock, List<CatalogRowChange> changes) {
+      CatalogCommand.Restock restock, LogPosition position, List<CatalogRowChange> changes) {
     Map<String, ProductRow> visible = new HashMap<>();
     for (ProductRow product : products.outOfStock(restock.limit())) {
       ProductRow full = product.restockTo(restock.wanted());
       products.put(full);
       visible.put(full.name(), full);
       changes.add(new CatalogRowChange.ProductChanged(full));
+      if (followed > 0) {
+        edits.addAutomatic(full, restock.timeMs(), position, changes);
+      }
     }
     return new CatalogCommand.Result(List.of(), visible);
   }
@@ -280,6 +321,7 @@ final class CatalogStateMachine {
     logTimeMs = time.nowMs();
     prunedBeforeMs = time.prunedBeforeMs();
     ordersBelow = time.ordersBelow();
+    followed = requireNonNullElse(time.followed(), 0L);
     leasesEnded = false;
     applied = position;
   }

@@ -24,7 +24,8 @@ public final class CatalogTables {
               "V2__group.sql",
               "V3__order_of_hold.sql",
               "V4__orders_accounted.sql",
-              "V5__product_changes.sql"));
+              "V5__product_changes.sql",
+              "V6__checkouts.sql"));
 
   private static final RecordTable<ProductRow> PRODUCTS =
       new RecordTable<>("products", ProductRow.class);
@@ -101,12 +102,13 @@ public final class CatalogTables {
   private static void writeTime(Connection transaction, CatalogRowChange.Time time)
       throws SQLException {
     try (PreparedStatement merge =
-            transaction.prepareStatement("MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?)");
+            transaction.prepareStatement("MERGE INTO log_time KEY(id) VALUES (0, ?, ?, ?, ?)");
         PreparedStatement prune =
             transaction.prepareStatement("DELETE FROM ended_holds WHERE hold_id < ?")) {
       merge.setLong(1, time.nowMs());
       merge.setLong(2, time.prunedBeforeMs());
       merge.setLong(3, time.ordersBelow());
+      merge.setObject(4, time.followed());
       merge.executeUpdate();
       prune.setObject(1, Uuids.smallestAt(time.prunedBeforeMs()));
       prune.executeUpdate();

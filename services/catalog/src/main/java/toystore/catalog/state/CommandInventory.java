@@ -13,6 +13,7 @@ final class CommandInventory implements HoldRules.Inventory {
   private final Map<UUID, HoldRow> openHolds;
   private final EndedHolds endedHolds;
   private final long prunedBeforeMs;
+  private final boolean upgraded;
   private final LogPosition position;
   private final List<CatalogRowChange> changes;
   private final Map<String, ProductRow> visible = new HashMap<>();
@@ -28,12 +29,14 @@ final class CommandInventory implements HoldRules.Inventory {
       Map<UUID, HoldRow> openHolds,
       EndedHolds endedHolds,
       long prunedBeforeMs,
+      boolean upgraded,
       LogPosition position,
       List<CatalogRowChange> changes) {
     this.products = products;
     this.openHolds = openHolds;
     this.endedHolds = endedHolds;
     this.prunedBeforeMs = prunedBeforeMs;
+    this.upgraded = upgraded;
     this.position = position;
     this.changes = changes;
   }
@@ -101,5 +104,10 @@ final class CommandInventory implements HoldRules.Inventory {
     EndedHold hold = new EndedHold(holdId, settled, position.index());
     endedHolds.add(hold);
     changes.add(new CatalogRowChange.Ended(hold));
+  }
+
+  @Override
+  public boolean upgraded() {
+    return upgraded;
   }
 }

@@ -2,6 +2,7 @@ package toystore.catalog.state;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
@@ -27,6 +28,11 @@ final class HoldRules {
 
     /** The prune horizon: ended holds that were requested before this time have been deleted. */
     long prunedBeforeMs();
+
+    /** Whether every replica knows checkouts. */
+    default boolean upgraded() {
+      return false;
+    }
 
     /**
      * Replaces a product.
@@ -55,12 +61,21 @@ final class HoldRules {
     if (product == null || product.retired()) {
       return new Hold.NoSuchProduct();
     }
+    if (product.unitsPerCustomer() > 0) {
+      return new Hold.NeedsCustomer();
+    }
     if (product.onHand() < wanted.quantity()) {
       return new Hold.InsufficientStock(product.onHand());
     }
+    HoldRow made = open(inventory, product, wanted, timeMs);
+    return new Hold.Granted(made.unitPriceCents(), made.version());
+  }
+
+  /** Makes a new hold, for which the product has enough stock. */
+  static HoldRow open(Inventory inventory, ProductRow product, Hold wanted, long timeMs) {
     ProductRow held = product.hold(wanted.quantity());
     inventory.put(held, true);
-    inventory.open(
+    HoldRow hold =
         new HoldRow(
             wanted.holdId(),
             held.name(),
@@ -68,8 +83,9 @@ final class HoldRules {
             held.priceCents(),
             held.version(),
             timeMs,
-            wanted.orderId()));
-    return new Hold.Granted(held.priceCents(), held.version());
+            wanted.orderId());
+    inventory.open(hold);
+    return hold;
   }
 
   /**
@@ -89,8 +105,8 @@ final class HoldRules {
   /**
    * Ensures that the pieces of an order count as sold. If the files of the catalog were replaced by
    * an older copy, they might not contain the hold of the order. Then the pieces are taken from the
-   * stock on hand, and missing pieces are counted as newly stocked. A repeated call for the same
-   * hold has no effect.
+   * stock on hand, and missing pieces are a shortfall. A repeated call for the same hold has no
+   * effect.
    *
    * @return whether the catalog had never made the hold
    */
@@ -98,14 +114,25 @@ final class HoldRules {
     if (settle(inventory, sale.holdId())) {
       return false;
     }
-    ProductRow product = inventory.product(sale.name());
-    ProductRow before =
-        product != null
-            ? product
-            : ProductRow.unknown(sale.name(), inventory.nextPosition(), sale.unitPriceCents());
-    inventory.put(before.sellWithoutHold(sale.quantity(), sale.productVersion()), true);
+    ProductRow before = productOrNew(inventory, sale.name(), sale.unitPriceCents());
+    inventory.put(
+        before
+            .holdLate(sale.quantity(), sale.productVersion(), inventory.upgraded())
+            .settle(sale.quantity()),
+        true);
     inventory.end(sale.holdId(), true);
     return true;
+  }
+
+  /**
+   * A catalog with older files may lack a product that was sold. It must not invent stock of it.
+   */
+  static ProductRow productOrNew(Inventory inventory, String name, long priceCents) {
+    ProductRow product = inventory.product(name);
+    return product != null
+        ? product
+        : ProductRow.unknown(name, inventory.nextPosition(), priceCents)
+            .withRules(inventory.upgraded() ? RestockPolicy.NEVER : null, null);
   }
 
   /** Whether the hold has ended, as far as the catalog remembers. */

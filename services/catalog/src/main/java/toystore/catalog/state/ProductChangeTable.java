@@ -4,14 +4,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import toystore.db.storage.Database;
 import toystore.node.replica.RecordTable;
+import toystore.protocol.message.ProductChanges;
 
 /** The SQL of the record of all changes of products. */
 final class ProductChangeTable {
   private static final RecordTable<ProductChangeRow> TABLE =
       new RecordTable<>("product_changes", ProductChangeRow.class)
-          .withColumns(Map.of("user", "user_name"));
+          .withColumns(Map.of("user", "user_name", "limit", "customer_limit"));
 
   private ProductChangeTable() {}
 
@@ -45,8 +47,26 @@ final class ProductChangeTable {
     return Database.queryNumber(
         connection,
         "SELECT COALESCE(MIN(earliest), 0) FROM (SELECT MIN(number) AS earliest"
-            + " FROM product_changes GROUP BY change_id ORDER BY earliest DESC LIMIT "
+            + " FROM product_changes WHERE change_id <> '"
+            + ProductChanges.AUTOMATIC
+            + "' GROUP BY change_id ORDER BY earliest DESC LIMIT "
             + requests
             + ")");
+  }
+
+  /** The changes of one request, in their order. */
+  static List<ProductChangeRow> ofRequest(Connection connection, UUID id) throws SQLException {
+    return TABLE.select(connection, "WHERE change_id = ? ORDER BY change_id, number", id);
+  }
+
+  /** The first changes after a number that people have requested. */
+  static List<ProductChangeRow> requestedAfter(Connection connection, long after, int limit)
+      throws SQLException {
+    return TABLE.select(
+        connection,
+        "WHERE number > ? AND change_id <> ? ORDER BY number LIMIT ?",
+        after,
+        ProductChanges.AUTOMATIC,
+        limit);
   }
 }

@@ -1,12 +1,16 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ProductCsv;
@@ -15,11 +19,13 @@ import toystore.db.storage.Database;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.ProductChanges;
 
 /** Applies the changes of products that people request, and records who requested them. */
 final class ProductEdits {
-  /** How many requests are remembered, so that a repeated request has no further effect. */
+  /** How many requests are remembered in memory. Older ones are looked up in H2. */
   private static final int REMEMBERED = 10_000;
 
   private static final int ROWS_PER_READ = 1_000;
@@ -27,9 +33,11 @@ final class ProductEdits {
   /** Maps the id of each remembered request to a checksum of its changes, oldest request first. */
   private final Map<UUID, Integer> requests = new LinkedHashMap<>();
 
+  private final Database database;
   private long nextNumber;
 
   ProductEdits(Database database) {
+    this.database = database;
     nextNumber =
         database.readForLog(
             connection -> ProductChangeTable.firstOfLatestRequests(connection, REMEMBERED));
@@ -45,8 +53,10 @@ final class ProductEdits {
   }
 
   private void remember(ProductChangeRow row) {
-    int before = requests.getOrDefault(row.changeId(), 0);
-    requests.put(row.changeId(), checksum(before, row.recorded().change()));
+    if (!row.changeId().equals(ProductChanges.AUTOMATIC)) {
+      int before = requests.getOrDefault(row.changeId(), 0);
+      requests.put(row.changeId(), checksum(before, row.recorded().change()));
+    }
     nextNumber = row.recorded().number() + 1;
   }
 
@@ -54,7 +64,8 @@ final class ProductEdits {
   private static int checksum(int before, ProductChanges.Change change) {
     return 31 * before
         + Objects.hash(
-            change.action().code(), change.name(), change.priceCents(), change.quantity());
+            change.action().code(), change.name(), change.priceCents(), change.quantity())
+        + (Arrays.hashCode(RecordCodec.addedBytes(change)) - 1) * 1_000_003;
   }
 
   /** The number of the last recorded change, or -1 if there is none. */
@@ -62,13 +73,24 @@ final class ProductEdits {
     return nextNumber - 1;
   }
 
-  /** Makes all changes of a request, or none if one of them is impossible. */
+  /**
+   * Makes all changes of a request, or none if one of them is impossible.
+   *
+   * @param upgraded false while older replicas may run, which know only the requests in memory
+   */
   CatalogCommand.Result apply(
       ProductTable products,
       CatalogCommand.Edit edit,
       LogPosition position,
+      boolean upgraded,
       List<CatalogRowChange> changes) {
     Integer earlier = requests.get(edit.id());
+    if (earlier == null && upgraded && requests.size() >= REMEMBERED) {
+      for (ProductChangeRow row :
+          database.readForLog(c -> ProductChangeTable.ofRequest(c, edit.id()))) {
+        earlier = checksum(requireNonNullElse(earlier, 0), row.recorded().change());
+      }
+    }
     if (earlier != null) {
       return repeated(products, edit, earlier);
     }
@@ -89,12 +111,21 @@ final class ProductEdits {
       if (problem != null) {
         return CatalogCommand.Result.refused(problem);
       }
+      CatalogCommand.Result refused = before == null ? null : conflict(before, change);
+      if (refused != null) {
+        return refused;
+      }
       ProductRow after =
           before == null
               ? ProductRow.first(
-                  new CatalogCommand.Line(change.name(), change.priceCents(), change.quantity()),
+                  new CatalogCommand.Line(
+                      change.name(),
+                      change.priceCents(),
+                      change.quantity(),
+                      change.restock(),
+                      change.limit()),
                   products.size() + added.size())
-              : edited(before, change);
+              : edited(before, change).withRules(change.restock(), change.limit());
       if (before == null) {
         added.put(ProductName.ignoringCase(after.name()), after.name());
       }
@@ -152,6 +183,53 @@ final class ProductEdits {
     }
   }
 
+  /** Records that the catalog has refilled a product that was sold out. */
+  void addAutomatic(
+      ProductRow full, long timeMs, LogPosition position, List<CatalogRowChange> changes) {
+    var change =
+        new ProductChanges.Change(ProductChanges.Action.RESTOCK, full.name(), 0, full.onHand());
+    var recorded =
+        new ProductChanges.Recorded(nextNumber, timeMs, "(automatic)", change, full.version());
+    add(
+        List.of(new ProductChangeRow(position.index(), ProductChanges.AUTOMATIC, recorded)),
+        changes);
+  }
+
+  /** The refusal of a correction that does not fit the present stock, or null. */
+  private static CatalogCommand.@Nullable Result conflict(
+      ProductRow product, ProductChanges.Change change) {
+    Long version = change.ifVersion();
+    if (version != null && version != product.version()) {
+      return conflict(
+          Refusal.Reason.VERSION_CHANGED,
+          change,
+          "has the version "
+              + product.version()
+              + ", not "
+              + version
+              + "; read it and count again");
+    }
+    return change.quantity() < -product.onHand()
+        ? conflict(
+            Refusal.Reason.BELOW_ZERO,
+            change,
+            "has only "
+                + product.onHand()
+                + " units on hand; a correction takes no reserved or sold units")
+        : null;
+  }
+
+  private static CatalogCommand.Result conflict(
+      Refusal.Reason reason, ProductChanges.Change change, String fact) {
+    return new CatalogCommand.Result(
+        List.of(),
+        Set.of(),
+        Map.of(),
+        problem(409, "'" + change.name() + "' " + fact, change),
+        reason,
+        List.of());
+  }
+
   /** Why a change is impossible, or null. */
   private static @Nullable ApiProblem problem(
       @Nullable ProductRow product, ProductChanges.Change change) {
@@ -189,7 +267,9 @@ final class ProductEdits {
     return switch (change.action()) {
       case ADD -> product.sellAgain(change.priceCents(), change.quantity());
       case PRICE -> product.withPrice(change.priceCents());
-      case RESTOCK -> product.restock(change.quantity());
+      case SET -> product.nextVersion();
+      case COUNT -> product.restockTo(change.quantity());
+      case RESTOCK, ADJUST -> product.restock(change.quantity());
       case RETIRE -> product.retire();
     };
   }

@@ -1,18 +1,26 @@
 package toystore.catalog.state;
 
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.codec.Added;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.StockMove;
 
 /**
- * A product and its stock. The constructor enforces {@code stocked = onHand + held + sold} and that
- * no quantity is negative.
+ * A product and its stock. The constructor enforces {@code stocked = onHand + held + reserved +
+ * sold} and that no quantity is negative. The added fields are null while they have their defaults,
+ * so that replicas of different versions have equal rows during an upgrade.
  *
  * @param position the place of the product in listings. A retired product is in no listing, and has
  *     the position {@code -1 - place}, so that it can return to its place
- * @param stocked the total number of units that were ever stocked
+ * @param stocked the total number of units that were ever stocked, with all corrections
  * @param version increases by one with each change that clients can see
+ * @param shortfall the stocked units that a catalog with older files had to assume, because buyers
+ *     have them. Units that come back pay this debt before any is on hand again
  */
 public record ProductRow(
     String name,
@@ -22,10 +30,17 @@ public record ProductRow(
     long onHand,
     long held,
     long sold,
-    long version) {
-
+    long version,
+    @Added @Nullable Long reserved,
+    @Added @Nullable Long shortfall,
+    @Added @Nullable RestockPolicy restock,
+    @Added @Nullable Long customerLimit) {
   public ProductRow {
-    if (onHand < 0 || held < 0 || sold < 0 || stocked != onHand + held + sold) {
+    if (onHand < 0
+        || held < 0
+        || sold < 0
+        || units(reserved) < 0
+        || stocked != onHand + held + units(reserved) + sold) {
       throw new IllegalStateException(
           "the stock of '"
               + name
@@ -37,24 +52,78 @@ public record ProductRow(
               + held
               + " held, "
               + sold
-              + " sold");
+              + " sold, "
+              + units(reserved)
+              + " reserved");
     }
+    reserved = units(reserved) == 0 ? null : reserved;
+    shortfall = units(shortfall) == 0 ? null : shortfall;
+    restock = restock == RestockPolicy.AUTO ? null : restock;
+    customerLimit = units(customerLimit) == 0 ? null : customerLimit;
+  }
+
+  /** A product that refills itself, and has neither a limit nor reservations. */
+  public ProductRow(
+      String name,
+      int position,
+      long priceCents,
+      long stocked,
+      long onHand,
+      long held,
+      long sold,
+      long version) {
+    this(name, position, priceCents, stocked, onHand, held, sold, version, null, null, null, null);
+  }
+
+  private static long units(@Nullable Long number) {
+    return number == null ? 0 : number;
+  }
+
+  public long reservedUnits() {
+    return units(reserved);
+  }
+
+  /** The limit for one customer, or 0 if there is none. */
+  long unitsPerCustomer() {
+    return units(customerLimit);
+  }
+
+  /** Whether the catalog restocks this product when it is sold out. */
+  boolean refills() {
+    return restock == null && !retired();
   }
 
   ProductRow hold(int quantity) {
-    return with(stocked, onHand - quantity, held + quantity, sold, version + 1);
+    return plus(-quantity, quantity, 0, 0).changed(version + 1, shortfall);
   }
 
   ProductRow settle(int quantity) {
-    return with(stocked, onHand, held - quantity, sold + quantity, version);
+    return plus(0, -quantity, 0, quantity);
   }
 
   ProductRow release(int quantity) {
-    return with(stocked, onHand + quantity, held - quantity, sold, version + 1);
+    return plus(0, -quantity, 0, 0).takeBack(quantity);
+  }
+
+  /**
+   * Moves units as a record of the journal says. Fewer can be there than the record moves only if
+   * the order replicas got older files. That must not stop the catalog; a verification shows it.
+   */
+  ProductRow move(StockMove.Way way, int quantity) {
+    long moved =
+        Math.min(quantity, way.reserved() < 0 ? reservedUnits() : way.sold() < 0 ? sold : held);
+    ProductRow after =
+        plus(0, way.taken() > 0 ? -moved : 0, way.reserved() * moved, way.sold() * moved);
+    return way.taken() < 0 ? after.takeBack(moved) : after;
+  }
+
+  private ProductRow takeBack(long quantity) {
+    long paid = Math.min(units(shortfall), quantity);
+    return plus(quantity - paid, 0, 0, 0).changed(version + 1, units(shortfall) - paid);
   }
 
   ProductRow restockTo(long wanted) {
-    return with(stocked + wanted - onHand, wanted, held, sold, version + 1);
+    return restock(wanted - onHand);
   }
 
   /** Whether the product is no longer sold. */
@@ -67,37 +136,54 @@ public record ProductRow(
     return retired() ? -1 - position : position;
   }
 
+  /** Adds or removes units on hand. Somebody has decided on the stock, so a shortfall ends. */
   ProductRow restock(long quantity) {
-    return with(stocked + quantity, onHand + quantity, held, sold, version + 1);
+    return plus(quantity, 0, 0, 0).changed(version + 1, null);
   }
 
   ProductRow withPrice(long newPriceCents) {
-    return at(position, newPriceCents);
+    return at(name, position, newPriceCents, version + 1);
   }
 
   ProductRow retire() {
-    return at(-1 - place(), priceCents);
+    return at(name, -1 - place(), priceCents, version + 1);
   }
 
   /** Ends the retirement. */
   ProductRow sellAgain(long newPriceCents, long quantity) {
-    ProductRow returned = at(place(), newPriceCents);
-    return returned.with(stocked + quantity, onHand + quantity, held, sold, returned.version);
-  }
-
-  private ProductRow at(int newPosition, long newPriceCents) {
-    return new ProductRow(
-        name, newPosition, newPriceCents, stocked, onHand, held, sold, version + 1);
+    return at(name, place(), newPriceCents, version).restock(quantity);
   }
 
   ProductRow withName(String newName) {
-    return new ProductRow(newName, position, priceCents, stocked, onHand, held, sold, version);
+    return at(newName, position, priceCents, version);
+  }
+
+  ProductRow nextVersion() {
+    return changed(version + 1, shortfall);
+  }
+
+  /** Sets the rules that are not null. */
+  ProductRow withRules(@Nullable RestockPolicy policy, @Nullable Long limit) {
+    return new ProductRow(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        reserved,
+        shortfall,
+        policy == null ? restock : policy,
+        limit == null ? customerLimit : limit);
   }
 
   /** A newly imported product, of which nothing was sold yet. */
   static ProductRow first(CatalogCommand.Line line, int position) {
     return new ProductRow(
-        line.name(), position, line.priceCents(), line.quantity(), line.quantity(), 0, 0, 1);
+            line.name(), position, line.priceCents(), line.quantity(), line.quantity(), 0, 0, 1)
+        .withRules(line.restock(), line.limit());
   }
 
   /**
@@ -109,31 +195,67 @@ public record ProductRow(
   }
 
   /**
-   * Sells pieces that were not held. If too few pieces are on hand, the missing pieces are added to
-   * the stocked pieces.
+   * Holds pieces that a buyer already has. If too few pieces are on hand, the missing pieces are
+   * added to the stocked pieces.
    *
    * @param soldVersion the product version in the order; clients may have seen it, so the returned
    *     row has a greater version
+   * @param asShortfall whether the missing pieces are recorded, which older replicas do not do
    */
-  ProductRow sellWithoutHold(int quantity, long soldVersion) {
+  ProductRow holdLate(int quantity, long soldVersion, boolean asShortfall) {
     long taken = Math.min(onHand, quantity);
-    return with(
-        stocked + quantity - taken,
-        onHand - taken,
-        held,
-        sold + quantity,
-        Math.max(version, soldVersion) + 1);
+    return plus(-taken, quantity, 0, 0)
+        .changed(
+            Math.max(version, soldVersion) + 1,
+            units(shortfall) + (asShortfall ? quantity - taken : 0));
   }
 
-  private ProductRow with(
-      long newStocked, long newOnHand, long newHeld, long newSold, long newVersion) {
+  private ProductRow plus(long toHand, long toHeld, long toReserved, long toSold) {
     return new ProductRow(
-        name, position, priceCents, newStocked, newOnHand, newHeld, newSold, newVersion);
+        name,
+        position,
+        priceCents,
+        stocked + toHand + toHeld + toReserved + toSold,
+        onHand + toHand,
+        held + toHeld,
+        sold + toSold,
+        version,
+        reservedUnits() + toReserved,
+        shortfall,
+        restock,
+        customerLimit);
   }
 
-  public Product.Versioned product() {
-    return new Product.Versioned(
-        new Product(name, new Price(priceCents), onHand), version, retired());
+  private ProductRow at(String newName, int newPosition, long newPriceCents, long newVersion) {
+    return new ProductRow(
+        newName,
+        newPosition,
+        newPriceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        newVersion,
+        reserved,
+        shortfall,
+        restock,
+        customerLimit);
+  }
+
+  private ProductRow changed(long newVersion, @Nullable Long newShortfall) {
+    return new ProductRow(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        newVersion,
+        reserved,
+        newShortfall,
+        restock,
+        customerLimit);
   }
 
   /** The state after a change that a person requested. */
@@ -141,7 +263,41 @@ public record ProductRow(
     return new ProductChanges.State(name, new Price(priceCents), onHand, version, retired());
   }
 
+  public Product.Versioned product() {
+    return new Product.Versioned(
+        new Product(name, new Price(priceCents), onHand), version, retired());
+  }
+
+  /**
+   * The full view of a published state of this product.
+   *
+   * @param storeRefills whether the store restocks at all
+   */
+  public FullProduct full(Product.Versioned published, boolean storeRefills) {
+    return new FullProduct(
+        name,
+        published.product().price(),
+        published.product().quantity(),
+        reservedUnits(),
+        sold,
+        storeRefills && refills() ? RestockPolicy.AUTO : RestockPolicy.NEVER,
+        unitsPerCustomer(),
+        published.version());
+  }
+
   Stock stock() {
-    return new Stock(name, priceCents, stocked, onHand, held, sold, version, retired());
+    return new Stock(
+        name,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        retired(),
+        reserved,
+        shortfall,
+        restock,
+        customerLimit);
   }
 }

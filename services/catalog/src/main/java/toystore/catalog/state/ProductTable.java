@@ -35,7 +35,7 @@ final class ProductTable {
     }
     byPosition.put(product.place(), product);
     anyChanged |= product.version() > 1;
-    if (product.onHand() == 0 && !product.retired()) {
+    if (product.onHand() == 0 && product.refills()) {
       outOfStock.add(product.place());
     } else if (!outOfStock.isEmpty()) {
       outOfStock.remove(product.place());

@@ -33,6 +33,7 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.MessageCodec;
@@ -1110,7 +1111,11 @@ class CatalogStateTest {
                     new Stock("Owl", 299, 7, 6, 0, 1, 3, true),
                     new Stock("Fox", 99, 5, 5, 0, 0, 1)),
                 20),
-            BackupFiles.writeChanges(directory, List.of(change))));
+            BackupFiles.writeChanges(
+                directory,
+                List.of(
+                    new ProductChangeLine(
+                        0, NOW, "ada", "retire", "Owl", 0, 0, 3, null, null, null, null, null)))));
     try (Open restored = new Open(directory.resolve("restored"), new CatalogBackup(directory))) {
       assertThat(restored.state.install("the backup")).isEqualTo(new LogPosition(1, 20));
 

@@ -69,7 +69,8 @@ class ReleasedCatalogBytesTest {
                 3,
                 4,
                 new CatalogRowChange.Replaced(products, holds),
-                List.of(new EndedHold(B, true, 5)))));
+                List.of(new EndedHold(B, true, 5)),
+                null)));
     all.add(
         Json.toJson(
             new StockFences.Fence(1, new CatalogRowChange.Time(NOW, 2, 3), products, holds)

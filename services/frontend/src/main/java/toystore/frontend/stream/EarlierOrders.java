@@ -34,19 +34,25 @@ final class EarlierOrders {
   private static final long UNTIL_NOW = Long.MAX_VALUE / 2;
 
   private final StreamSources sources;
+  private final OrderView view;
   private final EventMemory memory;
   private final FreeMemory freeMemory;
   private final Semaphore reads = new Semaphore(MAX_READS, true);
 
-  EarlierOrders(StreamSources sources, EventMemory memory, FreeMemory freeMemory) {
+  EarlierOrders(StreamSources sources, OrderView view, EventMemory memory, FreeMemory freeMemory) {
+    this.view = view;
     this.sources = sources;
     this.memory = memory;
     this.freeMemory = freeMemory;
   }
 
+  private byte[] fetch(String query) throws Exception {
+    return sources.read(view.path(query));
+  }
+
   /** See {@link OrderFeed.OrderSource#read}. */
   OrderEvents read(long after, int limit) throws Exception {
-    return OrderEvents.of(sources.orders("?after=" + after + "&limit=" + limit), after);
+    return OrderEvents.of(fetch("?after=" + after + "&limit=" + limit), after);
   }
 
   /**
@@ -59,10 +65,10 @@ final class EarlierOrders {
    */
   long check(long position) throws Exception {
     if (position == -1) {
-      JsonNode first = Json.mapper().readTree(sources.orders("?limit=1")).path("data");
+      JsonNode first = Json.mapper().readTree(fetch("?limit=1")).path("data");
       return first.isEmpty() ? -1 : first.get(0).path("number").asLong() - 1;
     }
-    JsonNode newest = Json.mapper().readTree(sources.orders("?newest=1")).path("data");
+    JsonNode newest = Json.mapper().readTree(fetch("?newest=1")).path("data");
     long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
     if (position > last) {
       throw ApiException.badRequest(

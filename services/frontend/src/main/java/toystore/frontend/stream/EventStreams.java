@@ -82,8 +82,9 @@ public final class EventStreams implements AutoCloseable {
   private final Map<Topic, StateFeed> feeds = new EnumMap<>(Topic.class);
   private final StreamSources sources;
   private final EventMemory memory;
-  private final EarlierOrders orders;
-  private final OrderFeed newOrders;
+  private final Map<OrderView, EarlierOrders> earlierOrders = new EnumMap<>(OrderView.class);
+  private final Map<OrderView, OrderFeed> orderFeeds = new EnumMap<>(OrderView.class);
+  private final FeedStream feedStream;
   private final Limits limits;
   private final Semaphore free;
   private final Set<OpenStream> open = ConcurrentHashMap.newKeySet();
@@ -110,14 +111,19 @@ public final class EventStreams implements AutoCloseable {
     this.sources = sources;
     this.limits = limits;
     this.memory = new EventMemory(limits.memory());
-    this.orders = new EarlierOrders(sources, memory, this::awaitFreeMemory);
-    this.newOrders =
-        new OrderFeed(
-            memory,
-            (after, limit) -> {
-              awaitFreeMemory();
-              return orders.read(after, limit);
-            });
+    this.feedStream = new FeedStream(sources, memory, this::awaitFreeMemory);
+    for (OrderView view : OrderView.values()) {
+      EarlierOrders orders = new EarlierOrders(sources, view, memory, this::awaitFreeMemory);
+      earlierOrders.put(view, orders);
+      orderFeeds.put(
+          view,
+          new OrderFeed(
+              memory,
+              (after, limit) -> {
+                awaitFreeMemory();
+                return orders.read(after, limit);
+              }));
+    }
     this.free = new Semaphore(limits.streams());
     addFeed(Topic.PRODUCTS, PAGE_INTERVAL, null, new ProductSource(sources::products));
     addFeed(
@@ -129,7 +135,7 @@ public final class EventStreams implements AutoCloseable {
         Topic.ORDERS,
         PAGE_INTERVAL,
         null,
-        new NewestOrdersSource(count -> sources.orders("?newest=" + count)));
+        new NewestOrdersSource(count -> sources.read(OrderView.PLAIN.path("?newest=" + count))));
   }
 
   private void addFeed(
@@ -200,6 +206,9 @@ public final class EventStreams implements AutoCloseable {
   /** Streams every order after the position that the client names. */
   public void allOrders(ServerRequest request, ServerResponse response) throws Exception {
     StreamRequest.requireEventsAccepted(request);
+    OrderView view = OrderView.of(request);
+    EarlierOrders orders = Objects.requireNonNull(earlierOrders.get(view));
+    OrderFeed newOrders = Objects.requireNonNull(orderFeeds.get(view));
     long after = orders.check(StreamRequest.position(request));
     open(
         request,
@@ -215,6 +224,13 @@ public final class EventStreams implements AutoCloseable {
             newOrders.leave(stream.queue());
           }
         });
+  }
+
+  /** Streams the feed from the place that the client names. */
+  public void events(ServerRequest request, ServerResponse response) throws Exception {
+    StreamRequest.requireEventsAccepted(request);
+    String after = feedStream.check(StreamRequest.placeInFeed(request));
+    open(request, response, stream -> feedStream.send(stream, after));
   }
 
   private void open(ServerRequest request, ServerResponse response, Sender sender) {
@@ -295,7 +311,7 @@ public final class EventStreams implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     guard.close();
-    newOrders.close();
+    orderFeeds.values().forEach(OrderFeed::close);
     feeds.values().forEach(StateFeed::close);
   }
 }

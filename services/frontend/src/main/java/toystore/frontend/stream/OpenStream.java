@@ -50,6 +50,10 @@ final class OpenStream {
     this.permitted = permitted;
   }
 
+  boolean isPermitted() {
+    return permitted.getAsBoolean();
+  }
+
   EventQueue queue() {
     return queue;
   }

@@ -8,8 +8,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.InputLimits;
 
 /** Reads and checks the header fields and parameters of requests for streams. */
 final class StreamRequest {
@@ -45,15 +47,29 @@ final class StreamRequest {
    * of a lost stream and adds the header field.
    */
   static long position(ServerRequest request) {
-    if (request.headers().contains(LAST_EVENT_ID)) {
-      List<String> ids = request.headers().all(LAST_EVENT_ID, List::of);
-      if (ids.size() != 1) {
-        throw ApiException.badRequest("Last-Event-ID is given more than once");
-      }
-      String id = ids.getFirst().strip();
+    String id = lastEventId(request);
+    if (id != null) {
       return id.equals("-1") ? -1 : RequestParameters.number("Last-Event-ID", id);
     }
     return request.query().contains("after") ? RequestParameters.after(request) : NEW_ORDERS;
+  }
+
+  private static @Nullable String lastEventId(ServerRequest request) {
+    List<String> ids = request.headers().all(LAST_EVENT_ID, List::of);
+    if (ids.size() > 1) {
+      throw ApiException.badRequest("Last-Event-ID is given more than once");
+    }
+    return ids.isEmpty() ? null : ids.getFirst().strip();
+  }
+
+  /** Like {@link #position} for the feed. Null stands for its beginning. */
+  static @Nullable String placeInFeed(ServerRequest request) {
+    RequestParameters.allowOnly(request, "after");
+    String id = lastEventId(request);
+    String place = id != null ? id : RequestParameters.text(request, "after");
+    return place == null
+        ? null
+        : InputLimits.checkText("the id of an event", place, InputLimits.MAX_LABEL);
   }
 
   /** The topics in the parameter {@code topics}, or all topics if it is absent. */

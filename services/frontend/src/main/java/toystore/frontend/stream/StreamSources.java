@@ -12,11 +12,11 @@ import toystore.protocol.api.Product;
  */
 public interface StreamSources {
   /**
-   * Returns the response of an order replica to {@code GET /orders}.
+   * Returns the response of an order replica to a GET request.
    *
-   * @param query the parameters with the question mark, for example {@code ?after=16&limit=100}
+   * @param path for example {@code /orders?after=16&limit=100}
    */
-  byte[] orders(String query) throws Exception;
+  byte[] read(String path) throws Exception;
 
   /**
    * Reads the published states of a page of products.

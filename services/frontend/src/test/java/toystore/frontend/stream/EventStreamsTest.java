@@ -155,7 +155,7 @@ class EventStreamsTest {
             memory.events("id: 15\nevent: order\ndata: {}\n\n".getBytes(StandardCharsets.UTF_8)));
     stream.queue().end(EventQueue.End.STOPPING);
 
-    new EarlierOrders(store, memory, () -> {}).sendUntil(stream, 9, 14);
+    new EarlierOrders(store, OrderView.PLAIN, memory, () -> {}).sendUntil(stream, 9, 14);
     stream.sendQueue(OpenStream.Silence.OF_PROGRAM);
 
     assertThat(sent.toString(StandardCharsets.UTF_8))

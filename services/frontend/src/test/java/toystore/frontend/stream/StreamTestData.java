@@ -15,6 +15,7 @@ import toystore.client.cluster.ProbeResult;
 import toystore.config.StoreConfig;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.message.NodeStatus;
@@ -96,7 +97,8 @@ final class StreamTestData implements StreamSources {
   }
 
   @Override
-  public synchronized byte[] orders(String query) {
+  public synchronized byte[] read(String path) {
+    String query = path.substring(ApiPaths.ORDERS.length());
     read();
     long from;
     long to;

@@ -13,6 +13,8 @@ public enum Access {
   READ,
   /** Buying through a front end. */
   BUY,
+  /** Cancelling orders, and reading who has bought what. */
+  SELL,
   /** Operating the store, and reading what a single node has stored. */
   OPERATE,
   /** Taking part in the protocols between nodes. */
@@ -32,6 +34,7 @@ public enum Access {
     return switch (role) {
       case READ -> EnumSet.of(READ);
       case BUY -> EnumSet.of(READ, BUY);
+      case SELL -> EnumSet.of(READ, BUY, SELL);
       case OPERATE -> EnumSet.range(MONITOR, OPERATE);
     };
   }

@@ -57,7 +57,17 @@ public final class AccessControl {
    */
   public Handler require(Access access, Handler handler) {
     Handler permitted = requirePermission(access, handler);
-    return access == Access.OPERATE ? OriginCheck.before(permitted) : permitted;
+    return access == Access.OPERATE || access == Access.SELL
+        ? OriginCheck.before(permitted)
+        : permitted;
+  }
+
+  /**
+   * Whether the client whose request this thread answers has the permission {@link Access#SELL}.
+   */
+  public static boolean maySell(ServerRequest request) {
+    IdentifiedClient client = IdentifiedClient.current();
+    return client == null ? !request.isSecure() : client.access().contains(Access.SELL);
   }
 
   private Handler requirePermission(Access access, Handler handler) {
@@ -85,7 +95,7 @@ public final class AccessControl {
       ServerRequest request, Access access, TokenRegistry registry) {
     PeerIdentity peer = identity(request.remotePeer());
     if (peer != null && mayUse(peer.role(), access, request)) {
-      return new IdentifiedClient(peer.name(), () -> true);
+      return new IdentifiedClient(peer.name(), Access.of(peer.role()), () -> true);
     }
     String secret = secret(request.headers().value(HeaderNames.AUTHORIZATION).orElse(""));
     if (secret == null) {
@@ -105,7 +115,8 @@ public final class AccessControl {
       throw new ApiException(
           403, "the role " + token.role().word() + " does not permit this request");
     }
-    return new IdentifiedClient(token.name(), () -> token.equals(registry.find(secret)));
+    return new IdentifiedClient(
+        token.name(), Access.of(token.role()), () -> token.equals(registry.find(secret)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package toystore.node.access;
 
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -7,10 +8,11 @@ import org.jspecify.annotations.Nullable;
  * A client that has identified itself.
  *
  * @param name the name in its certificate, or the name of its access token
+ * @param access what its role allows
  * @param permitted whether the client may still do what it has requested; false after its access
  *     token was revoked
  */
-public record IdentifiedClient(String name, BooleanSupplier permitted) {
+public record IdentifiedClient(String name, Set<Access> access, BooleanSupplier permitted) {
   /** The client whose request a thread answers. */
   static final ScopedValue<IdentifiedClient> CURRENT = ScopedValue.newInstance();
 

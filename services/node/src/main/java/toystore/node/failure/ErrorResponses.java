@@ -1,10 +1,17 @@
 package toystore.node.failure;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HttpException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.codec.Json;
 
 /** Converts the exceptions of request handlers to responses. */
 public final class ErrorResponses {
@@ -24,6 +31,22 @@ public final class ErrorResponses {
       LOG.log(Level.DEBUG, "request " + request.get() + " failed with status 503", error);
     }
     return problem;
+  }
+
+  /** Adds the fields of an error's {@link Refusal}, if it has one, to a body of either format. */
+  public static byte[] withRefusal(byte[] body, @Nullable Throwable error) {
+    Refusal refusal = error instanceof ApiException refused ? refused.refusal() : null;
+    if (refusal == null) {
+      return body;
+    }
+    try {
+      JsonNode tree = Json.tree(body);
+      ((ObjectNode) (tree.has("error") ? tree.get("error") : tree))
+          .setAll((ObjectNode) Json.tree(Json.toJson(refusal)));
+      return Json.toJson(tree);
+    } catch (IOException e) {
+      throw new UncheckedIOException("this node has written the JSON", e);
+    }
   }
 
   private static ApiProblem convert(Throwable error, Supplier<String> request) {

@@ -7,6 +7,8 @@ import io.helidon.http.Method;
 import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import org.jspecify.annotations.Nullable;
+import toystore.node.failure.ErrorResponses;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
@@ -43,8 +45,16 @@ public final class ApiResponses {
 
   public static void sendProblem(
       ServerRequest request, ServerResponse response, ApiProblem problem) {
+    sendProblem(request, response, problem, null);
+  }
+
+  static void sendProblem(
+      ServerRequest request,
+      ServerResponse response,
+      ApiProblem problem,
+      @Nullable Throwable error) {
     byte[] body = ErrorFormat.encode(problem, request.headers(), response.headers());
-    sendBody(request, response, problem.code(), body);
+    sendBody(request, response, problem.code(), ErrorResponses.withRefusal(body, error));
   }
 
   public static void send(

@@ -212,7 +212,7 @@ public final class NodeRoutes {
     if (problem.code() == 415 && RequestBody.isEncoded(request)) {
       response.header(HeaderNames.ACCEPT_ENCODING, "identity");
     }
-    ApiResponses.sendProblem(request, response, problem);
+    ApiResponses.sendProblem(request, response, problem, error);
   }
 
   /** The encoded path contains no control characters, so it cannot begin a new line in the log. */

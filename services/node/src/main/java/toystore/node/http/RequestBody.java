@@ -82,7 +82,16 @@ public final class RequestBody {
    *     and with status 413 if the body is longer than {@code maxBytes}
    */
   public static byte[] readJson(ServerRequest request, int maxBytes) {
+    return requireJson(request, read(request, maxBytes));
+  }
+
+  /** Like {@link #readJson}, but an empty body needs no content type. */
+  public static byte[] readJsonOrNothing(ServerRequest request, int maxBytes) {
     byte[] bytes = read(request, maxBytes);
+    return bytes.length == 0 ? bytes : requireJson(request, bytes);
+  }
+
+  private static byte[] requireJson(ServerRequest request, byte[] bytes) {
     if (!declaresJson(request)) {
       throw new ApiException(415, "Content-Type must be application/json");
     }

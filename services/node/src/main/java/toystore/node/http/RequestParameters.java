@@ -1,10 +1,12 @@
 package toystore.node.http;
 
 import io.helidon.webserver.http.ServerRequest;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.Spelling;
 
 /** Reads parameters in the paths and queries of HTTP requests. */
 public final class RequestParameters {
@@ -91,5 +93,35 @@ public final class RequestParameters {
       throw ApiException.badRequest("limit must be from 1 to " + max);
     }
     return (int) limit;
+  }
+
+  /** The value of a query parameter, or null if the request does not have this parameter. */
+  public static @Nullable String text(ServerRequest request, String name) {
+    if (!request.query().contains(name)) {
+      return null;
+    }
+    List<String> values = request.query().all(name);
+    if (values.size() > 1) {
+      throw ApiException.badRequest(name + " is given more than once");
+    }
+    return values.isEmpty() ? "" : values.getFirst();
+  }
+
+  /** Whether the request has the parameter {@code view=full}. */
+  public static boolean wantsFullView(ServerRequest request) {
+    return "full".equals(text(request, "view"));
+  }
+
+  /** Refuses a request with any other query parameter. */
+  public static void allowOnly(ServerRequest request, String... names) {
+    List<String> known = List.of(names);
+    for (String name : request.query().names()) {
+      if (!known.contains(name)) {
+        String help =
+            known.isEmpty() ? "this request takes none" : "known are " + String.join(", ", known);
+        throw new ApiException(
+            new ApiProblem(400, "unknown parameter; " + help, name, Spelling.nearest(name, known)));
+      }
+    }
   }
 }

@@ -53,6 +53,23 @@ public final class LogClock {
     }
   }
 
+  /**
+   * Continues from the time that another leader has logged, even if this clock was ahead. A leader
+   * that has restarted lacks the time that passed since the last entry. If a member that kept
+   * running took over with its own clock, the time would jump, and reservations would expire early.
+   */
+  public void adopt(long logTimeMs) {
+    if (logTimeMs > 0) {
+      offsetMs.set(logTimeMs - monotonicMs());
+      observe(logTimeMs);
+    }
+  }
+
+  /** Whether so much time has passed since the last entry that the estimate may be cut short. */
+  public boolean isFarBehind() {
+    return isKnown() && estimateMs() - lastMs.get() > MAX_STEP.toMillis() / 2;
+  }
+
   /** Whether the time of the log is known. Otherwise the estimate is the wall clock. */
   public boolean isKnown() {
     return offsetMs.get() != UNKNOWN;

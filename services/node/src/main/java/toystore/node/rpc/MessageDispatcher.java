@@ -69,7 +69,8 @@ public final class MessageDispatcher {
     } catch (MisdirectedException e) {
       return refusal(ErrorResponses.problem(e, request::path), e.leader());
     } catch (Exception | Error e) {
-      return refusal(ErrorResponses.problem(e, request::path), null);
+      NodeReply reply = refusal(ErrorResponses.problem(e, request::path), null);
+      return new NodeReply(reply.status(), ErrorResponses.withRefusal(reply.body(), e), null);
     }
   }
 

@@ -9,9 +9,11 @@ import toystore.db.log.LogPosition;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.SaleRecord;
 
 /**
  * Reads orders from a backup for a replica that is being restored. The replica installs them like
@@ -20,6 +22,7 @@ import toystore.protocol.message.LoggedOrder;
 public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
   private final Path directory;
   private @Nullable OrderFileReader reader;
+  private @Nullable JournalFile journal;
 
   /** Creates a source that opens no file yet. */
   public OrderBackup(Path directory) {
@@ -35,6 +38,23 @@ public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Ke
   public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
     BackupFiles backup = BackupFiles.open(directory);
     BackupManifest.Orders expected = backup.manifest().orders();
+    BackupManifest.Journal stated = backup.manifest().journal();
+    if (reader == null && stated != null) {
+      journal = journal == null ? new JournalFile(directory, stated) : journal;
+      List<SaleRecord> records = journal.nextPage();
+      if (!records.isEmpty()) {
+        return new OrderPage(
+                LogPosition.NONE,
+                new OrderRowChange.Time(0, 0),
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                known)
+            .withJournal(known, records);
+      }
+      journal.close();
+    }
     OrderFileReader rows = reader == null ? backup.orders() : reader;
     reader = rows;
     long end = Math.min(expected.count(), known.orders() + MissedStateFetcher.PAGE_ROWS);

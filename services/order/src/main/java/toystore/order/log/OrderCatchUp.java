@@ -25,7 +25,8 @@ public final class OrderCatchUp implements MissedStateFetcher.Source<OrderPage.K
 
   @Override
   public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
-    String query = "?from=" + known.orders() + "&archived=" + known.archived();
+    String query =
+        "?from=" + known.orders() + "&archived=" + known.archived() + "&journal=" + known.records();
     return OrderPageCodec.decode(peers.get(member, PATH + query));
   }
 }

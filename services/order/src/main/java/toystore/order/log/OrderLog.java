@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.DamagedFileException;
@@ -15,14 +16,18 @@ import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
+import toystore.order.sale.Journal;
+import toystore.order.sale.SaleRules;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.SaleRecord;
 
 /**
  * The order log of one replica: consecutively numbered orders, and tombstones of holds to which no
  * order may refer. Entries are applied in memory and written to H2 later.
  */
-public final class OrderLog implements ReplicatedState {
+public final class OrderLog implements ReplicatedState, LeadershipListener {
   private final Database database;
   private final WriteBehind<OrderRowChange> writer;
   private final OrderVerification verification;
@@ -32,6 +37,15 @@ public final class OrderLog implements ReplicatedState {
   private final FetchedOrders fetched = new FetchedOrders();
   private final LogClock clock = new LogClock();
   private final ApplyTimes applyTimes = new ApplyTimes();
+  private final Journal journal;
+  private final boolean restoring;
+  private volatile Consumer<SaleRecord> onOwnRecord = _ -> {};
+
+  /** The last term in which this replica has led. */
+  private volatile long ownTerm;
+
+  /** The term of the last entry that carried a time. */
+  private long timedTerm;
 
   /**
    * Opens the order log in an H2 file, and checks the newest rows of the file.
@@ -46,8 +60,11 @@ public final class OrderLog implements ReplicatedState {
     this.database = database;
     this.verification = new OrderVerification(database);
     verification.verifyNewest();
-    this.writer = new WriteBehind<>(database, OrderTables::write, flushPolicy, this::persisted);
-    this.state = new OrderStateMachine(database, writer.persisted());
+    this.journal = new Journal(database);
+    this.restoring = otherReplicas instanceof OrderBackup;
+    this.writer =
+        new WriteBehind<>(database, OrderTables.sink(journal), flushPolicy, this::persisted);
+    this.state = new OrderStateMachine(database, journal, writer.persisted());
     clock.observe(state.logTimeMs());
     this.ordersAtStart = state.prefix().orders();
     this.fetcher = new MissedStateFetcher<>(otherReplicas);
@@ -91,6 +108,16 @@ public final class OrderLog implements ReplicatedState {
     long archived = archived();
     List<OrderRowChange> changes = new ArrayList<>();
     Object result = state.apply(position, OrderLogCommand.decode(command), changes);
+    if (position.term() == ownTerm) {
+      for (OrderRowChange change : changes) {
+        if (change instanceof OrderRowChange.Recorded recorded) {
+          onOwnRecord.accept(recorded.rows().record());
+        }
+      }
+    } else if (position.term() != timedTerm) {
+      clock.adopt(state.logTimeMs());
+    }
+    timedTerm = position.term();
     clock.observe(state.logTimeMs());
     if (state.prefix().orders() > orders) {
       applyTimes.applied(position.index());
@@ -114,8 +141,31 @@ public final class OrderLog implements ReplicatedState {
    */
   @Override
   public LogPosition install(String member) throws IOException {
-    OrderPage.Key known = new OrderPage.Key(archived(), state.prefix().orders());
-    return fetcher.installAll(member, known, page -> installPage(member, page));
+    OrderPage.Key known = new OrderPage.Key(archived(), state.prefix().orders(), journal().count());
+    LogPosition reached = fetcher.installAll(member, known, page -> installPage(member, page));
+    SaleRecord last = journal().last();
+    if (restoring && last != null) {
+      closeCheckouts(reached, last.stamp());
+    }
+    return reached;
+  }
+
+  /**
+   * The shop may have refunded any checkout since the backup, so none may be confirmed any more.
+   */
+  private synchronized void closeCheckouts(LogPosition position, SaleRecord.Stamp last) {
+    List<OrderRowChange> changes = new ArrayList<>();
+    SaleRules rules =
+        state.rules(new SaleRecord.Stamp(position.index(), last.timeMs(), last.wallMs()), changes);
+    rules.restored();
+    while (!changes.isEmpty()) {
+      var _ = writer.install(position, List.copyOf(changes)).join();
+      changes.clear();
+      ByteBudget budget = new ByteBudget();
+      journal().open(-1, 1_000).stream()
+          .takeWhile(open -> budget.admits(open.bytes()))
+          .forEach(open -> rules.abandon(open.number()));
+    }
   }
 
   /**
@@ -127,13 +177,13 @@ public final class OrderLog implements ReplicatedState {
     LogPosition written = writer.install(install.position(), install.changes()).join();
     fetched.add(member, state.prefix().orders(), install.prefix().orders());
     state.install(install);
-    clock.observe(state.logTimeMs());
+    clock.adopt(state.logTimeMs());
     return written;
   }
 
   /**
-   * The next page for a replica that missed orders. The replica first gets the archived orders that
-   * it lacks, and then the other orders.
+   * The next page for a replica that missed orders. The replica first gets the records of the
+   * journal that it lacks, then the archived orders, and then the other orders.
    */
   OrderPage missedAfter(OrderPage.Key known, int limit) {
     long number = known.orders() - 1;
@@ -142,13 +192,20 @@ public final class OrderLog implements ReplicatedState {
     long last;
     boolean complete;
     List<OrderRowChange.Tombstoned> tombstones;
+    Counts counts;
     synchronized (this) {
+      counts = counts();
       position = state.applied();
       time = state.time();
       long newest = state.prefix().orders() - 1;
       last = Math.max(number, Math.min(number + limit, newest));
       complete = last >= newest;
       tombstones = complete ? state.tombstones().all() : List.of();
+    }
+    List<SaleRecord> records = JournalCatchUp.page(journal(), known.records(), counts.records());
+    if (known.records() + records.size() < counts.records()) {
+      return new OrderPage(position, time, false, List.of(), List.of(), List.of(), known)
+          .withJournal(known, records);
     }
     // This read needs no lock, because these rows never change. The log can apply entries
     // meanwhile. Such an entry can drop rows, so the check for archived orders comes afterwards.
@@ -158,14 +215,19 @@ public final class OrderLog implements ReplicatedState {
             : lookup().after(number, (int) (last - number));
     if (archived() <= known.archived()) {
       OrderPage.Key next = new OrderPage.Key(known.archived(), last + 1);
-      return new OrderPage(position, time, complete, List.of(), rows, tombstones, next);
+      return new OrderPage(position, time, complete, List.of(), rows, tombstones, next)
+          .withJournal(known, records);
     }
     int maxRanges = Math.ceilDiv(limit, ArchivedOrders.MAX_DROPPED);
     List<ArchivedRange> ranges =
-        readArchive(connection -> ArchiveTables.ranges(connection, known.archived(), maxRanges));
+        readArchive(connection -> ArchiveTables.ranges(connection, known.archived(), maxRanges))
+            .stream()
+            .takeWhile(range -> range.end() <= counts.orders())
+            .toList();
     long end = ranges.isEmpty() ? known.archived() : ranges.getLast().end();
     OrderPage.Key next = new OrderPage.Key(end, Math.max(end, known.orders()));
-    return new OrderPage(position, time, false, ranges, List.of(), List.of(), next);
+    return new OrderPage(position, time, false, ranges, List.of(), List.of(), next)
+        .withJournal(known, records);
   }
 
   /** The number of orders that were archived and dropped. */
@@ -184,6 +246,45 @@ public final class OrderLog implements ReplicatedState {
       var _ = writer.drain().join();
     }
     return database.read(query);
+  }
+
+  LogPrefix archivedPrefix() {
+    return state.archived();
+  }
+
+  public Journal.View journal() {
+    return journal.forClients();
+  }
+
+  /** The numbers of orders and of records of the journal, between two entries. */
+  public record Counts(long orders, long records) {}
+
+  public synchronized Counts counts() {
+    return new Counts(head().orders(), journal().count());
+  }
+
+  /** Completes when H2 has committed all records of the journal up to this age in milliseconds. */
+  public CompletableFuture<?> journalWritten(long ageMs) {
+    // The lock waits for an entry that has added records, but has not queued them yet.
+    var _ = counts();
+    return journal.hasUnwrittenFrom(nowMs() - ageMs)
+        ? writer.commit()
+        : CompletableFuture.completedFuture(true);
+  }
+
+  /** The estimated time of the log, in milliseconds since 1970. */
+  public long nowMs() {
+    return clock.estimateMs();
+  }
+
+  /** Sets who learns of each record that this replica has made as the leader. */
+  public void onOwnRecord(Consumer<SaleRecord> observer) {
+    onOwnRecord = observer;
+  }
+
+  @Override
+  public void leadershipStarted(long term) {
+    ownTerm = term;
   }
 
   public OrderLookup lookup() {

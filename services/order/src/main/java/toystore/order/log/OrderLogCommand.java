@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import toystore.order.sale.SaleStep;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
@@ -149,6 +150,17 @@ public sealed interface OrderLogCommand extends CborRecord {
    */
   @CborTag(7)
   record Archive(long timeMs, long first, long end, String hash) implements OrderLogCommand {}
+
+  /**
+   * Decides requests about checkouts, and expires reservations. The first such command begins the
+   * journal. The result is a list with one {@link toystore.protocol.sale.SaleAnswer} for each step.
+   *
+   * @param wallMs the leader's wall clock, which the orders show to clients
+   * @param due the numbers of checkouts whose deadline has probably passed
+   */
+  @CborTag(8)
+  record Sell(long timeMs, long wallMs, List<SaleStep> steps, List<Long> due)
+      implements OrderLogCommand {}
 
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}

@@ -28,6 +28,7 @@ public final class OrderLogScrub implements AutoCloseable {
 
   private volatile LogPrefix reached;
   private long saved;
+  private long journalReached;
   private int steps;
   private int stepsToPause;
 
@@ -48,6 +49,7 @@ public final class OrderLogScrub implements AutoCloseable {
     this.onDamage = onDamage;
     this.reached = verification.scrubbed();
     this.saved = reached.orders();
+    this.journalReached = verification.journalScrubbed();
     if (rowsPerSecond > 0) {
       timer.scheduleWithFixedDelay(this::step, delay.toMillis(), 1000, TimeUnit.MILLISECONDS);
     }
@@ -64,7 +66,7 @@ public final class OrderLogScrub implements AutoCloseable {
     }
     try {
       checkNextRows();
-      stepsToPause = reached.orders() == 0 ? PAUSED_STEPS : 0;
+      stepsToPause = reached.orders() == 0 && journalReached == 0 ? PAUSED_STEPS : 0;
     } catch (DamagedFileException e) {
       timer.shutdown();
       onDamage.accept(e);
@@ -74,6 +76,10 @@ public final class OrderLogScrub implements AutoCloseable {
   }
 
   void checkNextRows() {
+    journalReached = verification.scrubJournal(journalReached, rows);
+    if (journalReached > 0 && steps % STEPS_BETWEEN_SAVES == 0) {
+      verification.markJournalScrubbed(journalReached);
+    }
     LogPrefix next = verification.scrub(reached, rows);
     boolean atEnd = next.orders() - reached.orders() < rows;
     reached = atEnd ? LogPrefix.EMPTY : next;

@@ -44,11 +44,15 @@ public final class OrderNumbering {
     if (row != null) {
       return new Repeat(row);
     }
-    // If the hold was requested before the prune horizon, its tombstone may have been deleted.
-    if (log.isTombstoned(entry.holdId()) || entry.askedAtMs() < log.prunedBeforeMs()) {
+    if (isVoid(log, entry.holdId(), entry.askedAtMs())) {
       return new Refuse();
     }
     return new Append(log.nextNumber());
+  }
+
+  /** If the hold was requested before the prune horizon, its tombstone may have been deleted. */
+  static boolean isVoid(LogView log, UUID holdId, long askedAtMs) {
+    return log.isTombstoned(holdId) || askedAtMs < log.prunedBeforeMs();
   }
 
   /**

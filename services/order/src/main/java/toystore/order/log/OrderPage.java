@@ -1,11 +1,15 @@
 package toystore.order.log;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.archive.ArchivedRange;
+import toystore.protocol.codec.Added;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.SaleRecord;
 
 /**
  * A page of the orders that a replica missed and fetches from another replica.
@@ -17,6 +21,7 @@ import toystore.protocol.message.LoggedOrder;
  * @param ranges archived orders. A page with ranges has no rows, and is not complete
  * @param tombstones all tombstones that exist at the position, or none if the page is not complete
  * @param next what the replica has after this page
+ * @param journal records of the journal, or null ({@link JournalCatchUp})
  */
 public record OrderPage(
     LogPosition position,
@@ -25,18 +30,54 @@ public record OrderPage(
     List<ArchivedRange> ranges,
     List<LoggedOrder> rows,
     List<OrderRowChange.Tombstoned> tombstones,
-    Key next)
+    Key next,
+    @Added @Nullable List<SaleRecord> journal)
     implements MissedStateFetcher.Page<OrderPage.Key> {
+  /** A page without records of the journal. */
+  OrderPage(
+      LogPosition position,
+      OrderRowChange.Time time,
+      boolean complete,
+      List<ArchivedRange> ranges,
+      List<LoggedOrder> rows,
+      List<OrderRowChange.Tombstoned> tombstones,
+      Key next) {
+    this(position, time, complete, ranges, rows, tombstones, next, null);
+  }
+
+  /** This page with the records that follow those which the replica had before it. */
+  OrderPage withJournal(Key known, List<SaleRecord> records) {
+    long count = known.records() + records.size();
+    return new OrderPage(
+        position,
+        time,
+        complete,
+        ranges,
+        rows,
+        tombstones,
+        new Key(next.archived(), next.orders(), count == 0 ? null : count),
+        records.isEmpty() ? null : records);
+  }
+
   /**
    * What a replica has before a page.
    *
    * @param archived the number of its archived orders
    * @param orders the number of all its orders, archived or not
+   * @param journal the number of its records of the journal, or null for none
    */
-  public record Key(long archived, long orders) {}
+  public record Key(long archived, long orders, @Added @Nullable Long journal) {
+    public Key(long archived, long orders) {
+      this(archived, orders, null);
+    }
+
+    long records() {
+      return requireNonNullElse(journal, 0L);
+    }
+  }
 
   @Override
   public @Nullable Key lastKey() {
-    return ranges.isEmpty() && rows.isEmpty() ? null : next;
+    return ranges.isEmpty() && rows.isEmpty() && journal == null ? null : next;
   }
 }

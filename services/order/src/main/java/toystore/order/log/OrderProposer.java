@@ -8,7 +8,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.metrics.BatchSizes;
+import toystore.order.sale.SaleStep;
 import toystore.protocol.message.Hold;
+import toystore.protocol.sale.SaleAnswer;
 
 /** Proposes commands to the replicated order log while this replica leads. */
 public final class OrderProposer {
@@ -25,7 +27,7 @@ public final class OrderProposer {
   }
 
   /** The estimated current time of the log, in milliseconds since 1970. */
-  long timeMs() {
+  public long timeMs() {
     return log.clock().estimateMs();
   }
 
@@ -58,6 +60,19 @@ public final class OrderProposer {
           "the log returned " + outcomes.size() + " outcomes for " + expected + " purchases");
     }
     return outcomes;
+  }
+
+  /** Proposes an {@link OrderLogCommand.Sell}, and returns one answer for each step. */
+  @SuppressWarnings("unchecked")
+  public List<SaleAnswer> sell(List<SaleStep> steps, List<Long> due, Duration timeout)
+      throws Exception {
+    // After idle hours, the time catches up in steps, which must not shorten a new reservation.
+    while (log.clock().isFarBehind()) {
+      var _ = fence(timeout);
+    }
+    return (List<SaleAnswer>)
+        submit(new OrderLogCommand.Sell(timeMs(), System.currentTimeMillis(), steps, due), timeout)
+            .result();
   }
 
   /** Lets the order log decide doubtful holds (step 7 of a purchase). */

@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.order.archive.ArchivedOrder;
 import toystore.order.archive.ArchivedRange;
+import toystore.order.sale.JournalRows;
 import toystore.protocol.message.LoggedOrder;
 
 /** A change of a row that is to be written to H2. */
@@ -16,6 +17,9 @@ sealed interface OrderRowChange {
    * pending changes also limits the memory for these orders.
    */
   record Remains(ArchivedOrder order) implements OrderRowChange {}
+
+  /** A new record of the journal. */
+  record Recorded(JournalRows rows) implements OrderRowChange {}
 
   /** The orders of this range are dropped. */
   record Dropped(ArchivedRange range) implements OrderRowChange {}

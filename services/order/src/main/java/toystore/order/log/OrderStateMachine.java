@@ -2,20 +2,27 @@ package toystore.order.log;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.node.replica.NewIdFilter;
 import toystore.order.archive.ArchivedRange;
+import toystore.order.sale.Journal;
+import toystore.order.sale.SaleRules;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRecord;
 
 /**
  * Applies the commands of the order log in memory and collects the changes of rows that they make.
@@ -36,6 +43,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   private final RunningHash hasher = new RunningHash();
   private final Tombstones tombstones;
   private final LogTerms terms;
+  private final Journal journal;
 
   private LogPosition applied;
   private volatile LogPrefix prefix;
@@ -47,7 +55,8 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    *
    * @param applied the log position whose state the file contains
    */
-  OrderStateMachine(Database database, LogPosition applied) {
+  OrderStateMachine(Database database, Journal journal, LogPosition applied) {
+    this.journal = journal;
     this.applied = applied;
     this.database = database;
     this.archived = database.readForLog(OrderTables::archived);
@@ -101,6 +110,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    */
   void persisted(LogPosition position) {
     unwritten.persisted(position.index());
+    journal.committed();
   }
 
   LogTerms terms() {
@@ -131,6 +141,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           case OrderLogCommand.Place place -> place(place, position, changes);
           case OrderLogCommand.Resolve resolve -> resolve(resolve, position, changes);
           case OrderLogCommand.Prune prune -> prune(prune, changes);
+          case OrderLogCommand.Sell sell -> sell(sell, position, changes);
           case OrderLogCommand.Fence fence -> prefix.orders();
           case OrderLogCommand.Archive archive -> archive(archive, changes);
         };
@@ -154,8 +165,9 @@ final class OrderStateMachine implements OrderNumbering.LogView {
             case OrderNumbering.Repeat repeat -> new OrderLogCommand.Duplicate(repeat.row());
             case OrderNumbering.Refuse refuse -> new OrderLogCommand.Voided();
             case OrderNumbering.Append append -> {
-              LoggedOrder row = append(append.number(), entry, placedAtMs, position);
-              changes.add(new OrderRowChange.Placed(row));
+              LoggedOrder row =
+                  entry.order(hasher, append.number(), prefix.hash(), placedAtMs, position.index());
+              append(row, changes);
               yield new OrderLogCommand.Numbered(row.number());
             }
           });
@@ -163,13 +175,65 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     return outcomes;
   }
 
-  private LoggedOrder append(
-      long number, OrderLogCommand.Entry entry, long placedAtMs, LogPosition position) {
-    LoggedOrder row = entry.order(hasher, number, prefix.hash(), placedAtMs, position.index());
+  private void append(LoggedOrder row, List<OrderRowChange> changes) {
     unwritten.add(row);
     orderIds.add(row.orderId());
     prefix = LogPrefix.upTo(row);
-    return row;
+    changes.add(new OrderRowChange.Placed(row));
+  }
+
+  private List<SaleAnswer> sell(
+      OrderLogCommand.Sell sell, LogPosition position, List<OrderRowChange> changes) {
+    Journal.View book = journal.forLog();
+    SaleRecord last = book.last();
+    if (last != null && last.stamp().logIndex() >= position.index()) {
+      // An interrupted catch-up has brought the records of this entry, but perhaps not its orders.
+      SaleRecord record = book.placing(prefix.orders());
+      while (record != null && record.stamp().logIndex() == position.index()) {
+        placeOrders(record, changes);
+        record = book.placing(prefix.orders());
+      }
+      return List.of();
+    }
+    SaleRules rules =
+        rules(new SaleRecord.Stamp(position.index(), logTimeMs, sell.wallMs()), changes);
+    rules.begin();
+    sell.due().forEach(rules::expire);
+    return sell.steps().stream().map(rules::decide).toList();
+  }
+
+  /** The rules of checkouts for one entry, which add to this state and to the changes. */
+  SaleRules rules(SaleRecord.Stamp stamp, List<OrderRowChange> changes) {
+    SaleRules.Orders orders =
+        new SaleRules.Orders() {
+          @Override
+          public long nextNumber() {
+            return prefix.orders();
+          }
+
+          @Override
+          public boolean hasOrder(UUID orderId) {
+            return byOrderId(orderId) != null;
+          }
+
+          @Override
+          public boolean isVoid(UUID holdId, long askedAtMs) {
+            return OrderNumbering.isVoid(OrderStateMachine.this, holdId, askedAtMs);
+          }
+
+          @Override
+          public void append(SaleRecord record) {
+            changes.add(new OrderRowChange.Recorded(journal.add(record)));
+            placeOrders(record, changes);
+          }
+        };
+    return new SaleRules(journal.forLog(), orders, stamp);
+  }
+
+  private void placeOrders(SaleRecord record, List<OrderRowChange> changes) {
+    while (prefix.orders() < record.ordersAfter()) {
+      append(record.order(hasher, prefix.orders(), prefix.hash()), changes);
+    }
   }
 
   private Hold.Report resolve(
@@ -177,9 +241,15 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     List<Hold.Settled> settled = new ArrayList<>();
     List<UUID> released = new ArrayList<>();
     Set<UUID> named = lookup.withOrderForLog(holdsWithoutOrderId(resolve.holds()));
+    Map<UUID, Predicate<UUID>> takers = new HashMap<>();
     for (Hold.InDoubt doubt : resolve.holds()) {
       UUID holdId = doubt.holdId();
       UUID orderId = doubt.orderId();
+      if (orderId != null
+          && takers.computeIfAbsent(orderId, journal.forLog()::holdsOf).test(holdId)) {
+        // The catalog settles this hold when it follows the journal.
+        continue;
+      }
       if (orderId == null
           ? named.contains(holdId)
           : OrderNumbering.settles(this, holdId, orderId)) {
@@ -260,6 +330,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    */
   OrderPageInstall prepare(OrderPage page) throws IOException {
     List<OrderRowChange> changes = new ArrayList<>(page.rows().size() + 1);
+    List<SaleRecord> records = JournalCatchUp.missing(journal.forLog(), page);
     LogPrefix dropped = prepareRanges(page.ranges(), changes);
     LogPrefix after = prefix.orLonger(dropped);
     for (LoggedOrder row : page.rows()) {
@@ -284,6 +355,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
               Math.max(logTimeMs, page.time().nowMs()),
               Math.max(tombstones.prunedBeforeMs(), page.time().prunedBeforeMs())));
     }
+    records.forEach(record -> changes.add(new OrderRowChange.Recorded(journal.add(record))));
     // Readers must know that an order is archived before H2 drops its row.
     archived = dropped;
     return new OrderPageInstall(page, after, position, changes);

@@ -16,10 +16,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Migrations;
+import toystore.db.storage.WriteBehind;
 import toystore.node.replica.RecordTable;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedOrder;
 import toystore.order.archive.ArchivedRange;
+import toystore.order.sale.Journal;
+import toystore.order.sale.JournalRows;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 
@@ -35,7 +38,12 @@ public final class OrderTables {
   public static final Migrations MIGRATIONS =
       new Migrations(
           OrderTables.class,
-          List.of("V1__order_log.sql", "V2__holds_by_order.sql", "V3__log_terms.sql", ARCHIVE),
+          List.of(
+              "V1__order_log.sql",
+              "V2__holds_by_order.sql",
+              "V3__log_terms.sql",
+              ARCHIVE,
+              "V5__journal.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */
@@ -55,8 +63,28 @@ public final class OrderTables {
 
   private OrderTables() {}
 
-  /** Writes changes. Inserting the new orders takes most of the time. */
-  static void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
+  /** Writes the changes of orders and of this journal. */
+  static WriteBehind.Sink<OrderRowChange> sink(Journal journal) {
+    return new WriteBehind.Sink<>() {
+      @Override
+      public void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
+        journal.write(transaction, OrderTables.write(transaction, changes));
+      }
+
+      @Override
+      public int weight(OrderRowChange change) {
+        return change instanceof OrderRowChange.Recorded recorded ? recorded.rows().weight() : 1;
+      }
+    };
+  }
+
+  /**
+   * Writes changes, and returns those that are left for the journal. Inserting the new orders takes
+   * most of the time.
+   */
+  static List<JournalRows> write(Connection transaction, List<OrderRowChange> changes)
+      throws SQLException {
+    List<JournalRows> records = new ArrayList<>();
     OrderRowChange.Time time = null;
     List<LoggedOrder> orders = new ArrayList<>();
     List<ArchivedOrder> remains = new ArrayList<>();
@@ -65,6 +93,7 @@ public final class OrderTables {
     for (OrderRowChange change : changes) {
       switch (change) {
         case OrderRowChange.Placed placed -> orders.add(placed.row());
+        case OrderRowChange.Recorded recorded -> records.add(recorded.rows());
         case OrderRowChange.Tombstoned t -> tombstones.add(t);
         case OrderRowChange.Remains r -> remains.add(r.order());
         case OrderRowChange.Dropped d -> dropped.add(d.range());
@@ -74,6 +103,7 @@ public final class OrderTables {
     }
     TOMBSTONES.merge(transaction, tombstones);
     ORDERS.insert(transaction, orders);
+
     // The same transaction may have inserted the rows that are dropped, so this step comes later.
     if (!dropped.isEmpty()) {
       ArchiveTables.writeOrders(transaction, remains);
@@ -84,6 +114,7 @@ public final class OrderTables {
     if (time != null) {
       writeTime(transaction, time);
     }
+    return records;
   }
 
   /** Creates the tables of archived orders, and returns false if they exist already. */

@@ -14,6 +14,7 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
+import toystore.order.sale.JournalTables;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 
@@ -35,6 +36,7 @@ public final class OrderVerification {
   private static final int AT_START = 0;
 
   private static final int SCRUB = 1;
+  private static final int JOURNAL_SCRUB = 2;
 
   private final Database database;
 
@@ -76,6 +78,22 @@ public final class OrderVerification {
           }
           return verify(connection, reached, (int) (rows - reached.orders() + from.orders()), true);
         });
+  }
+
+  /** Checks the next records of the journal; see {@link JournalTables#check}. */
+  long scrubJournal(long from, int records) {
+    return database.read(connection -> JournalTables.check(connection, from, records));
+  }
+
+  long journalScrubbed() {
+    return database.readForLog(connection -> marked(connection, JOURNAL_SCRUB)).orders();
+  }
+
+  void markJournalScrubbed(long records) {
+    var _ =
+        database.write(
+            transaction ->
+                mark(transaction, JOURNAL_SCRUB, new LogPrefix(records, RunningHash.START)));
   }
 
   /** Checks the archived range that contains an order. */

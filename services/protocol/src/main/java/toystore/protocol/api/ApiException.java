@@ -7,6 +7,7 @@ public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final transient ApiProblem problem;
+  private transient @Nullable Refusal refusal;
 
   public ApiException(int status, String message) {
     this(status, message, null);
@@ -33,6 +34,28 @@ public final class ApiException extends RuntimeException {
 
   public ApiProblem problem() {
     return problem;
+  }
+
+  /** The reason for status 409, or null if the error has none. */
+  public @Nullable Refusal refusal() {
+    return refusal;
+  }
+
+  /** An error that also has the fields of a refusal, unless that is null. */
+  public static ApiException refused(ApiProblem problem, @Nullable Refusal refusal) {
+    ApiException error = new ApiException(problem);
+    error.refusal = refusal;
+    return error;
+  }
+
+  /** The error for a purchase without a customer of a product that has a limit. */
+  public static ApiException needsCustomer(String name) {
+    return new ApiException(
+        new ApiProblem(
+            400,
+            "'" + name + "' has a limit for each customer, so the request needs a customer",
+            name,
+            null));
   }
 
   public static ApiException badRequest(String message) {

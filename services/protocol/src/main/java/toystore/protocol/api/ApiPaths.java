@@ -3,12 +3,20 @@ package toystore.protocol.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
+import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP paths and headers that more than one process uses. */
 public final class ApiPaths {
   public static final String PRODUCTS = "/products";
   public static final String ORDERS = "/orders";
+  public static final String CHECKOUTS = "/checkouts";
+  public static final String EVENTS = "/events";
+
+  /** Follows the path of an order. */
+  public static final String CANCELLATIONS = "/cancellations";
+
   public static final String STATUS = "/status";
 
   /** The path at which a front end returns the answers of all nodes. */
@@ -167,7 +175,15 @@ public final class ApiPaths {
     return PRODUCTS + "?after=" + encode(after) + "&limit=" + limit;
   }
 
-  private static String encode(String name) {
+  /** A path with these parameters, whose values are percent-encoded. */
+  public static String withQuery(String path, Map<String, ?> parameters) {
+    StringJoiner query = new StringJoiner("&", path + "?", "").setEmptyValue(path);
+    parameters.forEach((name, value) -> query.add(name + "=" + encode(String.valueOf(value))));
+    return query.toString();
+  }
+
+  /** Encodes a text for a segment of a path, or for the value of a parameter. */
+  public static String encode(String name) {
     return URLEncoder.encode(name, UTF_8).replace("+", "%20");
   }
 }

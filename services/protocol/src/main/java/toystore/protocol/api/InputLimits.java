@@ -1,5 +1,7 @@
 package toystore.protocol.api;
 
+import java.util.UUID;
+
 /**
  * Limits of the values in API requests. A value is checked once, when the request arrives; later
  * code does not check the value again.
@@ -7,7 +9,41 @@ package toystore.protocol.api;
 public final class InputLimits {
   public static final int MAX_QUANTITY = 1_000_000;
 
+  /** The longest customer or reference, in characters. */
+  public static final int MAX_LABEL = 128;
+
+  /** The longest reason of a cancellation or of a correction, in characters. */
+  public static final int MAX_REASON = 500;
+
   private InputLimits() {}
+
+  /**
+   * Checks a text that the store keeps exactly as it is, and returns it.
+   *
+   * @throws ApiException with status 400 if it is empty, too long, or cannot be written as UTF-8
+   */
+  public static String checkText(String field, String text, int maxLength) {
+    if (text.isEmpty() || ProductName.length(text) > maxLength) {
+      throw ApiException.badRequest(field + " must have 1 to " + maxLength + " characters");
+    }
+    if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+      throw ApiException.badRequest(field + " must not contain half of a surrogate pair");
+    }
+    return text;
+  }
+
+  /**
+   * Reads the id of a checkout.
+   *
+   * @throws ApiException with status 404 if no checkout can have this id
+   */
+  public static UUID checkoutId(String text) {
+    try {
+      return UUID.fromString(text);
+    } catch (IllegalArgumentException _) {
+      throw new ApiException(404, "checkout not found");
+    }
+  }
 
   /**
    * Checks that a product name has 1 to 64 characters and no control characters, and returns the

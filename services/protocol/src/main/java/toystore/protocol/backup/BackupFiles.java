@@ -14,9 +14,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import toystore.protocol.codec.Json;
-import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.SaleChain;
 
 /** The directory of one complete backup. Its file {@code README.txt} describes the format. */
 public final class BackupFiles {
@@ -42,12 +43,12 @@ public final class BackupFiles {
     Path file = directory.resolve(MANIFEST);
     byte[] bytes = Files.readAllBytes(file);
     JsonNode format = Json.mapper().readTree(bytes).path("format");
-    if (format.asInt() != BackupManifest.FORMAT) {
+    if (format.asInt() < 1 || format.asInt() > BackupManifest.FORMAT) {
       throw new IOException(
           file
               + " has the format "
               + format.asText("of another program")
-              + ", but this version of the store reads only format "
+              + ", but this version of the store reads only format 1 to "
               + BackupManifest.FORMAT);
     }
     return new BackupFiles(directory, Json.fromJson(bytes, BackupManifest.class));
@@ -79,7 +80,8 @@ public final class BackupFiles {
   }
 
   /**
-   * The products in the order of listings. No piece is held: each piece is on hand or sold.
+   * The products in the order of listings. No piece is held: each piece is on hand, reserved or
+   * sold.
    *
    * @throws IOException if the file with the products is missing or damaged
    */
@@ -92,11 +94,9 @@ public final class BackupFiles {
    *
    * @throws IOException if the file with the changes is missing or damaged
    */
-  public List<ProductChanges.Recorded> changes() throws IOException {
+  public List<ProductChangeLine> changes() throws IOException {
     BackupManifest.Changes file = manifest.changes();
-    return read(file.name(), file.sha256(), BackupCsv.CHANGES).stream()
-        .map(ProductChangeLine::recorded)
-        .toList();
+    return read(file.name(), file.sha256(), BackupCsv.CHANGES);
   }
 
   private <T> List<T> read(String name, String sha256, BackupCsv<T> format) throws IOException {
@@ -112,7 +112,21 @@ public final class BackupFiles {
 
   /** Whether a file with orders still has the content that the manifest states. */
   public boolean isIntact(BackupManifest.OrderFile file) throws IOException {
-    Path path = directory.resolve(file.name());
+    return hasHash(directory.resolve(file.name()), file.sha256());
+  }
+
+  /** Reads and checks the whole journal, and returns its units by product. */
+  public Map<String, SaleChain.Units> journalUnits() throws IOException {
+    BackupManifest.Journal stated = manifest.journal();
+    if (stated == null) {
+      return Map.of();
+    }
+    try (JournalFile file = new JournalFile(directory, stated)) {
+      return file.units();
+    }
+  }
+
+  static boolean hasHash(Path path, String sha256) throws IOException {
     if (!Files.isRegularFile(path)) {
       return false;
     }
@@ -123,7 +137,7 @@ public final class BackupFiles {
         // Reading updates the digest.
       }
     }
-    return hex(digest).equals(file.sha256());
+    return hex(digest).equals(sha256);
   }
 
   /** Writes the file with the products, and returns its description for the manifest. */
@@ -134,10 +148,9 @@ public final class BackupFiles {
   }
 
   /** Writes the file with the changes of products, and returns its description. */
-  public static BackupManifest.Changes writeChanges(
-      Path directory, List<ProductChanges.Recorded> changes) throws IOException {
-    List<ProductChangeLine> lines = changes.stream().map(ProductChangeLine::of).toList();
-    String sha256 = write(directory.resolve(CHANGES), lines, BackupCsv.CHANGES);
+  public static BackupManifest.Changes writeChanges(Path directory, List<ProductChangeLine> changes)
+      throws IOException {
+    String sha256 = write(directory.resolve(CHANGES), changes, BackupCsv.CHANGES);
     return new BackupManifest.Changes(CHANGES, changes.size(), sha256);
   }
 

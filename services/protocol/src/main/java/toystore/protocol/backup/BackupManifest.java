@@ -1,6 +1,8 @@
 package toystore.protocol.backup;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 
 /**
  * The content of the file {@code manifest.json}, which describes a backup.
@@ -9,11 +11,31 @@ import java.util.List;
  *     know
  * @param created when the backup began, in UTC, for example {@code 2026-12-23T04:10:05Z}
  * @param store the name of the store
+ * @param journal null if the store had no journal
  */
 public record BackupManifest(
-    int format, String created, String store, Orders orders, Products products, Changes changes) {
+    int format,
+    String created,
+    String store,
+    Orders orders,
+    Products products,
+    Changes changes,
+    @Added @Nullable Journal journal) {
   /** The version of the format that this program writes. */
-  public static final int FORMAT = 1;
+  public static final int FORMAT = 2;
+
+  /** The manifest of a backup without a journal. */
+  public BackupManifest(
+      int format, String created, String store, Orders orders, Products products, Changes changes) {
+    this(format, created, store, orders, products, changes, null);
+  }
+
+  /**
+   * The file with the first {@code count} records of the journal.
+   *
+   * @param hash the running hash of the last record
+   */
+  public record Journal(String name, long count, String hash, String sha256) {}
 
   /**
    * The orders in the backup: the first {@code count} orders of the store.

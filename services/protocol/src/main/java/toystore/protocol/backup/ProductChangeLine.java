@@ -1,12 +1,20 @@
 package toystore.protocol.backup;
 
 import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.codec.Added;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 import toystore.protocol.message.ProductChanges.Recorded;
 
-/** A line of the file with the changes of products that people have made. */
-record ProductChangeLine(
+/**
+ * A line of the file with the changes of products.
+ *
+ * @param changeId the id of the request; null in a backup of an older store
+ */
+public record ProductChangeLine(
     long number,
     long timeMs,
     String user,
@@ -14,28 +22,20 @@ record ProductChangeLine(
     String name,
     long priceCents,
     long quantity,
-    long version) {
-
-  static ProductChangeLine of(Recorded recorded) {
-    ProductChanges.Change change = recorded.change();
-    return new ProductChangeLine(
-        recorded.number(),
-        recorded.timeMs(),
-        recorded.user(),
-        change.action().toString(),
-        change.name(),
-        change.priceCents(),
-        change.quantity(),
-        recorded.version());
-  }
-
-  Recorded recorded() {
+    long version,
+    @Added @Nullable RestockPolicy restock,
+    @Added @Nullable Long limit,
+    @Added @Nullable Long ifVersion,
+    @Added @Nullable String reason,
+    @Added @Nullable UUID changeId) {
+  public Recorded recorded() {
     Action known = Action.valueOf(action.toUpperCase(Locale.ROOT));
     return new Recorded(
         number,
         timeMs,
         user,
-        new ProductChanges.Change(known, name, priceCents, quantity),
+        new ProductChanges.Change(
+            known, name, priceCents, quantity, restock, limit, ifVersion, reason),
         version);
   }
 }

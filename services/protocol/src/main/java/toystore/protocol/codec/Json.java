@@ -96,6 +96,16 @@ public final class Json {
     }
   }
 
+  /**
+   * Reads a part of a response. Unknown fields are passed over, because a newer store may add some.
+   */
+  public static <T> T lenient(JsonNode node, Class<T> type) throws IOException {
+    return MAPPER
+        .readerFor(type)
+        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .readValue(node);
+  }
+
   private static IOException explain(JsonMappingException e) {
     String field =
         e.getPath().stream()

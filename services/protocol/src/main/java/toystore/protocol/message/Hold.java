@@ -101,6 +101,10 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   @CborTag(3)
   public record AlreadyEnded() implements Answer, CborRecord.Lenient {}
 
+  /** The product has a limit, so only a basket with a customer can have it. */
+  @CborTag(4)
+  public record NeedsCustomer() implements Answer, CborRecord.Lenient {}
+
   /** The outcomes of holds, as the log of the catalog contains them. */
   public record Outcomes(List<UUID> settled, List<UUID> released) implements CborRecord {
     public static final Outcomes NONE = new Outcomes(List.of(), List.of());

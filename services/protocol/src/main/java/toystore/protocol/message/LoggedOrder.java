@@ -6,8 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.codec.RunningHash;
 
@@ -102,6 +104,11 @@ public record LoggedOrder(
    *
    * @param index the Raft index of the fence
    * @param orders the number of orders in the log up to the fence
+   * @param journal the number of records in the journal up to the fence; null if there are none
    */
-  public record Fence(long index, long orders) {}
+  public record Fence(long index, long orders, @Added @Nullable Long journal) {
+    public Fence(long index, long orders) {
+      this(index, orders, null);
+    }
+  }
 }

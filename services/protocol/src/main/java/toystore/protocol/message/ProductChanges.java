@@ -7,8 +7,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Price;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
+import toystore.protocol.codec.RecordShape;
 
 /**
  * Changes of products that a person has requested. The catalog makes either all of them or none. A
@@ -17,8 +20,20 @@ import toystore.protocol.codec.Coded;
  * @param user who requested the changes
  */
 public record ProductChanges(UUID id, String user, List<Change> changes) {
+  /** The id under which the catalog records its automatic restocks. No request has it. */
+  public static final UUID AUTOMATIC = new UUID(-1, -1);
+
   public ProductChanges {
     changes = List.copyOf(changes);
+  }
+
+  /** Whether only replicas that know checkouts can make these changes. */
+  public boolean needsUpgrade() {
+    return changes.stream()
+        .anyMatch(
+            change ->
+                change.action().code() > Action.RETIRE.code()
+                    || RecordShape.usesAddedFields(change));
   }
 
   /** What happens to the product. */
@@ -30,7 +45,13 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     /** Adds units to the stock. */
     RESTOCK(2),
     /** Ends the sale of a product. The product stays on record, because orders refer to it. */
-    RETIRE(3);
+    RETIRE(3),
+    /** Sets whether the product refills itself, or its limit for each customer. */
+    SET(4),
+    /** Adds units on hand, or removes some. */
+    ADJUST(5),
+    /** Sets the units on hand, unless the product has changed since they were counted. */
+    COUNT(6);
 
     private final int code;
 
@@ -41,6 +62,10 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     @Override
     public int code() {
       return code;
+    }
+
+    public boolean hasQuantity() {
+      return this == ADD || this == RESTOCK || this == ADJUST || this == COUNT;
     }
 
     /** The action with this number, or empty if there is none. */
@@ -59,9 +84,22 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
    *
    * @param priceCents the new price; 0 if the action does not set a price
    * @param quantity the number of additional units; 0 if the action does not change the stock
+   * @param limit the most units for one customer, or 0 for any number; null leaves it as it is
    */
-  public record Change(Action action, String name, long priceCents, long quantity)
-      implements CborRecord {}
+  public record Change(
+      Action action,
+      String name,
+      long priceCents,
+      long quantity,
+      @Added @Nullable RestockPolicy restock,
+      @Added @Nullable Long limit,
+      @Added @Nullable Long ifVersion,
+      @Added @Nullable String reason)
+      implements CborRecord {
+    public Change(Action action, String name, long priceCents, long quantity) {
+      this(action, name, priceCents, quantity, null, null, null, null);
+    }
+  }
 
   /** The states of the changed products after the changes. */
   public record Changed(List<State> products) {
@@ -92,8 +130,19 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       String name,
       @Nullable Price price,
       @Nullable Long quantity,
-      long version) {
-    public static Listed of(Recorded recorded) {
+      long version,
+      @Nullable RestockPolicy restock,
+      @Nullable Long limit,
+      @Nullable Long ifVersion,
+      @Nullable String reason,
+      @Nullable Boolean automatic,
+      @Nullable UUID changeId) {
+    /**
+     * Lists a change.
+     *
+     * @param changeId the id of its request for the full view, otherwise null
+     */
+    public static Listed of(Recorded recorded, @Nullable UUID changeId) {
       Change change = recorded.change();
       Action action = change.action();
       return new Listed(
@@ -103,8 +152,14 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
           action.toString(),
           change.name(),
           action == Action.ADD || action == Action.PRICE ? new Price(change.priceCents()) : null,
-          action == Action.ADD || action == Action.RESTOCK ? change.quantity() : null,
-          recorded.version());
+          action.hasQuantity() ? change.quantity() : null,
+          recorded.version(),
+          change.restock(),
+          change.limit(),
+          change.ifVersion(),
+          change.reason(),
+          changeId == null ? null : changeId.equals(AUTOMATIC),
+          changeId);
     }
   }
 }

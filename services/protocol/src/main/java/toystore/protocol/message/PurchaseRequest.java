@@ -88,4 +88,11 @@ public record PurchaseRequest(UUID orderId, String name, int quantity) implement
    */
   @CborTag(4)
   public record Undecided(String why) implements Answer {}
+
+  /**
+   * The final answer for a product with a limit. It has a known type, because a front end that is
+   * not upgraded yet would lose the whole batch to a new one.
+   */
+  public static final Answer NEEDS_CUSTOMER =
+      new Undecided("the product has a limit, so a purchase needs a customer");
 }

@@ -1,10 +1,15 @@
 package toystore.protocol.message;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.codec.Added;
 
 /**
- * The stock of one product, in units. The catalog keeps {@code stocked = onHand + held + sold} at
- * all times.
+ * The stock of one product, in units. The catalog keeps {@code stocked = onHand + held + reserved +
+ * sold} at all times.
  *
  * @param stocked all units that were ever added to the stock
  * @param onHand the units that can be bought
@@ -12,6 +17,8 @@ import java.util.List;
  * @param version the version of the product, which increases by one with each change that clients
  *     can see
  * @param retired whether the product is no longer sold
+ * @param shortfall the stocked units that a restored catalog had to assume
+ * @param limit the most units for one customer
  */
 public record Stock(
     String name,
@@ -21,7 +28,24 @@ public record Stock(
     long held,
     long sold,
     long version,
-    boolean retired) {
+    boolean retired,
+    @Added @Nullable Long reserved,
+    @Added @Nullable Long shortfall,
+    @Added @Nullable RestockPolicy restock,
+    @Added @Nullable Long limit) {
+
+  /** The stock of a product that refills itself, and has neither a limit nor reservations. */
+  public Stock(
+      String name,
+      long priceCents,
+      long stocked,
+      long onHand,
+      long held,
+      long sold,
+      long version,
+      boolean retired) {
+    this(name, priceCents, stocked, onHand, held, sold, version, retired, null, null, null, null);
+  }
 
   /** The stock of a product that is sold. */
   public Stock(
@@ -29,8 +53,22 @@ public record Stock(
     this(name, priceCents, stocked, onHand, held, sold, version, false);
   }
 
+  /** The units of reserved checkouts. */
+  public long reservedUnits() {
+    return requireNonNullElse(reserved, 0L);
+  }
+
   /** The stock of all products after the catalog applied the log entry at one index. */
-  public record Report(long appliedIndex, List<Stock> stock) {}
+  public record Report(long appliedIndex, List<Stock> stock, @Added @Nullable Long followed) {
+    public Report(long appliedIndex, List<Stock> stock) {
+      this(appliedIndex, stock, null);
+    }
+
+    /** The number of records of the journal that this stock reflects. */
+    public long records() {
+      return requireNonNullElse(followed, 0L);
+    }
+  }
 
   /**
    * The answer to a request for a fence: the index of a log entry at which every catalog replica

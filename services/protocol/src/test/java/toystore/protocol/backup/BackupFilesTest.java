@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
@@ -24,7 +25,7 @@ class BackupFilesTest {
   @TempDir private Path directory = Path.of("");
   private final List<LoggedOrder> orders = new ArrayList<>();
   private final List<Stock> products = new ArrayList<>();
-  private final List<ProductChanges.Recorded> changes = new ArrayList<>();
+  private final List<ProductChangeLine> changes = new ArrayList<>();
 
   @BeforeEach
   void write() throws IOException {
@@ -36,13 +37,20 @@ class BackupFilesTest {
           orders.add(order);
           products.add(new Stock(order.name(), 1599, 100, 90, 0, 10, 7, number % 2 == 1));
           changes.add(
-              new ProductChanges.Recorded(
+              new ProductChangeLine(
                   number,
                   1_800_000_000_000L,
                   order.name(),
-                  new ProductChanges.Change(
-                      ProductChanges.Action.of(number % 4).orElseThrow(), order.name(), 1599, 5),
-                  number + 1));
+                  ProductChanges.Action.of(number % 7).orElseThrow().toString(),
+                  order.name(),
+                  1599,
+                  5,
+                  number + 1,
+                  RestockPolicy.NEVER,
+                  4L,
+                  null,
+                  order.name() + "\n ",
+                  order.orderId()));
           file.write(order);
         }
         files.add(file.finish());

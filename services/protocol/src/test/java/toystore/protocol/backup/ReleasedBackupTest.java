@@ -24,31 +24,31 @@ class ReleasedBackupTest {
   private static final String NAME = "Bär, \"🧸\"";
   private static final long NOW = 1_800_000_000_000L;
 
-  private static List<byte[]> encoded() throws IOException {
-    LoggedOrder order = new LoggedOrder(1, A, B, NAME, 2, 3, 4, NOW, 5, "0f".repeat(16));
-    return List.of(
-        Json.toJson(order),
-        csv(BackupCsv.ORDERS, List.of(order)),
-        csv(BackupCsv.PRODUCTS, List.of(new Stock(NAME, 1, 9, 2, 3, 4, 5, true))),
-        csv(BackupCsv.CHANGES, List.of(new ProductChangeLine(1, NOW, "ada", "add", NAME, 2, 3, 4))),
-        csv(BackupCsv.CHANGES, List.of()));
-  }
-
-  private static <T extends Record> byte[] csv(BackupCsv<T> format, List<T> rows)
-      throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    format.write(bytes).writeAll(rows).close();
-    assertThat(format.read(new ByteArrayInputStream(bytes.toByteArray())).readAll())
-        .isEqualTo(rows);
-    return bytes.toByteArray();
-  }
-
   @Test
-  @DisplayName("The rows of a backup, and an order in JSON, have the released bytes")
-  void writesReleasedBytes() throws IOException {
+  @DisplayName("Orders have the released bytes, and the released rows of all files are read whole")
+  void keepsReleasedBytes() throws IOException {
+    List<byte[]> released;
     try (InputStream in = requireNonNull(getClass().getResourceAsStream("released.hex"))) {
-      assertThat(encoded().stream().map(HexFormat.of()::formatHex))
-          .containsExactlyElementsOf(new String(in.readAllBytes(), UTF_8).lines().toList());
+      released =
+          new String(in.readAllBytes(), UTF_8).lines().map(HexFormat.of()::parseHex).toList();
     }
+    LoggedOrder order = new LoggedOrder(1, A, B, NAME, 2, 3, 4, NOW, 5, "0f".repeat(16));
+    ByteArrayOutputStream csv = new ByteArrayOutputStream();
+    BackupCsv.ORDERS.write(csv).write(order).close();
+
+    assertThat(Json.toJson(order)).isEqualTo(released.get(0));
+    assertThat(csv.toByteArray()).isEqualTo(released.get(1));
+    assertThat(read(BackupCsv.ORDERS, released.get(1))).containsExactly(order);
+    assertThat(read(BackupCsv.PRODUCTS, released.get(2)))
+        .containsExactly(new Stock(NAME, 1, 9, 2, 3, 4, 5, true));
+    assertThat(read(BackupCsv.CHANGES, released.get(3)))
+        .containsExactly(
+            new ProductChangeLine(
+                1, NOW, "ada", "add", NAME, 2, 3, 4, null, null, null, null, null));
+    assertThat(read(BackupCsv.CHANGES, released.get(4))).isEmpty();
+  }
+
+  private static <T> List<T> read(BackupCsv<T> format, byte[] bytes) throws IOException {
+    return format.read(new ByteArrayInputStream(bytes)).readAll();
   }
 }

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.SaleIds;
 
 /**
  * Records each requested purchase and its outcome, and compares these records with the order log
@@ -147,7 +148,10 @@ public final class AcknowledgedOrders {
       }
       Requested request = requested.get(row.orderId());
       if (request == null) {
-        return soleClients ? " is in the log although no client requested it" : null;
+        // A SaleLedger checks the orders of checkouts.
+        return soleClients && !SaleIds.isFromJournal(row.holdId())
+            ? " is in the log although no client requested it"
+            : null;
       }
       return request.name.equals(row.name()) && request.quantity == row.quantity()
           ? null

@@ -27,7 +27,7 @@ final class BenchClient {
 
   private final int index;
   private final URI frontEnd;
-  private final List<byte[]> requests;
+  private final List<BenchRequest.Turn> requests;
   private final Duration timeout;
   private final BenchMeasurements measurements;
 
@@ -69,7 +69,7 @@ final class BenchClient {
   BenchClient(
       int index,
       URI frontEnd,
-      List<byte[]> requests,
+      List<BenchRequest.Turn> requests,
       Duration timeout,
       BenchMeasurements measurements) {
     this.index = index;
@@ -122,19 +122,23 @@ final class BenchClient {
   }
 
   /** Sends a request and returns the status of the response, or "no answer". */
-  private String send(byte[] request) {
+  private String send(BenchRequest.Turn turn) {
     try {
-      HttpConnection open = connect();
-      NodeReply reply = open.exchange(request, Deadline.in(timeout), SilentNodePolicy.NONE);
-      if (!open.reusable()) {
-        disconnect();
-      }
-      return Integer.toString(reply.status());
+      return Integer.toString(turn.take(this::exchange));
     } catch (IOException _) {
       disconnect();
       LockSupport.parkNanos(RECONNECT_NANOS);
       return "no answer";
     }
+  }
+
+  private NodeReply exchange(byte[] request) throws IOException {
+    HttpConnection open = connect();
+    NodeReply reply = open.exchange(request, Deadline.in(timeout), SilentNodePolicy.NONE);
+    if (!open.reusable()) {
+      disconnect();
+    }
+    return reply;
   }
 
   private HttpConnection connect() throws IOException {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +86,10 @@ public final class BenchRun {
       CountDownLatch prepared,
       CompletableFuture<BenchClient.Schedule> schedule) {
     URI frontEnd = frontEnds.get(index % frontEnds.size());
-    List<byte[]> requests =
-        products.stream().map(product -> request.bytes(frontEnd, product)).toList();
+    List<BenchRequest.Turn> requests =
+        IntStream.range(0, products.size())
+            .mapToObj(i -> request.turn(frontEnd, products, i))
+            .toList();
     BenchClient client = new BenchClient(index, frontEnd, requests, timeout, measurements);
     Runnable work =
         () -> {

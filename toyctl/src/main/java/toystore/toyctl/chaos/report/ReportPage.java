@@ -88,6 +88,32 @@ public record ReportPage(
           heading, false, charts.stream().map(PurchaseChart::html).collect(Collectors.joining()));
     }
 
+    /**
+     * A section with lines over the time, of which the first is filled, and with marked moments.
+     */
+    public static Section overTime(
+        String heading,
+        String caption,
+        List<Long> timesMs,
+        List<Long> marksMs,
+        List<LineChart.Line> lines) {
+      double length = (double) (timesMs.getLast() - timesMs.getFirst());
+      Plot plot =
+          new Plot(
+              timesMs,
+              List.of(),
+              false,
+              marksMs.stream().map(ms -> (ms - timesMs.getFirst()) / length).toList(),
+              lines.stream()
+                  .map(
+                      line ->
+                          new Plot.Curve(
+                              line.name(), line.equals(lines.getFirst()), line.heights()))
+                  .toList());
+      return new Section(
+          heading, false, Plot.figure(caption, plot.html(heading), "time since the start"));
+    }
+
     /** A section with a table and a note that explains the table. */
     public static Section table(String heading, String note, TextTable table) {
       return new Section(

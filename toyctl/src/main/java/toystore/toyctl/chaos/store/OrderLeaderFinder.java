@@ -1,6 +1,7 @@
 package toystore.toyctl.chaos.store;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -13,7 +14,7 @@ import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Asks all order replicas for their status to find the order leader. */
+/** Asks all replicas of a group for their status to find its leader. */
 final class OrderLeaderFinder {
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -26,16 +27,16 @@ final class OrderLeaderFinder {
     this.client = client;
   }
 
-  private Optional<String> current() throws InterruptedException {
+  private Optional<String> current(Role role) throws InterruptedException {
     var probes =
-        ParallelTasks.forEach(config.nodes(Role.ORDER), node -> client.probe(node, PROBE_TIMEOUT));
-    return LeaderFinder.among(probes.values().stream(), Role.ORDER).map(NodeStatus::node);
+        ParallelTasks.forEach(config.nodes(role), node -> client.probe(node, PROBE_TIMEOUT));
+    return LeaderFinder.among(probes.values().stream(), role).map(NodeStatus::node);
   }
 
-  String await(@Nullable String excluded, Duration timeout) throws InterruptedException {
+  String await(Role role, @Nullable String excluded, Duration timeout) throws InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     while (true) {
-      Optional<String> leader = current().filter(name -> !name.equals(excluded));
+      Optional<String> leader = current(role).filter(name -> !name.equals(excluded));
       if (leader.isPresent()) {
         return leader.get();
       }
@@ -43,7 +44,10 @@ final class OrderLeaderFinder {
         throw new ToyctlException(
             ExitCode.TIMED_OUT,
             "throwaway store",
-            "no order replica is the leader after " + deadline.inWords(),
+            "no "
+                + role.name().toLowerCase(Locale.ROOT)
+                + " replica is the leader after "
+                + deadline.inWords(),
             null);
       }
       deadline.pause(POLL_INTERVAL);

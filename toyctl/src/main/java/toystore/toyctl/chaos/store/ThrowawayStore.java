@@ -244,7 +244,12 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
    */
   public String awaitLeader(@Nullable String excluded, Duration timeout)
       throws InterruptedException {
-    return leaderFinder.await(excluded, timeout);
+    return leaderFinder.await(Role.ORDER, excluded, timeout);
+  }
+
+  /** Waits until a replica with this role is the leader. */
+  public String awaitLeaderOf(Role role, Duration timeout) throws InterruptedException {
+    return leaderFinder.await(role, null, timeout);
   }
 
   /** The last logged reason why the process of a node ended. */

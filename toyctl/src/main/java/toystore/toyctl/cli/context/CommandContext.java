@@ -364,4 +364,16 @@ public final class CommandContext {
           e);
     }
   }
+
+  /** See {@link ThrowingStoreClient#sales}. */
+  public <T> T sales(
+      String what, @Nullable String howToRepeat, ThrowingStoreClient.SalesCall<T> call)
+      throws InterruptedException {
+    if (howToRepeat != null) {
+      interruption().interruptThisThread();
+    }
+    try (ApiHttpClient http = new ApiHttpClient()) {
+      return store(config(), http).sales(what, howToRepeat, timeout(), call);
+    }
+  }
 }

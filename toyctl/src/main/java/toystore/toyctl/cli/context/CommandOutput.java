@@ -37,6 +37,10 @@ public final class CommandOutput {
     return options.output == OutputFormat.JSON;
   }
 
+  public boolean isCsv() {
+    return options.output == OutputFormat.CSV;
+  }
+
   public boolean isQuiet() {
     return options.quiet;
   }

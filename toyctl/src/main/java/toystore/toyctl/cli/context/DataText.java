@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import toystore.config.SpreadsheetText;
 import toystore.protocol.codec.Json;
 
 /** Writes data in the formats for programs. */
@@ -78,7 +79,11 @@ public final class DataText {
     } else {
       row.put(
           name.isEmpty() ? "value" : name,
-          value.isNull() ? "" : value.isValueNode() ? value.asText() : value.toString());
+          value.isNull()
+              ? ""
+              : value.isTextual()
+                  ? SpreadsheetText.escape(value.textValue())
+                  : value.isValueNode() ? value.asText() : value.toString());
     }
   }
 

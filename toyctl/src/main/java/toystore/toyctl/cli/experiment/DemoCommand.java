@@ -31,7 +31,7 @@ import toystore.toyctl.cluster.ToyctlException;
       "The store runs until you press Ctrl-C. Then the command deletes the data of the store,"
           + " unless you keep them. The subcommands show experiments that run by themselves."
     },
-    synopsisSubcommandLabel = "[crash | recorded | broken]")
+    synopsisSubcommandLabel = "[sale | crash | recorded | broken]")
 public final class DemoCommand implements Callable<Integer> {
   private static final int MAX_PORT = 65_535;
   private static final double MAX_RATE = 1_000;

@@ -77,6 +77,9 @@ final class TrainingLoad {
         startBench(
             new BenchRun(frontEnds, NAMES, BenchRequest.READ, READERS, READS_PER_SECOND, timeout),
             ending));
+    threads.add(
+        startBench(
+            new BenchRun(frontEnds, NAMES, BenchRequest.CHECKOUT, CLIENTS, null, timeout), ending));
     try {
       work.run();
       Deadline end = Deadline.in(TIME_AFTER_WORK);

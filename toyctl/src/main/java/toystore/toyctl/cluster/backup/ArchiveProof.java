@@ -68,6 +68,7 @@ public final class ArchiveProof {
     // A lost catalog is restored from these files. Reading them checks their hashes.
     var _ = archive.products();
     var _ = archive.changes();
+    var _ = archive.journalUnits();
   }
 
   private static void readOrders(

@@ -1,5 +1,7 @@
 package toystore.toyctl.cluster.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,8 +137,7 @@ public final class BackupCheck {
                 + orders.hash());
       }
     }
-    List<String> expected =
-        products.stream().map(p -> stock(p.name(), p.stocked(), p.onHand(), p.sold())).toList();
+    List<String> expected = products.stream().map(BackupCheck::afterRestore).toList();
     List<String> restored =
         report.stock().stream()
             .map(p -> stock(p.name(), p.stocked(), p.onHand(), p.sold()))
@@ -149,6 +150,16 @@ public final class BackupCheck {
       }
     }
     return differences;
+  }
+
+  /** A restore ends all reservations. Their units first cover a shortfall. */
+  private static String afterRestore(Stock product) {
+    long paid = Math.min(product.reservedUnits(), requireNonNullElse(product.shortfall(), 0L));
+    return stock(
+        product.name(),
+        product.stocked() - paid,
+        product.onHand() + product.reservedUnits() - paid,
+        product.sold());
   }
 
   private static String stock(String name, long stocked, long onHand, long sold) {

@@ -1,11 +1,14 @@
 package toystore.toyctl.cluster.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +21,11 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.message.ProductChanges;
+import toystore.protocol.backup.JournalFile;
+import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.SaleChain;
+import toystore.protocol.sale.SaleRecord;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -34,8 +40,8 @@ import toystore.toyctl.cluster.verify.StockReader;
  * <p>The entry is a fence, which the order leader appends first. The catalog reports its stock
  * after that, so this stock accounts for every order before the fence, as held or as sold. It also
  * accounts for purchases that came later or were never completed. Therefore the backup takes only
- * the quantity that was ever stocked from the catalog, and computes the sold quantity from the
- * orders. All other pieces are on hand.
+ * the quantity that was ever stocked from the catalog, and computes the sold and reserved
+ * quantities from the orders and the journal. All other pieces are on hand.
  */
 public final class BackupCreator {
   /** The number of orders in each file of a backup except the last one. */
@@ -86,7 +92,7 @@ public final class BackupCreator {
     OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
     StockReader catalog = new StockReader(config, client);
     Stock.Report stock = catalog.read(Deadline.in(timeout));
-    List<ProductChanges.Recorded> changes =
+    List<ProductChangeLine> changes =
         stock == null ? null : new ProductHistory(catalog, timeout).upTo(stock.stock());
     if (stock == null || changes == null) {
       throw new ToyctlException(
@@ -113,9 +119,17 @@ public final class BackupCreator {
               + " orders"
               + (base == null ? "" : "; the others are in " + BackupDirectory.name(base)));
       copy.copyUpTo(fence.orders());
+      SaleChain sales = new SaleChain();
+      BackupManifest.Journal journal =
+          fence.records() == 0
+              ? null
+              : JournalFile.write(target, fence.records(), from -> records(sources, from), sales);
       BackupManifest.Products products =
           BackupFiles.writeProducts(
-              target, afterOrders(stock.stock(), copy.sold()), stock.appliedIndex());
+              target,
+              afterOrders(
+                  stock.stock(), copy.sold(), sales.units(), stock.records() > fence.records()),
+              stock.appliedIndex());
       BackupFiles.writeManifest(
           target,
           new BackupManifest(
@@ -124,8 +138,30 @@ public final class BackupCreator {
               config.cluster(),
               new BackupManifest.Orders(fence.orders(), copy.hash(), fence.index(), copy.files()),
               products,
-              BackupFiles.writeChanges(target, changes)));
+              BackupFiles.writeChanges(target, changes),
+              journal));
     }
+  }
+
+  /**
+   * The next records from the first replica that has them. One that fails is asked last from then
+   * on.
+   */
+  private List<SaleRecord> records(List<Node> sources, long from)
+      throws IOException, InterruptedException {
+    IOException failure = new IOException("no replica has record " + from + " of the journal");
+    for (int i = 0; i < sources.size(); i++) {
+      try {
+        List<SaleRecord> page = client.journal(sources.getFirst(), from, timeout);
+        if (!page.isEmpty()) {
+          return page;
+        }
+      } catch (IOException e) {
+        failure = e;
+      }
+      Collections.rotate(sources, -1);
+    }
+    throw failure;
   }
 
   /**
@@ -199,6 +235,7 @@ public final class BackupCreator {
               backup.directory().resolve(file.name()) + " was changed or deleted");
         }
       }
+      var _ = backup.journalUnits();
       return !backup.products().isEmpty();
     } catch (IOException e) {
       progress.accept("an earlier backup is damaged: " + ErrorText.reason(e));
@@ -210,14 +247,23 @@ public final class BackupCreator {
    * The stock after exactly the orders of the backup.
    *
    * @param sold the quantity of each product in these orders
+   * @param ahead whether the stock reflects later records. Units may then have returned and been
+   *     written off, and are a shortfall in the backup
    */
-  static List<Stock> afterOrders(List<Stock> stock, Map<String, Long> sold) {
+  static List<Stock> afterOrders(
+      List<Stock> stock,
+      Map<String, Long> sold,
+      Map<String, SaleChain.Units> journal,
+      boolean ahead) {
     Set<String> unknown = new HashSet<>(sold.keySet());
     List<Stock> after = new ArrayList<>();
     for (Stock product : stock) {
       unknown.remove(product.name());
-      long quantity = sold.getOrDefault(product.name(), 0L);
-      if (quantity > product.stocked()) {
+      SaleChain.Units units = journal.getOrDefault(product.name(), SaleChain.Units.NONE);
+      long quantity = sold.getOrDefault(product.name(), 0L) - units.returned();
+      long taken = quantity + units.reserved();
+      long known = product.stocked() - requireNonNullElse(product.shortfall(), 0L);
+      if (taken > product.stocked() && !ahead) {
         throw inconsistent(
             product.name()
                 + " was stocked "
@@ -230,12 +276,16 @@ public final class BackupCreator {
           new Stock(
               product.name(),
               product.priceCents(),
-              product.stocked(),
-              product.stocked() - quantity,
+              Math.max(known, taken),
+              Math.max(0, known - taken),
               0,
               quantity,
               product.version(),
-              product.retired()));
+              product.retired(),
+              units.reserved() == 0 ? null : units.reserved(),
+              taken > known ? taken - known : null,
+              product.restock(),
+              product.limit()));
     }
     if (!unknown.isEmpty()) {
       throw inconsistent("the catalog lacks ordered products: " + String.join(", ", unknown));

@@ -162,7 +162,8 @@ public final class BackupRestorer {
               "this backup lacks archived orders, so the catalog could not correct its stock",
               "toyctl backup restore --catalog --dir ARCHIVE_DIRECTORY");
         }
-        if (!history.beginsWith(backup.manifest().orders(), replica)) {
+        if (!history.beginsWith(backup.manifest().orders(), replica)
+            || !history.journalBeginsWith(backup.manifest().journal(), replica)) {
           throw new ToyctlException(
               ExitCode.USAGE,
               "backup " + BackupDirectory.name(backup),

@@ -114,6 +114,7 @@ final class OrderCopy implements Closeable {
     for (Stock product : base.products()) {
       sold.put(product.name(), product.sold());
     }
+    base.journalUnits().forEach((name, units) -> sold.merge(name, units.returned(), Long::sum));
     this.archived = archived;
     baseOrders = base.ordersFrom(next);
     counted = base.manifest().orders().count();

@@ -1,25 +1,24 @@
 package toystore.toyctl.cluster.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Price;
+import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.codec.Json;
-import toystore.protocol.message.ProductChanges;
-import toystore.protocol.message.ProductChanges.Recorded;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
- * Reads the changes of products that people have made.
+ * Reads the changes of products.
  *
  * @param timeout the time limit for one page
  */
@@ -30,22 +29,26 @@ record ProductHistory(StockReader catalog, Duration timeout) {
    *
    * @return null if the catalog does not answer
    */
-  @Nullable List<Recorded> upTo(List<Stock> stock) throws InterruptedException {
+  @Nullable List<ProductChangeLine> upTo(List<Stock> stock) throws InterruptedException {
     Map<String, Long> versions = new HashMap<>();
     stock.forEach(product -> versions.put(product.name(), product.version()));
-    List<Recorded> changes = new ArrayList<>();
+    List<ProductChangeLine> changes = new ArrayList<>();
     while (true) {
       long last = changes.isEmpty() ? -1 : changes.getLast().number();
-      List<Recorded> page =
+      List<ProductChangeLine> page =
           catalog.get(
-              ApiPaths.PRODUCT_CHANGES + "?limit=" + ApiPaths.PRODUCT_PAGE + "&after=" + last,
+              ApiPaths.PRODUCT_CHANGES
+                  + "?view=full&limit="
+                  + ApiPaths.PRODUCT_PAGE
+                  + "&after="
+                  + last,
               ProductHistory::page,
               Deadline.in(timeout));
       if (page == null) {
         return null;
       }
-      for (Recorded change : page) {
-        if (change.version() > versions.getOrDefault(change.change().name(), 0L)) {
+      for (ProductChangeLine change : page) {
+        if (change.version() > versions.getOrDefault(change.name(), 0L)) {
           return changes;
         }
         changes.add(change);
@@ -56,22 +59,14 @@ record ProductHistory(StockReader catalog, Duration timeout) {
     }
   }
 
-  private static List<Recorded> page(byte[] json) throws IOException {
-    List<Recorded> page = new ArrayList<>();
+  private static List<ProductChangeLine> page(byte[] json) throws IOException {
+    List<ProductChangeLine> page = new ArrayList<>();
     for (JsonNode change : Json.tree(json).path("data")) {
       JsonNode price = change.get("price");
-      page.add(
-          new Recorded(
-              change.path("number").longValue(),
-              change.path("time_ms").longValue(),
-              change.path("user").textValue(),
-              new ProductChanges.Change(
-                  ProductChanges.Action.valueOf(
-                      change.path("action").textValue().toUpperCase(Locale.ROOT)),
-                  change.path("name").textValue(),
-                  price == null ? 0 : Price.of(price.decimalValue()).cents(),
-                  change.path("quantity").longValue()),
-              change.path("version").longValue()));
+      ObjectNode line = change.deepCopy();
+      line.put("price_cents", price == null ? 0 : Price.of(price.decimalValue()).cents());
+      line.put("quantity", change.path("quantity").longValue());
+      page.add(Json.lenient(line, ProductChangeLine.class));
     }
     return page;
   }

@@ -3,6 +3,7 @@ package toystore.toyctl.cluster.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.message.ArchivedOrders;
@@ -31,5 +32,14 @@ record StoreHistory(NodeClient client, Duration timeout) {
     }
     List<LoggedOrder> last = client.log(replica, backup.count() - 2, 1, timeout).orders();
     return !last.isEmpty() && last.getFirst().hash().equals(backup.hash());
+  }
+
+  /** Whether the journal of a backup is the beginning of the store's journal. */
+  boolean journalBeginsWith(BackupManifest.@Nullable Journal backup, Node replica)
+      throws IOException, InterruptedException {
+    return backup == null
+        || client.journal(replica, backup.count() - 1, timeout).stream()
+            .limit(1)
+            .anyMatch(last -> last.hash().equals(backup.hash()));
   }
 }

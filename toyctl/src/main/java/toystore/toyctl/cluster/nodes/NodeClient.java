@@ -13,6 +13,9 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.SaleRecord;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Sends requests to individual nodes, over the HTTP interface that nodes use internally. */
@@ -55,6 +58,16 @@ public final class NodeClient {
       throw new IOException(answer.errorMessage());
     }
     return Json.fromJson(answer.body(), LoggedOrder.Page.class);
+  }
+
+  /** Reads the next records of a replica's journal. The list is empty if it has no more. */
+  public List<SaleRecord> journal(Node node, long from, Duration time)
+      throws IOException, InterruptedException {
+    ApiHttpClient.Response answer = get(node, SalePaths.JOURNAL + "?from=" + from, time);
+    if (!answer.ok()) {
+      throw new IOException(answer.errorMessage());
+    }
+    return MessageCodec.fromCbor(answer.body(), SaleRecord.Page.class).records();
   }
 
   /** Reads what an order replica knows about archived orders. */

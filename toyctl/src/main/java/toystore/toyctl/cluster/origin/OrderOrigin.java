@@ -7,11 +7,16 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Sales;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Price;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
+import toystore.protocol.sale.SaleIds;
 import toystore.toyctl.cluster.TextTable;
 
 /**
@@ -21,13 +26,16 @@ import toystore.toyctl.cluster.TextTable;
  * @param term the Raft term of the log entry, or null if no replica knows it
  * @param hold the state of the order's hold (its reservation of stock), or null if no catalog
  *     leader answered
+ * @param sale the order with its checkout and customer, or null if no front end has told them
  */
 public record OrderOrigin(
     LoggedOrder order,
     @Nullable String placedBy,
     @Nullable Long term,
     @Nullable HoldStatus hold,
-    List<Replica> replicas) {
+    List<Replica> replicas,
+    @Nullable FullOrder sale,
+    List<Cancellation> cancellations) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
@@ -67,6 +75,37 @@ public record OrderOrigin(
     replicas = List.copyOf(replicas);
   }
 
+  /** An origin as the replicas tell it. */
+  public OrderOrigin(
+      LoggedOrder order,
+      @Nullable String placedBy,
+      @Nullable Long term,
+      @Nullable HoldStatus hold,
+      List<Replica> replicas) {
+    this(order, placedBy, term, hold, replicas, null, List.of());
+  }
+
+  /** Adds the checkout, the customer and the cancellations. */
+  public OrderOrigin withSale(Sales sales) throws InterruptedException {
+    return new OrderOrigin(
+        order,
+        placedBy,
+        term,
+        hold,
+        replicas,
+        sales.order(order.number()),
+        sales.cancellations(order.number()));
+  }
+
+  public static String inWords(Cancellation made) {
+    return made.quantity()
+        + (made.restock() ? ", back in stock" : ", not restocked")
+        + (made.reason() != null ? " (" + TextTable.printable(made.reason()) + ")" : "")
+        + "; "
+        + made.remaining()
+        + " left";
+  }
+
   /** The origin as text, with times in the time zone of the user. */
   public String text(ZoneId zone) {
     TextTable table = new TextTable("REPLICA", "HAS THE ORDER", "SINCE", "HOW");
@@ -103,17 +142,27 @@ public record OrderOrigin(
         + line("log entry", "index " + order.logIndex() + (term == null ? "" : ", term " + term))
         + line("order id", order.orderId() + ", " + idInWords())
         + line("hold", order.holdId() + ", product version " + order.productVersion())
-        + line("settlement", settlement());
+        + line("settlement", settlement())
+        + (sale == null
+            ? line("cancelled", "unknown: no front end has told")
+            : line("checkout", sale.checkout())
+                + line("customer", sale.customer())
+                + line("reference", sale.reference()))
+        + cancellations.stream()
+            .map(made -> line("cancelled", inWords(made)))
+            .collect(Collectors.joining());
   }
 
-  private static String line(String name, String value) {
-    return "%-12s%s%n".formatted(name, value);
+  private static String line(String name, @Nullable String value) {
+    return value == null ? "" : "%-12s%s%n".formatted(name, TextTable.printable(value));
   }
 
   private String idInWords() {
     return order.orderId().version() == VERSION_OF_KEYS
         ? "computed from the Idempotency-Key of the client"
-        : "created by the front end";
+        : order.orderId().equals(SaleIds.inCatalog(order.holdId()))
+            ? "taken from the hold of its checkout"
+            : "created by the front end";
   }
 
   private String settlement() {

@@ -17,6 +17,7 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
+import toystore.protocol.sale.SaleIds;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -59,7 +60,7 @@ public final class OrderOriginReader {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null),
-            hold(order.holdId(), deadline),
+            hold(SaleIds.inCatalog(order.holdId()), deadline),
             answers.entrySet().stream()
                 .map(entry -> OrderOrigin.Replica.of(entry.getKey().name(), entry.getValue()))
                 .toList()));

@@ -1,5 +1,7 @@
 package toystore.toyctl.cluster.verify;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -34,6 +36,11 @@ public record OrderFence(Node leader, LoggedOrder.Fence fence) {
   /** The index of the fence in the log. */
   public long index() {
     return fence.index();
+  }
+
+  /** The number of records of the journal before the fence. */
+  public long records() {
+    return requireNonNullElse(fence.journal(), 0L);
   }
 
   /** The number of orders before the fence. */

@@ -1,5 +1,7 @@
 package toystore.toyctl.cluster.verify;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,10 +9,24 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.SaleChain;
 
 /** Compares the stock of each product with the order log (promise P3). */
 final class StockComparison {
   private final List<String> findings = new ArrayList<>();
+  private final Map<String, SaleChain.Units> atFirst;
+  private final Map<String, SaleChain.Units> atFence;
+  private final Map<String, SaleChain.Units> atLast;
+
+  /** Takes the units in the journal up to the first stock report, the fence and the last report. */
+  StockComparison(
+      Map<String, SaleChain.Units> atFirst,
+      Map<String, SaleChain.Units> atFence,
+      Map<String, SaleChain.Units> atLast) {
+    this.atFirst = atFirst;
+    this.atFence = atFence;
+    this.atLast = atLast;
+  }
 
   /** Descriptions of the differences. */
   List<String> findings() {
@@ -48,7 +64,7 @@ final class StockComparison {
     }
     for (String name : unknown) {
       long count = ordered == null ? 0 : ordered.getOrDefault(name, 0L);
-      products.add(new VerifyReport.Product(name, 0, 0, 0, 0, count, false));
+      products.add(new VerifyReport.Product(name, 0, 0, 0, 0, count, false, 0, null, 0));
       findings.add(name + " was ordered, but the catalog does not have it");
     }
     return products;
@@ -58,9 +74,12 @@ final class StockComparison {
    * Compares one product. If the first stock report counts an item as sold, an order before the
    * fence must contain the item. If an order before the fence contains an item, the second stock
    * report must count the item as sold, or as held if the catalog does not know of the order yet.
+   * The units of the journal are left out of this, because each report must reflect them exactly.
    */
-  private static VerifyReport.Product compare(
+  private VerifyReport.Product compare(
       @Nullable Stock before, Stock after, @Nullable Long ordered) {
+    SaleChain.Units fenced = units(atFence, after);
+    long purchased = requireNonNullElse(ordered, 0L) - fenced.ordered();
     return new VerifyReport.Product(
         after.name(),
         after.stocked(),
@@ -70,13 +89,27 @@ final class StockComparison {
         ordered,
         ordered == null
             ? null
-            : (before == null || (isBalanced(before) && before.sold() <= ordered))
-                && isBalanced(after)
-                && ordered <= after.sold() + after.held());
+            : (before == null
+                    || (isBalanced(before, atFirst) && purchased(before, atFirst) <= purchased))
+                && isBalanced(after, atLast)
+                && purchased <= purchased(after, atLast) + after.held(),
+        after.reservedUnits(),
+        ordered == null ? null : fenced.returned(),
+        requireNonNullElse(after.shortfall(), 0L));
   }
 
-  private static boolean isBalanced(Stock stock) {
-    return stock.stocked() == stock.onHand() + stock.held() + stock.sold()
+  private static SaleChain.Units units(Map<String, SaleChain.Units> journal, Stock stock) {
+    return journal.getOrDefault(stock.name(), SaleChain.Units.NONE);
+  }
+
+  /** The units that purchases outside the journal have taken, whether they came back or not. */
+  private static long purchased(Stock stock, Map<String, SaleChain.Units> journal) {
+    return stock.sold() - units(journal, stock).ordered() + units(journal, stock).returned();
+  }
+
+  private static boolean isBalanced(Stock stock, Map<String, SaleChain.Units> journal) {
+    return stock.stocked() == stock.onHand() + stock.held() + stock.reservedUnits() + stock.sold()
+        && stock.reservedUnits() == units(journal, stock).reserved()
         && stock.onHand() >= 0
         && stock.held() >= 0
         && stock.sold() >= 0;

@@ -70,10 +70,16 @@ public final class StockReader {
    * deadline passes, or if the sum of held and sold items increases, because clients are then still
    * buying.
    *
+   * @param records the number of records of the journal that the stock must reflect
    * @return the stock, or null if no catalog leader answered before the deadline
    */
-  Stock.@Nullable Report readWithoutHolds(Deadline deadline) throws InterruptedException {
+  Stock.@Nullable Report readWithoutHolds(long records, Deadline deadline)
+      throws InterruptedException {
     Stock.Report last = read(deadline);
+    while (last != null && last.records() < records) {
+      deadline.pause(POLL);
+      last = deadline.passed() ? null : read(deadline);
+    }
     while (last != null && held(last) > 0 && !deadline.passed()) {
       deadline.pause(POLL);
       Stock.Report next = read(deadline);
@@ -94,6 +100,6 @@ public final class StockReader {
   }
 
   private static long heldAndSold(Stock.Report report) {
-    return report.stock().stream().mapToLong(stock -> stock.held() + stock.sold()).sum();
+    return report.stock().stream().mapToLong(stock -> stock.stocked() - stock.onHand()).sum();
   }
 }

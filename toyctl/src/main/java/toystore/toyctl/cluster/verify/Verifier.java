@@ -1,5 +1,7 @@
 package toystore.toyctl.cluster.verify;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,8 +66,29 @@ public final class Verifier {
     List<VerifyReport.Catalog> catalogVerdicts = catalogs.compare();
     findings.addAll(catalogs.findings());
 
-    Stock.Report after = reported(stock.readWithoutHolds(Deadline.in(timeout)));
-    StockComparison products = new StockComparison();
+    Stock.Report after = reported(stock.readWithoutHolds(fence.records(), Deadline.in(timeout)));
+    Node first = comparable.keySet().stream().findFirst().orElse(fence.leader());
+    JournalComparison journals = new JournalComparison(client, timeout, first);
+    var atFirst = journals.upTo(before == null ? 0 : before.records(), comparable.keySet());
+    var atFence = journals.upTo(fence.records(), comparable.keySet());
+    if (after != null && after.records() > fence.records()) {
+      // The catalog may have followed another leader since, whose records this replica must get.
+      Deadline later = Deadline.in(timeout);
+      logRead &=
+          OrderFence.append(config, client, timeout, later)
+              .awaitApplied(List.of(first), client, later)
+              .values()
+              .stream()
+              .allMatch(OrderFence.Progress::reached);
+    }
+    var atLast = after == null || !logRead ? null : journals.upTo(after.records(), List.of());
+    findings.addAll(journals.findings());
+    logRead &= atLast != null;
+    StockComparison products =
+        new StockComparison(
+            requireNonNullElse(atFirst, Map.of()),
+            requireNonNullElse(atFence, Map.of()),
+            requireNonNullElse(atLast, Map.of()));
     List<VerifyReport.Product> productVerdicts =
         after == null
             ? List.of()
@@ -73,7 +96,7 @@ public final class Verifier {
     findings.addAll(products.findings());
     return VerifyReport.of(
         fence.index(),
-        replicas,
+        replicas.stream().map(journals::verdict).toList(),
         catalogVerdicts,
         productVerdicts,
         before != null && after != null && logRead);

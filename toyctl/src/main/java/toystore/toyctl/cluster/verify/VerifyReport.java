@@ -1,6 +1,9 @@
 package toystore.toyctl.cluster.verify;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -75,6 +78,8 @@ public record VerifyReport(
    * @param ordered the ordered quantity in the order log, or null if no order log could be read
    * @param exact whether the stock matches the orders (promise P3), or null if no order log could
    *     be read
+   * @param returned the ordered units that cancellations have put on hand again
+   * @param shortfall the stocked units that a restored catalog had to assume
    */
   public record Product(
       String name,
@@ -83,7 +88,10 @@ public record VerifyReport(
       long held,
       long sold,
       @Nullable Long ordered,
-      @Nullable Boolean exact) {}
+      @Nullable Boolean exact,
+      long reserved,
+      @Nullable Long returned,
+      long shortfall) {}
 
   static VerifyReport of(
       @Nullable Long index,
@@ -117,27 +125,52 @@ public record VerifyReport(
     for (Catalog catalog : catalogs) {
       catalogTable.row(catalog.node, catalog.index, shortened(catalog.hash), catalog.result);
     }
-    TextTable stockTable =
-        new TextTable("PRODUCT", "STOCKED", "ON HAND", "HELD", "SOLD", "ORDERED", "EXACT");
     List<Product> listed = listed();
-    for (Product product : listed) {
-      stockTable.row(
-          product.name,
-          product.stocked,
-          product.onHand,
-          product.held,
-          product.sold,
-          product.ordered,
-          product.exact == null ? null : product.exact ? "yes" : "NO");
-    }
     return replicaTable.render()
         + "\n\n"
         + (catalogs.isEmpty() ? "" : catalogTable.render() + "\n\n")
-        + stockTable.render()
+        + stockTable(listed)
         + (listed.size() == stock.size() ? "" : "\n… " + others(stock.size() - listed.size()))
         + "\n\n"
         + result
         + (index == null ? "" : " at index " + index);
+  }
+
+  /** The columns of checkouts appear only if a product has such units. */
+  private static String stockTable(List<Product> listed) {
+    boolean sales =
+        listed.stream()
+            .anyMatch(p -> p.reserved + requireNonNullElse(p.returned, 0L) + p.shortfall > 0);
+    String[] headers = {
+      "PRODUCT",
+      "STOCKED",
+      "ON HAND",
+      "HELD",
+      "SOLD",
+      "ORDERED",
+      "EXACT",
+      "RESERVED",
+      "RETURNED",
+      "SHORTFALL"
+    };
+    int columns = headers.length - (sales ? 0 : 3);
+    TextTable table = new TextTable(Arrays.copyOf(headers, columns));
+    for (Product p : listed) {
+      @Nullable Object[] cells = {
+        p.name,
+        p.stocked,
+        p.onHand,
+        p.held,
+        p.sold,
+        p.ordered,
+        p.exact == null ? null : p.exact ? "yes" : "NO",
+        p.reserved,
+        p.returned,
+        p.shortfall
+      };
+      table.row(Arrays.asList(cells).subList(0, columns).toArray());
+    }
+    return table.render();
   }
 
   /** The products in the text output. The JSON output always contains all products. */

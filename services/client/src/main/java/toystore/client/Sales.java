@@ -1,0 +1,309 @@
+package toystore.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.codec.Json;
+
+/**
+ * Checkouts, cancellations, the full views and the feed; see {@link ToyStore#sales}.
+ *
+ * <p>Each method repeats its request until a front end answers or the time limit has passed. It
+ * throws a {@link StoreException} if the store refuses ({@link StoreException#refusal}) or does not
+ * answer. Without an answer, a write may still happen: repeat it, with the same key if it has one.
+ * Thread-safe.
+ */
+public final class Sales {
+  private static final Pattern NEXT = Pattern.compile("[?&]after=([^&>]+)");
+
+  private final StoreClient client;
+  private final Duration timeLimit;
+  private final boolean waitForStart;
+
+  /**
+   * Creates a client.
+   *
+   * @param timeLimit how long each request may take, with all its retries
+   * @param waitForStart whether to retry if no front end accepts a connection, and to repeat reads
+   *     that get status 503
+   */
+  public Sales(StoreClient client, Duration timeLimit, boolean waitForStart) {
+    this.client = client;
+    this.timeLimit = timeLimit;
+    this.waitForStart = waitForStart;
+  }
+
+  /**
+   * A part of a list. It can be short or empty although more follows.
+   *
+   * @param next the value of {@code after} for the next page, or null after the last page
+   */
+  public record Page<T>(List<T> items, @Nullable String next) {}
+
+  /** Takes all lines of a basket or none, once for each key. */
+  public Checkout create(Basket basket, String key) throws InterruptedException {
+    return send(ApiPaths.CHECKOUTS, basket, key, one(Checkout.class));
+  }
+
+  /** Buys one product for a customer, once for each key. It counts for the product's limit. */
+  public StoreClient.Purchase buy(String name, long quantity, String customer, String key)
+      throws InterruptedException {
+    return send(
+        ApiPaths.ORDERS,
+        given("name", name, "quantity", quantity, "customer", customer),
+        key,
+        StoreClient::purchase);
+  }
+
+  public Checkout checkout(String id) throws InterruptedException {
+    return get(path(id), one(Checkout.class));
+  }
+
+  /**
+   * Places the orders of a checkout. A refusal is final, so the payment can then be refunded.
+   *
+   * @param retryIfExpired whether an expired checkout takes its units again, if it can
+   */
+  public Checkout confirm(String id, boolean retryIfExpired) throws InterruptedException {
+    return send(
+        path(id) + "/confirm",
+        Map.of("if_expired", retryIfExpired ? "retry" : "refuse"),
+        null,
+        one(Checkout.class));
+  }
+
+  public Checkout release(String id) throws InterruptedException {
+    return send(path(id) + "/release", Map.of(), null, one(Checkout.class));
+  }
+
+  /** Keeps a reservation for at least this many seconds from now, within 24 hours in all. */
+  public Checkout extend(String id, int seconds, String key) throws InterruptedException {
+    return send(path(id) + "/extend", Map.of("expires_in", seconds), key, one(Checkout.class));
+  }
+
+  private static String path(String id) {
+    return ApiPaths.CHECKOUTS + "/" + ApiPaths.encode(id);
+  }
+
+  /** Lists checkouts, oldest first. It needs a customer, a reference or the state reserved. */
+  public Page<Checkout> checkouts(
+      @Nullable String customer,
+      @Nullable String reference,
+      Checkout.@Nullable State state,
+      @Nullable String after,
+      int limit)
+      throws InterruptedException {
+    return get(
+        ApiPaths.withQuery(
+            ApiPaths.CHECKOUTS,
+            given(
+                "customer",
+                customer,
+                "reference",
+                reference,
+                "state",
+                state,
+                "after",
+                after,
+                "limit",
+                limit)),
+        page(Checkout.class));
+  }
+
+  /**
+   * Takes back units of an order, once for each key.
+   *
+   * @param restock whether the units can be bought again
+   */
+  public Cancellation cancel(
+      long order, int quantity, boolean restock, @Nullable String reason, String key)
+      throws InterruptedException {
+    return send(
+        ApiPaths.ORDERS + "/" + order + ApiPaths.CANCELLATIONS,
+        given("quantity", quantity, "restock", restock, "reason", reason),
+        key,
+        one(Cancellation.class));
+  }
+
+  /** All cancellations of an order, oldest first. */
+  public List<Cancellation> cancellations(long order) throws InterruptedException {
+    List<Cancellation> all = new ArrayList<>();
+    String after = null;
+    do {
+      Page<Cancellation> page =
+          get(
+              ApiPaths.withQuery(
+                  ApiPaths.ORDERS + "/" + order + ApiPaths.CANCELLATIONS, given("after", after)),
+              page(Cancellation.class));
+      all.addAll(page.items());
+      after = page.next();
+    } while (after != null);
+    return all;
+  }
+
+  public FullOrder order(long number) throws InterruptedException {
+    return get(ApiPaths.ORDERS + "/" + number + "?view=full", one(FullOrder.class));
+  }
+
+  /** Like {@link ToyStore#orders}, in the full view. */
+  public List<FullOrder> orders(@Nullable Long after, int limit) throws InterruptedException {
+    return get(
+            ApiPaths.withQuery(
+                ApiPaths.ORDERS, given("view", "full", "after", after, "limit", limit)),
+            page(FullOrder.class))
+        .items();
+  }
+
+  public FullProduct product(String name) throws InterruptedException {
+    return get(ApiPaths.product(name) + "?view=full", one(FullProduct.class));
+  }
+
+  /** All products, in the order of the catalog. */
+  public List<FullProduct> products() throws InterruptedException {
+    List<FullProduct> all = new ArrayList<>();
+    List<FullProduct> page;
+    do {
+      page =
+          get(
+                  ApiPaths.withQuery(
+                      ApiPaths.PRODUCTS,
+                      given("view", "full", "after", all.isEmpty() ? null : all.getLast().name())),
+                  page(FullProduct.class))
+              .items();
+      all.addAll(page);
+    } while (page.size() == ApiPaths.PRODUCT_PAGE);
+    return all;
+  }
+
+  /**
+   * The next events of the feed. The list is empty only if the reader is up to date.
+   *
+   * @param after the id of the last event that the caller has, or null for the beginning
+   */
+  public List<FeedEvent> events(@Nullable String after, int limit) throws InterruptedException {
+    return get(
+        ApiPaths.withQuery(ApiPaths.EVENTS, given("after", after, "limit", limit)),
+        response -> {
+          List<FeedEvent> events = new ArrayList<>();
+          for (JsonNode event : data(response)) {
+            String type = event.path("type").asText();
+            Class<?> content =
+                switch (type) {
+                  case FeedEvent.ORDER_PLACED -> FullOrder.class;
+                  case FeedEvent.ORDER_CANCELLED -> Cancellation.class;
+                  default -> type.startsWith("checkout.") ? Checkout.class : JsonNode.class;
+                };
+            events.add(
+                new FeedEvent(
+                    event.path("id").asText(), type, Json.lenient(event.path("data"), content)));
+          }
+          return events;
+        });
+  }
+
+  /** The place after the newest event, from which {@link #events} returns only new ones. */
+  public String endOfFeed() throws InterruptedException {
+    return requireNonNull(get(ApiPaths.EVENTS + "?after=now", page(JsonNode.class)).next());
+  }
+
+  /** Makes a map of alternating names and values, without the values that are null. */
+  private static Map<String, Object> given(@Nullable Object... pairs) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    for (int i = 0; i < pairs.length; i += 2) {
+      Object value = pairs[i + 1];
+      if (value != null) {
+        fields.put(String.valueOf(pairs[i]), value);
+      }
+    }
+    return fields;
+  }
+
+  /** Reads the body of a successful response. */
+  @FunctionalInterface
+  interface Content<T> {
+    T of(ApiHttpClient.Response response) throws IOException;
+  }
+
+  private static JsonNode data(ApiHttpClient.Response response) throws IOException {
+    JsonNode data = Json.tree(response.body()).path("data");
+    if (!data.isContainerNode()) {
+      throw new IOException("the response has no data");
+    }
+    return data;
+  }
+
+  private static <T> Content<T> one(Class<T> type) {
+    return response -> Json.lenient(data(response), type);
+  }
+
+  private static <T> Content<Page<T>> page(Class<T> type) {
+    return response -> {
+      List<T> items = new ArrayList<>();
+      for (JsonNode item : data(response)) {
+        items.add(Json.lenient(item, type));
+      }
+      Matcher next = NEXT.matcher(requireNonNullElse(response.header("Link"), ""));
+      return new Page<>(items, next.find() ? URLDecoder.decode(next.group(1), UTF_8) : null);
+    };
+  }
+
+  private <T> T get(String path, Content<T> content) throws InterruptedException {
+    return send(path, null, null, content);
+  }
+
+  private <T> T send(String path, @Nullable Object body, @Nullable String key, Content<T> content)
+      throws InterruptedException {
+    byte[] json = body == null ? null : Json.toJson(body);
+    AtomicReference<@Nullable Refusal> refusal = new AtomicReference<>();
+    AtomicBoolean lost = new AtomicBoolean();
+    StoreClient.Request<T> request =
+        (store, deadline) -> {
+          StoreResult<T> attempt = store.exchange(path, json, key, deadline, content, refusal::set);
+          if (attempt instanceof StoreResult.Unanswered<T> unanswered
+              && unanswered.reason() != StoreResult.Reason.UNREACHABLE) {
+            lost.set(true);
+          }
+          return attempt;
+        };
+    Deadline end = Deadline.in(timeLimit);
+    StoreResult<T> result =
+        body == null && !waitForStart
+            ? client.readWithFailover(request, end)
+            : client.sendUntilAnswered(request, end, waitForStart);
+    if (result instanceof StoreResult.Answered<T>(T value)) {
+      return value;
+    }
+    StoreResult.Failed<T> failure = (StoreResult.Failed<T>) result;
+    String text = ToyStore.text(path, failure);
+    // A front end that did not answer may still buy the basket, if units return in the meantime.
+    if (key != null
+        && lost.get()
+        && refusal.get() != null
+        && (body instanceof Basket basket ? basket.confirm() : path.equals(ApiPaths.ORDERS))) {
+      throw new UndecidedPurchaseException(text + "; the purchase may still happen", key, failure);
+    }
+    throw new StoreException(text, failure, refusal.get());
+  }
+}

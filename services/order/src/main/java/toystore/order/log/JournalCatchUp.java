@@ -1,0 +1,58 @@
+package toystore.order.log;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import toystore.order.sale.Journal;
+import toystore.order.sale.SaleBook;
+import toystore.protocol.sale.SaleChain;
+import toystore.protocol.sale.SaleRecord;
+
+/**
+ * The journal's part of a page of missed orders. A replica gets the records before the orders, and
+ * always all records of a log entry together. So after an interruption it never decides an entry
+ * again whose records it has: it only places their orders.
+ */
+final class JournalCatchUp {
+  private JournalCatchUp() {}
+
+  /** The next records from a number up to an end, which lies between two entries. */
+  static List<SaleRecord> page(Journal.View journal, long from, long end) {
+    List<SaleRecord> page = new ArrayList<>(journal.page(from, end));
+    if (!page.isEmpty()) {
+      long entry = page.getLast().stamp().logIndex();
+      journal
+          .between(from + page.size(), end)
+          .takeWhile(record -> record.stamp().logIndex() == entry && !isFromRestore(record))
+          .forEach(page::add);
+    }
+    return page;
+  }
+
+  /** A restore ends any number of checkouts at one index, which no entry of the new log has. */
+  private static boolean isFromRestore(SaleRecord record) {
+    return record.kind() == SaleRecord.Kind.EXPIRED && requireNonNull(record.checkout()).closed();
+  }
+
+  /**
+   * Returns the records of a page that the journal lacks.
+   *
+   * @throws IOException if they do not continue it
+   */
+  static List<SaleRecord> missing(SaleBook journal, OrderPage page) throws IOException {
+    SaleRecord last = journal.last();
+    SaleChain chain = last == null ? new SaleChain() : new SaleChain(journal.count(), last.hash());
+    List<SaleRecord> missing =
+        Stream.ofNullable(page.journal())
+            .flatMap(List::stream)
+            .filter(record -> record.number() >= journal.count())
+            .toList();
+    for (SaleRecord record : missing) {
+      chain.add(record);
+    }
+    return missing;
+  }
+}

@@ -1,0 +1,220 @@
+package toystore.order.sale;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Database;
+import toystore.db.storage.DatabaseWork;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleRecord;
+import toystore.protocol.sale.StockMove;
+
+/**
+ * The journal of one replica. Memory contains only the records that H2 has not committed yet. Each
+ * read looks there first and in H2 second, so it cannot miss a record that moves in between.
+ *
+ * <p>One thread at a time adds records, the writer thread removes them, and any thread may read.
+ */
+public final class Journal {
+  private final Database database;
+  private final Map<Long, SaleRecord> records = new ConcurrentHashMap<>();
+  private final Map<Long, SaleRecord> latest = new ConcurrentHashMap<>();
+  private final Map<UUID, JournalRows> values = new ConcurrentHashMap<>();
+
+  /** The records that place orders, by the number of orders after them. */
+  private final ConcurrentSkipListMap<Long, SaleRecord> placements = new ConcurrentSkipListMap<>();
+
+  private final AtomicLong open;
+  private final View forLog = new View(true);
+  private final View forClients = new View(false);
+  private volatile @Nullable SaleRecord last;
+  private List<JournalRows> inTransaction = List.of();
+
+  public Journal(Database database) {
+    this.database = database;
+    this.last = database.readForLog(JournalTables::last).orElse(null);
+    this.open = new AtomicLong(database.readForLog(JournalTables::countOpen));
+  }
+
+  /** Reads on the connection that is reserved for the thread that applies the log. */
+  public View forLog() {
+    return forLog;
+  }
+
+  public View forClients() {
+    return forClients;
+  }
+
+  /** Adds the next record in memory, and returns what must be written. */
+  public JournalRows add(SaleRecord record) {
+    JournalRows rows = JournalRows.of(record, forLog);
+    records.put(record.number(), record);
+    CheckoutRow checkout = record.checkout();
+    if (checkout != null) {
+      latest.put(checkout.number(), record);
+    }
+    if (record.ordersAfter() > record.orders()) {
+      placements.put(record.ordersAfter(), record);
+    }
+    open.addAndGet(record.kind().way().reserved());
+    last = record;
+    rows.values().keySet().forEach(name -> values.put(name, rows));
+    return rows;
+  }
+
+  /** Whether H2 lacks a record from this time of the log or from an earlier one. */
+  public boolean hasUnwrittenFrom(long timeMs) {
+    return records.values().stream().anyMatch(record -> record.stamp().timeMs() <= timeMs);
+  }
+
+  /** Writes rows on the writer thread. */
+  public void write(Connection transaction, List<JournalRows> rows) throws SQLException {
+    inTransaction = rows;
+    if (!rows.isEmpty()) {
+      JournalTables.write(transaction, rows);
+    }
+  }
+
+  /** Frees the memory of the last {@link #write}, after its commit. */
+  public void committed() {
+    for (JournalRows rows : inTransaction) {
+      SaleRecord record = rows.record();
+      rows.values().keySet().forEach(name -> values.remove(name, rows));
+      CheckoutRow checkout = record.checkout();
+      if (checkout != null) {
+        latest.remove(checkout.number(), record);
+      }
+      placements.remove(record.ordersAfter(), record);
+      records.remove(record.number());
+    }
+    inTransaction = List.of();
+  }
+
+  /** Reads the journal. The methods that say "written" see only what H2 has committed. */
+  public final class View implements SaleBook {
+    private final boolean reserved;
+
+    private View(boolean reserved) {
+      this.reserved = reserved;
+    }
+
+    private <T> T read(DatabaseWork<T> query) {
+      return reserved ? database.readForLog(query) : database.read(query);
+    }
+
+    @Override
+    public @Nullable SaleRecord last() {
+      return last;
+    }
+
+    @Override
+    public @Nullable SaleRecord record(long number) {
+      SaleRecord found = records.get(number);
+      return found != null ? found : read(c -> JournalTables.record(c, number)).orElse(null);
+    }
+
+    @Override
+    public @Nullable SaleRecord latest(long number) {
+      SaleRecord found = latest.get(number);
+      return found != null ? found : read(c -> JournalTables.latest(c, number)).orElse(null);
+    }
+
+    @Override
+    public long value(UUID name) {
+      JournalRows rows = values.get(name);
+      return rows != null
+          ? requireNonNull(rows.values().get(name))
+          : read(c -> JournalTables.value(c, name));
+    }
+
+    /** The record that has placed an order, or null if a purchase without a customer has. */
+    public @Nullable SaleRecord placing(long order) {
+      Map.Entry<Long, SaleRecord> next = placements.higherEntry(order);
+      return next != null && next.getValue().orders() <= order
+          ? next.getValue()
+          : read(c -> JournalTables.placingFrom(c, order))
+              .filter(record -> record.orders() <= order)
+              .orElse(null);
+    }
+
+    /** The records from a number up to an end that the journal has reached, read when needed. */
+    public Stream<SaleRecord> between(long from, long end) {
+      Deque<SaleRecord> ahead = new ArrayDeque<>();
+      return LongStream.range(from, end)
+          .mapToObj(
+              number -> {
+                if (ahead.isEmpty()) {
+                  SaleRecord found = records.get(number);
+                  ahead.addAll(
+                      found != null ? List.of(found) : read(c -> JournalTables.from(c, number)));
+                }
+                SaleRecord next = ahead.poll();
+                if (next == null || next.number() != number) {
+                  throw new DamagedFileException("record " + number + " of the journal is missing");
+                }
+                return next;
+              });
+    }
+
+    /** As many of the records from a number up to an end as one {@link ByteBudget} admits. */
+    public List<SaleRecord> page(long from, long end) {
+      ByteBudget budget = new ByteBudget();
+      return between(from, end).takeWhile(record -> budget.admits(record.bytes())).toList();
+    }
+
+    /** A page of what the records from a number up to an end do to the stock. */
+    public StockMove.Page moves(long from, long end) {
+      return new StockMove.Page(from, page(from, end).stream().map(SaleRecord::move).toList(), end);
+    }
+
+    /** The number of records up to an end that have a property which no later record regains. */
+    public long countWhile(long end, Predicate<SaleRecord> property) {
+      long low = 0;
+      long high = end;
+      while (low < high) {
+        long middle = (low + high) >>> 1;
+        if (property.test(requireNonNull(record(middle)))) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return low;
+    }
+
+    /** The number of reserved checkouts. */
+    public long openCount() {
+      return open.get();
+    }
+
+    /** The numbers of the written records in a list of {@link JournalRows}, oldest first. */
+    public List<Long> list(UUID name, long after, int limit) {
+      return read(c -> JournalTables.list(c, name, after, limit));
+    }
+
+    /** The written reservations, oldest first. */
+    public List<JournalTables.Open> open(long after, int limit) {
+      return read(c -> JournalTables.open(c, after, limit));
+    }
+
+    /** The written reservations whose deadline has passed, by deadline. */
+    public List<JournalTables.Open> due(JournalTables.Open after, long nowMs, int limit) {
+      return read(c -> JournalTables.due(c, after, nowMs, limit));
+    }
+  }
+}

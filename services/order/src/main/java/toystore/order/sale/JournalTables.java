@@ -1,0 +1,239 @@
+package toystore.order.sale;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Database;
+import toystore.node.replica.RecordTable;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleChain;
+import toystore.protocol.sale.SaleRecord;
+
+/** The SQL of the journal and of the tables that follow from it. */
+public final class JournalTables {
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Stored(long number, byte[] body) {}
+
+  private record Latest(long number, long latest) {}
+
+  private record Placement(long endOrder, long number) {}
+
+  private record Named(UUID name, long number) {}
+
+  /**
+   * A reserved checkout.
+   *
+   * @param bytes see {@link ByteBudget}
+   */
+  public record Open(long number, long deadlineMs, int bytes) {
+    /** Comes before all others. */
+    public static final Open FIRST = new Open(0, 0, 0);
+  }
+
+  private static final RecordTable<Stored> JOURNAL = new RecordTable<>("journal", Stored.class);
+  private static final RecordTable<Latest> LATEST =
+      new RecordTable<>("changed_checkouts", Latest.class);
+  private static final RecordTable<Open> OPEN = new RecordTable<>("open_checkouts", Open.class);
+  private static final RecordTable<Placement> PLACEMENTS =
+      new RecordTable<>("journal_orders", Placement.class);
+  private static final RecordTable<Named> VALUES = new RecordTable<>("journal_values", Named.class);
+  private static final RecordTable<Named> LISTS = new RecordTable<>("journal_lists", Named.class);
+
+  /** H2 keeps a whole result in memory, and this many of the largest records have 5 MB. */
+  private static final int RECORDS_PER_QUERY = 8;
+
+  private JournalTables() {}
+
+  /** Writes consecutive records, and only the last state of each row that they change. */
+  static void write(Connection transaction, List<JournalRows> added) throws SQLException {
+    List<Stored> records = new ArrayList<>();
+    List<Placement> placements = new ArrayList<>();
+    List<Named> listed = new ArrayList<>();
+    Map<UUID, Named> values = new LinkedHashMap<>();
+    Map<Long, Latest> latest = new LinkedHashMap<>();
+    Map<Long, Open> open = new LinkedHashMap<>();
+    List<Long> ended = new ArrayList<>();
+    for (JournalRows rows : added) {
+      SaleRecord record = rows.record();
+      records.add(new Stored(record.number(), CborWriter.bytes(record)));
+      rows.values().forEach((name, value) -> values.put(name, new Named(name, value)));
+      rows.lists().forEach(name -> listed.add(new Named(name, record.number())));
+      if (record.ordersAfter() > record.orders()) {
+        placements.add(new Placement(record.ordersAfter(), record.number()));
+      }
+      CheckoutRow checkout = record.checkout();
+      if (checkout != null) {
+        long number = checkout.number();
+        if (number != record.number()) {
+          latest.put(number, new Latest(number, record.number()));
+        }
+        if (checkout.state() == Checkout.State.RESERVED) {
+          open.put(number, new Open(number, checkout.deadlineMs(), checkout.bytes()));
+        } else if (record.kind().way().reserved() < 0) {
+          open.remove(number);
+          if (number < records.getFirst().number()) {
+            ended.add(number);
+          }
+        }
+      }
+    }
+    JOURNAL.insert(transaction, records);
+    PLACEMENTS.insert(transaction, placements);
+    LISTS.insert(transaction, listed);
+    VALUES.merge(transaction, values.values());
+    LATEST.merge(transaction, latest.values());
+    OPEN.merge(transaction, open.values());
+    deleteOpen(transaction, ended);
+  }
+
+  private static void deleteOpen(Connection transaction, List<Long> numbers) throws SQLException {
+    try (PreparedStatement delete =
+        transaction.prepareStatement("DELETE FROM open_checkouts WHERE number = ?")) {
+      for (long number : numbers) {
+        delete.setLong(1, number);
+        delete.addBatch();
+      }
+      delete.executeBatch();
+    }
+  }
+
+  static Optional<SaleRecord> last(Connection connection) throws SQLException {
+    return one(connection, "ORDER BY number DESC LIMIT 1");
+  }
+
+  static Optional<SaleRecord> record(Connection connection, long number) throws SQLException {
+    return one(connection, "WHERE number = ?", number);
+  }
+
+  /** The next few records from a number on. */
+  static List<SaleRecord> from(Connection connection, long number) throws SQLException {
+    return records(
+        connection, "WHERE number >= ? ORDER BY number LIMIT ?", number, RECORDS_PER_QUERY);
+  }
+
+  static Optional<SaleRecord> latest(Connection connection, long number) throws SQLException {
+    Latest changed = LATEST.find(connection, "WHERE number = ?", number);
+    return record(connection, changed == null ? number : changed.latest());
+  }
+
+  /** The first record that has placed this order or a later one. */
+  static Optional<SaleRecord> placingFrom(Connection connection, long order) throws SQLException {
+    Placement next =
+        PLACEMENTS.find(connection, "WHERE end_order > ? ORDER BY end_order LIMIT 1", order);
+    return next == null ? Optional.empty() : record(connection, next.number());
+  }
+
+  static long value(Connection connection, UUID name) throws SQLException {
+    Named row = VALUES.find(connection, "WHERE name = ?", name);
+    return row == null ? 0 : row.number();
+  }
+
+  static List<Long> list(Connection connection, UUID name, long after, int limit)
+      throws SQLException {
+    return LISTS
+        .select(
+            connection,
+            "WHERE name = ? AND number > ? ORDER BY name, number LIMIT ?",
+            name,
+            after,
+            limit)
+        .stream()
+        .map(Named::number)
+        .toList();
+  }
+
+  static List<Open> open(Connection connection, long after, int limit) throws SQLException {
+    return OPEN.select(connection, "WHERE number > ? ORDER BY number LIMIT ?", after, limit);
+  }
+
+  static List<Open> due(Connection connection, Open after, long nowMs, int limit)
+      throws SQLException {
+    return OPEN.select(
+        connection,
+        "WHERE deadline_ms BETWEEN ? AND ? AND (deadline_ms > ? OR number > ?) ORDER BY deadline_ms, number LIMIT ?",
+        after.deadlineMs(),
+        nowMs,
+        after.deadlineMs(),
+        after.number(),
+        limit);
+  }
+
+  static long countOpen(Connection connection) throws SQLException {
+    return Database.queryNumber(connection, "SELECT COUNT(*) FROM open_checkouts");
+  }
+
+  /**
+   * Checks about this many records against their running hash, and that their keys and checkouts
+   * lead to them. Returns the number of the next record, or 0 after the last one.
+   */
+  public static long check(Connection connection, long from, int count) throws SQLException {
+    SaleChain chain =
+        new SaleChain(
+            from, record(connection, from - 1).map(SaleRecord::hash).orElse(RunningHash.START));
+    while (chain.next() < from + count) {
+      List<SaleRecord> records = from(connection, chain.next());
+      if (records.isEmpty()) {
+        return 0;
+      }
+      for (SaleRecord record : records) {
+        try {
+          chain.add(record);
+        } catch (IOException e) {
+          throw damaged(String.valueOf(e.getMessage()));
+        }
+        if (!isIndexed(connection, record)) {
+          throw damaged("the indexes of the journal lack record " + record.number());
+        }
+      }
+    }
+    return chain.next();
+  }
+
+  private static boolean isIndexed(Connection connection, SaleRecord record) throws SQLException {
+    SaleRecord.Key key = record.key();
+    if (key != null && value(connection, key.id()) != record.number()) {
+      return false;
+    }
+    CheckoutRow checkout = record.checkout();
+    return checkout == null
+        || latest(connection, checkout.number())
+            .filter(now -> now.number() >= record.number())
+            .isPresent();
+  }
+
+  private static Optional<SaleRecord> one(
+      Connection connection, String clauses, Object... parameters) throws SQLException {
+    return records(connection, clauses, parameters).stream().findFirst();
+  }
+
+  private static List<SaleRecord> records(
+      Connection connection, String clauses, Object... parameters) throws SQLException {
+    List<SaleRecord> records = new ArrayList<>();
+    for (Stored row : JOURNAL.select(connection, clauses, parameters)) {
+      try {
+        records.add(MessageCodec.fromCbor(row.body(), SaleRecord.class));
+      } catch (IOException e) {
+        throw damaged(
+            "record " + row.number() + " of the journal is unreadable: " + e.getMessage());
+      }
+    }
+    return records;
+  }
+
+  /** In this form the database records the damage, so the next start rebuilds the file. */
+  private static SQLException damaged(String what) {
+    return new SQLException(new DamagedFileException(what + ": the file is damaged"));
+  }
+}

@@ -1,0 +1,97 @@
+package toystore.order.sale;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRecord;
+import toystore.protocol.sale.SaleRequest;
+
+/** Reads the journal and what follows from it. */
+public interface SaleBook {
+  /** The newest record, or null if the journal has not begun. */
+  @Nullable SaleRecord last();
+
+  /** The record with this number, or null. */
+  @Nullable SaleRecord record(long number);
+
+  /** The newest record of the checkout that began with this record, or else that record itself. */
+  @Nullable SaleRecord latest(long number);
+
+  /** The value with one of the names of {@link JournalRows}, or 0 if it was never set. */
+  long value(UUID name);
+
+  /** The number of records. */
+  default long count() {
+    SaleRecord last = last();
+    return last == null ? 0 : last.number() + 1;
+  }
+
+  /** The record that the request with this id has made, or null. */
+  default @Nullable SaleRecord byKey(UUID keyId) {
+    long number = value(keyId);
+    return number == 0 ? null : record(number);
+  }
+
+  /** The present state of a checkout, or null if none has this id. */
+  default @Nullable CheckoutRow checkout(UUID id) {
+    SaleRecord record = latest(SaleIds.number(id));
+    CheckoutRow found =
+        record == null || record.kind() == SaleRecord.Kind.PURCHASED ? null : record.checkout();
+    return found != null && found.id().equals(id) ? found : null;
+  }
+
+  /** Whether a late payment may confirm this checkout. */
+  default boolean mayRetake(CheckoutRow checkout) {
+    return checkout.state() == Checkout.State.EXPIRED
+        && !checkout.closed()
+        && checkout.number() > value(JournalRows.RESTORED);
+  }
+
+  /** Tells whether the record with this key has taken the units of a hold. */
+  default Predicate<UUID> holdsOf(UUID keyId) {
+    SaleRecord record = byKey(keyId);
+    CheckoutRow checkout = record == null ? null : record.checkout();
+    return holdId ->
+        checkout != null && SaleIds.isLine(holdId, checkout.holdId(), checkout.lines().size());
+  }
+
+  /** The units that an order has left. */
+  default int remaining(OrdersSince.Sale order) {
+    return order.quantity() - (int) value(JournalRows.cancellationsOf(order.number()));
+  }
+
+  /** The answer to a request whose key has been used, or null for any other request. */
+  default @Nullable SaleAnswer repeat(SaleRequest request, long nowMs) {
+    if (!(request instanceof SaleRequest.Keyed keyed)) {
+      return null;
+    }
+    SaleRecord first = byKey(keyed.keyId());
+    if (first == null) {
+      return null;
+    }
+    if (!keyed.key().equals(first.key())) {
+      return SaleRules.OTHER_BODY;
+    }
+    if (first.cancelled()
+        instanceof SaleRecord.Cancelled(SaleRecord.Bought from, Cancellation made)) {
+      return new SaleAnswer.Cancelled(
+          new Cancellation(
+              made.orderNumber(),
+              made.quantity(),
+              made.restock(),
+              made.reason(),
+              remaining(from.order())),
+          true);
+    }
+    SaleRecord now = requireNonNull(latest(requireNonNull(first.checkout()).number()));
+    return new SaleAnswer.Done(requireNonNull(now.checkout()), nowMs, true);
+  }
+}

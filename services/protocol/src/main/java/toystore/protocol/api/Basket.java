@@ -1,0 +1,62 @@
+package toystore.protocol.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of {@code POST /checkouts}.
+ *
+ * @param customer the shop's name for the buyer; a product with a limit needs one
+ * @param reference the shop's name for this purchase, such as the number of a cart
+ * @param expiresIn the seconds for which the units are reserved; null for the default
+ * @param expectedTotal the store refuses the basket if its total is another one
+ * @param confirm whether the orders are placed at once
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Basket(
+    List<Line> lines,
+    @Nullable String customer,
+    @Nullable String reference,
+    @Nullable Integer expiresIn,
+    @Nullable BigDecimal expectedTotal,
+    boolean confirm) {
+  public static final int MAX_LINES = 2_000;
+  public static final int DEFAULT_SECONDS = 600;
+
+  /** The longest life of a reservation, with all its extensions. */
+  public static final int MAX_SECONDS = 86_400;
+
+  /** Some units of one product. */
+  public record Line(String name, int quantity) {}
+
+  public Basket {
+    lines = List.copyOf(lines);
+  }
+
+  /** A basket without options. */
+  public static Basket of(Line... lines) {
+    return new Basket(List.of(lines), null, null, null, null, false);
+  }
+
+  public Basket forCustomer(String name) {
+    return new Basket(lines, name, reference, expiresIn, expectedTotal, confirm);
+  }
+
+  public Basket withReference(String text) {
+    return new Basket(lines, customer, text, expiresIn, expectedTotal, confirm);
+  }
+
+  public Basket expiringIn(int seconds) {
+    return new Basket(lines, customer, reference, seconds, expectedTotal, confirm);
+  }
+
+  public Basket expectingTotal(BigDecimal total) {
+    return new Basket(lines, customer, reference, expiresIn, total, confirm);
+  }
+
+  public Basket confirmedAtOnce() {
+    return new Basket(lines, customer, reference, expiresIn, expectedTotal, true);
+  }
+}

@@ -1,0 +1,61 @@
+package toystore.protocol.api;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.Coded;
+
+/**
+ * A checkout as clients see it.
+ *
+ * @param id whoever knows it may read, extend, confirm and release the checkout
+ * @param expiresIn the whole seconds that remain; null unless the checkout is reserved
+ */
+public record Checkout(
+    String id,
+    State state,
+    @Added @Nullable String customer,
+    @Added @Nullable String reference,
+    @Added @Nullable Long expiresIn,
+    BigDecimal total,
+    List<Line> lines) {
+  public Checkout {
+    lines = List.copyOf(lines);
+  }
+
+  /** A checkout starts reserved. Only a late payment leads on from expired, to confirmed. */
+  public enum State implements Coded {
+    RESERVED(0),
+    CONFIRMED(1),
+    RELEASED(2),
+    EXPIRED(3);
+
+    private final int code;
+
+    State(int code) {
+      this.code = code;
+    }
+
+    @Override
+    public int code() {
+      return code;
+    }
+
+    @JsonValue
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The units of one product.
+   *
+   * @param orderNumber null unless the checkout is confirmed
+   */
+  public record Line(
+      String name, int quantity, Price unitPrice, @Added @Nullable Long orderNumber) {}
+}

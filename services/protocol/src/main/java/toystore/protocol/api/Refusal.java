@@ -1,0 +1,61 @@
+package toystore.protocol.api;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.Json;
+
+/**
+ * Why the store answered with status 409, for programs. The fields are part of the error.
+ *
+ * @param lines the lines that lack stock or pass a limit
+ * @param total the total at today's prices
+ * @param remaining the units that the order has left
+ */
+public record Refusal(
+    Reason reason,
+    @Added @Nullable List<Line> lines,
+    @Added @Nullable BigDecimal total,
+    @Added @Nullable Integer remaining) {
+  public Refusal(Reason reason) {
+    this(reason, null, null, null);
+  }
+
+  /**
+   * The refusal in the error of a response, or null if it has no reason that this version knows.
+   */
+  public static @Nullable Refusal in(JsonNode error) {
+    try {
+      return error.hasNonNull("reason") ? Json.lenient(error, Refusal.class) : null;
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  /** A line of which fewer units can be had than are wanted. */
+  public record Line(String name, int wanted, long available) {}
+
+  /** The values of {@code error.reason}. */
+  public enum Reason {
+    OUT_OF_STOCK,
+    LIMIT_EXCEEDED,
+    PRICE_CHANGED,
+    CONFIRMED,
+    RELEASED,
+    EXPIRED,
+    TOO_MANY,
+    BELOW_ZERO,
+    VERSION_CHANGED;
+
+    @JsonValue
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package toystore.protocol.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import toystore.protocol.codec.Json;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.SaleChain;
+import toystore.protocol.sale.SaleRecord;
+
+/** The file of a backup with the journal: one record on each line, as JSON, compressed by gzip. */
+public final class JournalFile implements Closeable {
+  private static final String NAME = "journal.jsonl.gz";
+
+  /** Returns the records from a number on, at least one. */
+  @FunctionalInterface
+  public interface Pages {
+    List<SaleRecord> from(long number) throws IOException, InterruptedException;
+  }
+
+  private final Path file;
+  private final BackupManifest.Journal stated;
+  private final BufferedReader lines;
+  private final SaleChain chain = new SaleChain();
+
+  /** Opens the file for reading. */
+  public JournalFile(Path directory, BackupManifest.Journal stated) throws IOException {
+    this.file = directory.resolve(stated.name());
+    this.stated = stated;
+    if (!BackupFiles.hasHash(file, stated.sha256())) {
+      throw new IOException(file + " was changed or deleted");
+    }
+    this.lines =
+        new BufferedReader(
+            new InputStreamReader(new GZIPInputStream(Files.newInputStream(file), 1 << 16), UTF_8));
+  }
+
+  /**
+   * Writes the first records of a journal, and returns the description for the manifest.
+   *
+   * @param chain an empty chain, which receives the records
+   */
+  public static BackupManifest.Journal write(
+      Path directory, long count, Pages pages, SaleChain chain)
+      throws IOException, InterruptedException {
+    MessageDigest digest = BackupFiles.sha256();
+    try (OutputStream file = Files.newOutputStream(directory.resolve(NAME));
+        OutputStream out =
+            new BufferedOutputStream(
+                new OrderFileWriter.FastGzip(new DigestOutputStream(file, digest)))) {
+      while (chain.next() < count) {
+        for (SaleRecord record : pages.from(chain.next())) {
+          if (chain.next() < count) {
+            chain.add(record);
+            out.write(Json.toJson(record));
+            out.write('\n');
+          }
+        }
+      }
+    }
+    return new BackupManifest.Journal(NAME, count, chain.hash(), BackupFiles.hex(digest));
+  }
+
+  /**
+   * Returns the next records, or none after the last one.
+   *
+   * @throws IOException if a record is damaged or missing
+   */
+  public List<SaleRecord> nextPage() throws IOException {
+    List<SaleRecord> page = new ArrayList<>();
+    for (long bytes = 0; bytes < ByteBudget.BYTES; bytes += page.getLast().bytes()) {
+      String line = lines.readLine();
+      if (line == null) {
+        if (chain.next() != stated.count() || !chain.hash().equals(stated.hash())) {
+          throw new IOException(file + " does not end as the manifest states");
+        }
+        break;
+      }
+      page.add(Json.fromJson(line.getBytes(UTF_8), SaleRecord.class));
+      chain.add(page.getLast());
+    }
+    return page;
+  }
+
+  /** Reads and checks the rest of the file, and returns the units in all records. */
+  public Map<String, SaleChain.Units> units() throws IOException {
+    while (!nextPage().isEmpty()) {
+      // Reading adds up the units.
+    }
+    return chain.units();
+  }
+
+  @Override
+  public void close() throws IOException {
+    lines.close();
+  }
+}

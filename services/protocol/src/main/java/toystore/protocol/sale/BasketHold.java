@@ -1,0 +1,64 @@
+package toystore.protocol.sale;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Basket;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
+import toystore.protocol.message.Hold;
+
+/**
+ * A request of the order leader to hold all lines of a basket, or none.
+ *
+ * @param keyId the key of the only record that may use this hold
+ */
+public record BasketHold(
+    UUID holdId,
+    UUID keyId,
+    List<Basket.Line> lines,
+    boolean hasCustomer,
+    @Nullable Long expectedCents)
+    implements CborRecord {
+  /** The hold of one line. */
+  public Hold line(int index) {
+    return new Hold(
+        SaleIds.line(holdId, index), lines.get(index).name(), lines.get(index).quantity(), keyId);
+  }
+
+  /**
+   * One call to the catalog, which applies the moves, then the releases, then the holds.
+   *
+   * @param released holds of lines that no record will ever use
+   * @param leadsForMs how long the sender has led. Older holds are those of its predecessors
+   */
+  public record Batch(
+      StockMove.Page moves, List<UUID> released, List<BasketHold> holds, long leadsForMs)
+      implements CborRecord {}
+
+  /**
+   * The answers to a batch, one for each hold.
+   *
+   * @param followed the number of records whose moves every front end shows
+   */
+  public record Answers(long logTimeMs, long followed, List<Answer> answers)
+      implements CborRecord {}
+
+  /** The catalog's answer to one basket. */
+  public sealed interface Answer extends CborRecord {}
+
+  /** All lines are held, on these terms. */
+  @CborTag(0)
+  public record Granted(List<Terms> lines) implements Answer {}
+
+  /** Nothing is held. */
+  @CborTag(1)
+  public record Denied(SaleAnswer why) implements Answer {}
+
+  /**
+   * The terms of one line.
+   *
+   * @param limit the most units that one customer may have, or 0 for any number
+   */
+  public record Terms(long unitPriceCents, long version, long limit) {}
+}

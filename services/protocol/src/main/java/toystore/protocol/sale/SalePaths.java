@@ -1,0 +1,30 @@
+package toystore.protocol.sale;
+
+/** The paths between the processes of a store that came with checkouts. Older nodes lack all. */
+public final class SalePaths {
+  /** The order leader decides {@link SaleRequest}s. */
+  public static final String REQUESTS = "/sale-requests";
+
+  /** The order leader returns {@link StockMove}s. */
+  public static final String MOVES = "/stock-moves";
+
+  /** The catalog leader follows the journal and grants {@link BasketHold}s. */
+  public static final String HOLDS = "/basket-holds";
+
+  /** The catalog leader makes those changes of products that older versions do not know. */
+  public static final String CHANGES = "/stock-changes";
+
+  /** Every order replica returns the records that it has. */
+  public static final String JOURNAL = "/journal";
+
+  /** Every replica that knows checkouts answers with status 200. */
+  public static final String KNOWN = "/knows-checkouts";
+
+  /** Comes before a public path to request its full view. Older nodes would ignore a parameter. */
+  public static final String FULL = "/full";
+
+  /** The status with which a node says that not all replicas are upgraded. Nobody retries it. */
+  public static final int NOT_UPGRADED = 501;
+
+  private SalePaths() {}
+}

@@ -1,0 +1,133 @@
+package toystore.toyctl.cli;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.RestockPolicy;
+import toystore.toyctl.cli.context.CommandContext;
+
+/** The commands for finite stock: the rules of a product, and corrections. */
+final class StockCommands {
+  private StockCommands() {}
+
+  /** Adds a field to those of a change, unless its value is null. */
+  static Map<String, Object> with(Map<String, Object> fields, String name, @Nullable Object value) {
+    Map<String, Object> all = new HashMap<>(fields);
+    if (value != null) {
+      all.put(name, value);
+    }
+    return all;
+  }
+
+  /** The options of {@code product add} and {@code product set}. */
+  static final class Rules {
+    @Option(
+        names = "--restock",
+        paramLabel = "auto|never",
+        description =
+            "Whether the product refills itself when it is sold out. A new product does, unless catalog.restock-to is 0.")
+    private @Nullable RestockPolicy restock;
+
+    @Option(
+        names = "--limit",
+        paramLabel = "N",
+        description = "The most units for one customer, or 0 for any number.")
+    private @Nullable Long limit;
+
+    Map<String, Object> addTo(Map<String, Object> fields) {
+      return with(with(fields, "restock", restock), "limit", limit);
+    }
+
+    /** Says what the rules of a product are now. */
+    static String inWords(FullProduct product) {
+      return (product.restock() == RestockPolicy.AUTO
+              ? "It refills itself when it is sold out; --restock never ends that."
+              : "It is never restocked automatically.")
+          + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".");
+    }
+  }
+
+  /** {@code toyctl product set} */
+  @Command(
+      name = "set",
+      description = "Sets whether a product refills itself, or its limit for each customer.")
+  static final class SetCommand extends ProductChangeCommands.ChangeCommand {
+    @Mixin private final Rules rules = new Rules();
+
+    SetCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    Map<String, Object> fields() {
+      return rules.addTo(Map.of("action", "set"));
+    }
+
+    @Override
+    boolean setsRules() {
+      return true;
+    }
+  }
+
+  /** {@code toyctl product adjust} */
+  @Command(
+      name = "adjust",
+      description = "Corrects the stock on hand. Never takes reserved or sold units.")
+  static final class AdjustCommand extends ProductChangeCommands.ChangeCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "N",
+        description = "Units to add, or with a minus sign to remove.")
+    private long quantity;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the history.")
+    private @Nullable String reason;
+
+    AdjustCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    Map<String, Object> fields() {
+      return with(Map.of("action", "adjust", "quantity", quantity), "reason", reason);
+    }
+  }
+
+  /** {@code toyctl product count} */
+  @Command(
+      name = "count",
+      description =
+          "Sets the stock on hand, unless the product has changed since you began to count.")
+  static final class CountCommand extends ProductChangeCommands.ChangeCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "N",
+        description = "Units that can be bought, without the reserved ones.")
+    private long quantity;
+
+    @Option(
+        names = "--if-version",
+        required = true,
+        paramLabel = "VERSION",
+        description = "The version that toyctl product list -o wide showed before the count.")
+    private long version;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the history.")
+    private @Nullable String reason;
+
+    CountCommand(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    Map<String, Object> fields() {
+      return with(
+          Map.of("action", "count", "quantity", quantity, "if_version", version), "reason", reason);
+    }
+  }
+}
