@@ -16,7 +16,8 @@ port-base: 12500
 # The nodes of the store. A node listens on the address in `host`, and other nodes connect to this
 # address. To run the store on several machines, set `host` of each node to the address of its
 # machine: an IPv4 address, an IPv6 address in quotes ('::1'), or a host name. After the first start
-# of a store, only 'toyctl member' changes the set of order replicas, but you can change their hosts.
+# of a store, only 'toyctl member' changes the set of replicas. You can change their hosts here,
+# except for nodes that nodes.json in the data directory lists.
 nodes:
   - {name: catalog,  role: catalog,  id: 1, host: 127.0.0.1, port-offset: 1}
   - {name: order-1,  role: order,    id: 1, host: 127.0.0.1, port-offset: 2}
@@ -85,8 +86,8 @@ cache:
 catalog:
   # The number of catalog replicas: 1, or 3 to tolerate the failure of one replica. If `nodes` lists
   # fewer catalog nodes than this number, the store adds catalog-2 and catalog-3 with port-offset 7
-  # and 8 on the host of the first listed catalog node. The number of catalog replicas cannot change
-  # after the first start of a store.
+  # and 8 on the host of the first listed catalog node. After the first start of a store, only
+  # 'toyctl member' changes the catalog replicas.
   replicas: 1
   # How often the catalog restocks the products that are out of stock.
   restock-interval: 10s

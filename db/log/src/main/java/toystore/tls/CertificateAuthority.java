@@ -168,6 +168,16 @@ public final class CertificateAuthority {
     }
   }
 
+  /** The host names and addresses in the certificate of an owner; none without a certificate. */
+  public List<String> hostsOf(String name) throws IOException {
+    Path file = files.of(name);
+    try {
+      return Files.exists(file) ? hosts(PemFile.read(file).certificates().getFirst()) : List.of();
+    } catch (CertificateException e) {
+      throw new IOException(file + ": " + e.getMessage(), e);
+    }
+  }
+
   private static List<String> hosts(X509Certificate certificate) throws CertificateException {
     Collection<List<?>> names = certificate.getSubjectAlternativeNames();
     return names == null

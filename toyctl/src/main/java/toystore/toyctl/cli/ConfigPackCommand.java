@@ -7,12 +7,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import toystore.config.NodeChanges;
+import toystore.config.RecordedSettings;
 import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -23,6 +27,8 @@ import toystore.toyctl.cli.hosts.HostArchive;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.change.ReplacementPlan;
+import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /** {@code toyctl config pack} */
@@ -52,6 +58,12 @@ final class ConfigPackCommand implements Callable<Integer> {
       description = "Pack only keys and certificates, for a host whose nodes run.")
   private boolean certificatesOnly;
 
+  @Option(
+      names = "--replaces",
+      paramLabel = "OLD",
+      description = "HOST is new, and will replace this host with 'toyctl member replace'.")
+  private @Nullable String replaced;
+
   ConfigPackCommand(CommandContext context) {
     this.context = context;
   }
@@ -64,18 +76,52 @@ final class ConfigPackCommand implements Callable<Integer> {
     context.interruption().interruptThisThread();
     CertsCommand.Issuer issuer =
         new CertsCommand.Issuer(context, new CertsCommand.Validity()).requireAuthority();
-    List<String> chosen = chosenHosts(issuer.config);
+    StoreConfig config = replaced == null ? issuer.config : withSuccessors(issuer, replaced);
+    List<String> chosen = chosenHosts(config);
     List<Path> common = certificatesOnly ? List.of() : commonFiles(issuer);
     List<Packed> packed = new ArrayList<>();
     TextTable table = new TextTable("HOST", "NODES", "FILE");
     for (String host : chosen) {
-      Packed one = pack(issuer, host, common);
+      Packed one = pack(issuer, config, host, common);
       packed.add(one);
       table.row(host, String.join(", ", one.nodes()), one.file());
     }
     context.output().data(packed, table::render);
     context.output().hint("tar -xf FILE -C /   # on its host; then delete it, since it has keys");
     return ExitCode.OK;
+  }
+
+  /** Issues the certificates of a new host, and returns the settings after the replacement. */
+  private StoreConfig withSuccessors(CertsCommand.Issuer issuer, String oldHost)
+      throws IOException, InterruptedException {
+    if (hosts.size() != 1) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--replaces", "name exactly one new host", "toyctl config pack --help");
+    }
+    RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
+    StoreConfig present =
+        recorded == null ? issuer.config : recorded.withRecordedReplicas(issuer.config);
+    ReplacementPlan plan = new ReplacementPlan(present, oldHost, hosts.getFirst());
+    for (Map.Entry<Node, Node> pair : plan.successors().entrySet()) {
+      // Clients may know a front end under further names.
+      List<String> names = new ArrayList<>(issuer.authority.hostsOf(pair.getKey().name()));
+      names.remove(pair.getKey().host());
+      issuer.issue(pair.getValue(), names);
+    }
+    return plan.result();
+  }
+
+  /** The files of the data directory that say what the settings file of a changed store lacks. */
+  private List<Path> recordedFiles() {
+    Path data = context.dataDirectory();
+    return replaced == null && !Files.exists(NodeChanges.file(data))
+        ? List.of()
+        : Stream.of(
+                RecordedSettings.file(data),
+                NodeChanges.file(data),
+                RememberedSettings.pointer(data))
+            .filter(Files::exists)
+            .toList();
   }
 
   private List<String> chosenHosts(StoreConfig config) throws InterruptedException {
@@ -95,6 +141,7 @@ final class ConfigPackCommand implements Callable<Integer> {
 
   private List<Path> commonFiles(CertsCommand.Issuer issuer) throws IOException {
     List<Path> files = new ArrayList<>(List.of(settingsFile(issuer.config)));
+    files.addAll(recordedFiles());
     if (Files.exists(issuer.files.tokens())) {
       files.add(issuer.files.tokens());
     }
@@ -109,11 +156,13 @@ final class ConfigPackCommand implements Callable<Integer> {
     return files;
   }
 
-  /** The settings file, which must describe the store without this host's data directory. */
+  /** The settings file, which must describe the store unless recorded files go with it. */
   private Path settingsFile(StoreConfig config) {
     Path given = context.configFile();
     Path file = given == null ? RememberedSettings.file(context.dataDirectory()) : given;
-    if (file == null || !identity(StoreConfig.loadOnly(file)).equals(identity(config))) {
+    if (file == null
+        || (recordedFiles().isEmpty()
+            && !identity(StoreConfig.loadOnly(file)).equals(identity(config)))) {
       throw new ToyctlException(
           ExitCode.USAGE,
           "--config",
@@ -133,14 +182,12 @@ final class ConfigPackCommand implements Callable<Integer> {
         config.security().certificates());
   }
 
-  private Packed pack(CertsCommand.Issuer issuer, String host, List<Path> common)
+  private Packed pack(
+      CertsCommand.Issuer issuer, StoreConfig config, String host, List<Path> common)
       throws IOException, InterruptedException {
     CertificateFiles files = issuer.files;
     List<String> nodes =
-        issuer.config.nodes().stream()
-            .filter(node -> node.host().equals(host))
-            .map(Node::name)
-            .toList();
+        config.nodes().stream().filter(node -> node.host().equals(host)).map(Node::name).toList();
     // tar and scp take a name with a colon for a file on another host.
     Path target = directory.resolve("toystore-" + host.replace(':', '-') + ".tar");
     try (HostArchive archive = new HostArchive(target)) {

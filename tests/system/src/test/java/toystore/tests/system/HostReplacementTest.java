@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
 import toystore.tests.ports.TestPorts;
+import toystore.tls.CertificateAuthority;
+import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -104,7 +106,9 @@ class HostReplacementTest {
 
       signal(3, "STOP");
       report(buyers, "loss of the leaders' host");
-      on(1, "member", "replace", address(3), address(4), "--prepare").succeeded();
+      assertThat(on(4, "member", "replace", address(3), address(4)).err())
+          .contains("config pack 127.0.0.4 --replaces 127.0.0.3");
+      issueCertificates(3, 4);
       assertThat(replace(3, 4)).contains("order-4, catalog-4, frontend-4");
       report(buyers, "replacement of the lost host");
 
@@ -112,6 +116,8 @@ class HostReplacementTest {
       awaitEnd(3);
       assertThat(on(3, "start", "order-3").err()).contains("no node 'order-3' any more");
       report(buyers, "return of the lost host");
+
+      issueCertificates(4, 5);
 
       assertThat(on(5, "member", "replace", address(4), address(5), "--wait-timeout=1").exitCode())
           .as("an incomplete replacement")
@@ -126,6 +132,11 @@ class HostReplacementTest {
       report(buyers, "stop of another host");
       orders = buyers.finish();
     }
+    assertThat(
+            new CertificateAuthority(
+                    new CertificateFiles(temp.resolve("certificates")), "toy-store")
+                .hostsOf("frontend-5"))
+        .containsExactly(address(5), "shop.example");
     up(1).succeeded();
     JsonNode verified = on(2, "verify", "-o", "json").succeeded().json();
     assertThat(verified.get("result").asText()).isEqualTo("equal");
@@ -139,6 +150,19 @@ class HostReplacementTest {
         .atMost(SOON)
         .untilAsserted(
             () -> assertThat(on(5, "status").succeeded().out()).doesNotContain("settings"));
+  }
+
+  /** The hosts share their files, so nobody unpacks the archive. */
+  private void issueCertificates(int oldHost, int newHost) {
+    on(
+            1,
+            "config",
+            "pack",
+            address(newHost),
+            "--replaces=" + address(oldHost),
+            "--certificates-only",
+            "--directory=" + temp)
+        .succeeded();
   }
 
   private String replace(int oldHost, int newHost) {
@@ -155,6 +179,7 @@ class HostReplacementTest {
             "--engine=" + engine)
         .succeeded();
     on(1, "certs", "init").succeeded();
+    on(1, "certs", "issue", "frontend-3", "--host=shop.example").succeeded();
     Files.writeString(temp.resolve("products.csv"), "name,price,quantity\nTux,1,1000000000\n");
     String secret =
         on(1, "token", "create", "shop", "--role=buy", "-o", "json")

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SeveralHostsTest {
   /** A command after the name of its host, and the output that the following lines show. */
   private static final Pattern COMMAND =
-      Pattern.compile("(?m)^(one|two|three)\\$ (.*)\n((?:(?!\\w+\\$ |```).*\n)*)");
+      Pattern.compile("(?m)^(one|two|three|four)\\$ (.*)\n((?:(?!\\w+\\$ |```).*\n)*)");
 
   /** A command whose output goes to a command on another host. */
   private static final Pattern COPY = Pattern.compile("(.*) \\| ssh root@10\\.0\\.0\\.(\\d) (.*)");
@@ -72,7 +72,9 @@ class SeveralHostsTest {
       return hosts.run(host, line, empty);
     }
     Path copied = temp.resolve("copied");
-    String target = TestHosts.NAMES.get(Integer.parseInt(copy.group(2)) - 1);
+    int number = Integer.parseInt(copy.group(2));
+    String target =
+        number > TestHosts.NAMES.size() ? TestHosts.SPARE : TestHosts.NAMES.get(number - 1);
     return hosts.run(host, copy.group(1) + " >'" + copied + "'", empty)
         + hosts.run(target, copy.group(3), copied);
   }

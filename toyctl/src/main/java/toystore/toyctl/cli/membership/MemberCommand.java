@@ -65,7 +65,7 @@ public final class MemberCommand {
   }
 
   /** The settings of a store whose members can change. */
-  static StoreConfig changeable(CommandContext context) throws InterruptedException {
+  private static StoreConfig changeable(CommandContext context) throws InterruptedException {
     StoreConfig config = context.ownConfig();
     ClusterFile.requireNoEngineChange(context.dataDirectory());
     // A new host of a store has no data directory yet.

@@ -12,9 +12,7 @@ import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
-import toystore.tls.PeerRole;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.SecondsConverter;
 import toystore.toyctl.cluster.ExitCode;
@@ -22,6 +20,7 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.change.HostReplacement;
 import toystore.toyctl.cluster.change.NodeChangesClient;
+import toystore.toyctl.cluster.change.ReplacementPlan;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodePorts;
 
@@ -32,7 +31,8 @@ import toystore.toyctl.cluster.process.NodePorts;
       "Replaces a running or lost host by this one, while clients use the store.",
       "Run it on the new host. Each node of the old host gets a successor with a new name and the"
           + " same ports, and then stops. The other hosts need no command and no new settings, but"
-          + " their replicas must be ready."
+          + " their replicas must be ready.",
+      "'toyctl config pack NEW --replaces OLD' writes the files that the new host needs."
     })
 public final class ReplaceHostCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -45,13 +45,6 @@ public final class ReplaceHostCommand implements Callable<Integer> {
 
   @Parameters(index = "1", paramLabel = "NEW", description = "The address or name of the new host.")
   private String newHost = "";
-
-  @Option(
-      names = "--prepare",
-      description =
-          "Only issue the certificates of the new nodes. Run this first, on the host that has the"
-              + " key of the certificate authority.")
-  private boolean prepare;
 
   @Option(
       names = "--wait-timeout",
@@ -74,36 +67,27 @@ public final class ReplaceHostCommand implements Callable<Integer> {
     try (ApiHttpClient http = new ApiHttpClient()) {
       NodeClient client = new NodeClient(http, known);
       StoreConfig config = new NodeChangesClient(known, client).fetch();
-      HostReplacement replacement =
-          new HostReplacement(
+      ReplacementPlan plan = new ReplacementPlan(config, oldHost, newHost);
+      plan.newNodes().forEach(node -> requireStartable(config, node));
+      new HostReplacement(
               config,
-              bare(oldHost),
-              bare(newHost),
+              plan,
               context.dataDirectory(),
               client,
               changed -> context.cluster(changed, http),
-              context.output()::progress);
-      List<Node> nodes = replacement.newNodes();
-      NewHost host = new NewHost(newHost, nodes.stream().map(Node::name).toList());
-      String names = String.join(", ", host.nodes());
-      if (!prepare && !NodePorts.isLocal(nodes.getFirst())) {
-        throw new ToyctlException(
-            ExitCode.USAGE,
-            newHost,
-            "this is not the address of this host",
-            command() + "   # on the new host");
-      }
-      if (config.security().encrypted()) {
-        provideCertificates(config, nodes);
-      }
-      if (prepare) {
-        context.output().outcome(host, () -> "prepared " + names);
-      } else {
-        replacement.run(Deadline.in(waitTimeout));
-        context
-            .output()
-            .outcome(host, () -> newHost + " has replaced " + oldHost + ", and runs " + names);
-      }
+              context.output()::progress)
+          .run(Deadline.in(waitTimeout));
+      NewHost host = new NewHost(newHost, plan.newNodes().stream().map(Node::name).toList());
+      context
+          .output()
+          .outcome(
+              host,
+              () ->
+                  oldHost
+                      + " has left the store; "
+                      + newHost
+                      + " runs "
+                      + String.join(", ", host.nodes()));
     } catch (InterruptedException e) {
       throw new ToyctlException(
           ExitCode.FAILED,
@@ -115,35 +99,30 @@ public final class ReplaceHostCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Removes the brackets of an IPv6 address. */
-  private static String bare(String host) {
-    return host.replaceFirst("^\\[(.*)]$", "$1");
-  }
-
   private String command() {
     return "toyctl member replace " + ShellWord.quoted(oldHost) + " " + ShellWord.quoted(newHost);
   }
 
-  private void provideCertificates(StoreConfig config, List<Node> nodes)
-      throws IOException, InterruptedException {
-    CertificateFiles files = new CertificateFiles(config.security().certificateDirectory());
-    CertificateAuthority authority = new CertificateAuthority(files, config.cluster());
-    for (Node node : nodes) {
-      if (prepare || !Files.exists(files.of(node.name()))) {
-        if (!authority.canIssue()) {
-          throw new ToyctlException(
-              ExitCode.USAGE,
-              node.name(),
-              "the node needs a certificate, and this host cannot issue one",
-              command() + " --prepare   # on the host with ca-key.pem");
-        }
-        var _ =
-            authority.issue(
-                PeerRole.valueOf(node.role().name()),
-                node.name(),
-                List.of(node.host()),
-                Duration.ofDays(90));
-      }
+  private void requireStartable(StoreConfig config, Node node) {
+    if (!NodePorts.isLocal(node)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          newHost,
+          "this is not the address of this host",
+          command() + "   # on the new host");
+    }
+    if (config.security().encrypted()
+        && !Files.exists(
+            new CertificateFiles(config.security().certificateDirectory()).of(node.name()))) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          node.name(),
+          "this host has no certificate for the node",
+          "toyctl config pack "
+              + ShellWord.quoted(newHost)
+              + " --replaces "
+              + ShellWord.quoted(oldHost)
+              + "   # on the host with ca-key.pem");
     }
   }
 }

@@ -2,7 +2,6 @@ package toystore.toyctl.cluster.change;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -28,20 +27,16 @@ import toystore.toyctl.cluster.process.NodePorts;
  * come.
  */
 public final class HostReplacement {
-  private final String newHost;
+  private final ReplacementPlan plan;
   private final Path data;
   private final NodeClient client;
   private final Function<StoreConfig, Cluster> clusters;
   private final Consumer<String> progress;
 
-  /** The successor of each node that the old host still has. Front ends come last. */
-  private final Map<Node, Node> successors = new LinkedHashMap<>();
-
-  private final StoreConfig result;
   private StoreConfig config;
 
   /**
-   * Plans a replacement, and changes nothing.
+   * Creates an object for one replacement.
    *
    * @param config the settings with all changes that the store knows
    * @param clusters starts the nodes of given settings on this host
@@ -49,66 +44,28 @@ public final class HostReplacement {
    */
   public HostReplacement(
       StoreConfig config,
-      String oldHost,
-      String newHost,
+      ReplacementPlan plan,
       Path data,
       NodeClient client,
       Function<StoreConfig, Cluster> clusters,
       Consumer<String> progress) {
     this.config = config;
-    this.newHost = newHost;
+    this.plan = plan;
     this.data = data;
     this.client = client;
     this.clusters = clusters;
     this.progress = progress;
-    if (oldHost.equals(newHost)) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          newHost,
-          "the new host needs another address; a host with the same address joins when it starts",
-          "toyctl up");
-    }
-    StoreConfig planned = config;
-    for (Role role : List.of(Role.ORDER, Role.CATALOG, Role.FRONTEND)) {
-      for (Node old : on(oldHost, config.nodes(role).reversed())) {
-        Node successor = planned.topology().successor(old, newHost);
-        successors.put(old, successor);
-        planned = planned.withChanges(NodeChanges.adding(successor).and(NodeChanges.removing(old)));
-      }
-    }
-    this.result = planned;
-    boolean repeated =
-        !on(oldHost, config.topology().changes().removed()).isEmpty() && !newNodes().isEmpty();
-    if (successors.isEmpty() && !repeated) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          oldHost,
-          "the store has no node on this host; its hosts are "
-              + String.join(", ", config.nodes().stream().map(Node::host).distinct().toList()),
-          "toyctl status");
-    }
-  }
-
-  private static List<Node> on(String host, List<Node> nodes) {
-    return nodes.stream().filter(node -> node.host().equals(host)).toList();
-  }
-
-  /** The nodes that the new host gets, including those that an interrupted call has added. */
-  public List<Node> newNodes() {
-    return on(newHost, result.nodes()).stream()
-        .filter(result.topology().changes().added()::contains)
-        .toList();
   }
 
   /** Replaces the host. The nodes of the old host stop as soon as they learn of their removal. */
   public void run(Deadline deadline) throws IOException, InterruptedException {
     requirePossible();
-    for (Node added : newNodes()) {
-      if (!successors.containsValue(added)) {
+    for (Node added : plan.newNodes()) {
+      if (!plan.successors().containsValue(added)) {
         start(added, deadline);
       }
     }
-    for (Map.Entry<Node, Node> pair : successors.entrySet()) {
+    for (Map.Entry<Node, Node> pair : plan.successors().entrySet()) {
       replace(pair.getKey(), pair.getValue(), deadline);
     }
   }
@@ -116,14 +73,17 @@ public final class HostReplacement {
   /** Finds the usual obstacles before the first group has changed. */
   private void requirePossible() throws InterruptedException {
     NodePorts.requireFree(
-        config, newNodes().stream().filter(node -> !config.nodes().contains(node)).toList());
+        config, plan.newNodes().stream().filter(node -> !config.nodes().contains(node)).toList());
     List<Node> replicas =
         config.nodes().stream()
-            .filter(node -> node.role() != Role.FRONTEND && !newNodes().contains(node))
+            .filter(node -> node.role() != Role.FRONTEND && !plan.newNodes().contains(node))
             .toList();
     List<Node> notReady = change().notReady(replicas);
     List<String> missing =
-        notReady.stream().filter(node -> !successors.containsKey(node)).map(Node::name).toList();
+        notReady.stream()
+            .filter(node -> !plan.successors().containsKey(node))
+            .map(Node::name)
+            .toList();
     if (!missing.isEmpty()) {
       throw new ToyctlException(
           ExitCode.NOT_RUNNING,
@@ -131,8 +91,8 @@ public final class HostReplacement {
           "a host can be replaced only while the replicas of all other hosts are ready",
           "toyctl status");
     }
-    for (Node old : successors.keySet()) {
-      if (old.role() != Role.FRONTEND && result.nodes(old.role()).size() == 1) {
+    for (Node old : plan.successors().keySet()) {
+      if (old.role() != Role.FRONTEND && plan.result().nodes(old.role()).size() == 1) {
         throw new ToyctlException(
             ExitCode.USAGE,
             old.name(),

@@ -1,0 +1,80 @@
+package toystore.toyctl.cluster.change;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import toystore.config.NodeChanges;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** Which new node takes the place of which node of an old host. */
+public final class ReplacementPlan {
+  private final String newHost;
+  private final StoreConfig result;
+  private final Map<Node, Node> successors = new LinkedHashMap<>();
+
+  /**
+   * Plans a replacement, or the rest of an interrupted one. IPv6 addresses may have brackets.
+   *
+   * @param config the settings with all changes that the store knows
+   */
+  public ReplacementPlan(StoreConfig config, String from, String to) {
+    String oldHost = withoutBrackets(from);
+    this.newHost = withoutBrackets(to);
+    if (oldHost.equals(newHost)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          newHost,
+          "the new host needs another address; a host with the same address joins when it starts",
+          "toyctl up");
+    }
+    StoreConfig planned = config;
+    for (Role role : List.of(Role.ORDER, Role.CATALOG, Role.FRONTEND)) {
+      for (Node old : on(oldHost, config.nodes(role).reversed())) {
+        Node successor = planned.topology().successor(old, newHost);
+        successors.put(old, successor);
+        planned = planned.withChanges(NodeChanges.adding(successor).and(NodeChanges.removing(old)));
+      }
+    }
+    this.result = planned;
+    boolean repeated =
+        !on(oldHost, config.topology().changes().removed()).isEmpty() && !newNodes().isEmpty();
+    if (successors.isEmpty() && !repeated) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          oldHost,
+          "the store has no node on this host; its hosts are "
+              + String.join(", ", config.nodes().stream().map(Node::host).distinct().toList()),
+          "toyctl status");
+    }
+  }
+
+  private static List<Node> on(String host, List<Node> nodes) {
+    return nodes.stream().filter(node -> node.host().equals(host)).toList();
+  }
+
+  /** The nodes that the new host gets, including those that an interrupted call has added. */
+  public List<Node> newNodes() {
+    return on(newHost, result.nodes()).stream()
+        .filter(result.topology().changes().added()::contains)
+        .toList();
+  }
+
+  private static String withoutBrackets(String host) {
+    return host.replaceFirst("^\\[(.*)]$", "$1");
+  }
+
+  /** The successor of each node that the old host still has. Front ends come last. */
+  public Map<Node, Node> successors() {
+    return Collections.unmodifiableMap(successors);
+  }
+
+  /** The settings after the replacement. */
+  public StoreConfig result() {
+    return result;
+  }
+}
