@@ -9,7 +9,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import toystore.tls.AccessToken;
 import toystore.tls.TokenFile;
@@ -29,7 +28,7 @@ final class TokenRegistry {
   private record Content(@Nullable FileTime changed, Map<String, AccessToken> tokens) {}
 
   private final TokenFile file;
-  private final AtomicLong nextCheck = new AtomicLong(System.nanoTime());
+  private volatile long nextCheck = System.nanoTime();
   private volatile Content content = new Content(null, Map.of());
 
   /** Why the file could last not be opened, so that the log does not repeat the reason. */
@@ -41,13 +40,19 @@ final class TokenRegistry {
 
   /** The token with this secret, or null if there is none. */
   @Nullable AccessToken find(String secret) {
-    long now = System.nanoTime();
-    long check = nextCheck.get();
-    if (now - check >= 0 && nextCheck.compareAndSet(check, now + CHECK_NANOS)) {
-      useChangedFile();
+    if (System.nanoTime() - nextCheck >= 0) {
+      check();
     }
     // The time that this look-up takes depends on the hash only, and so reveals no secret.
     return content.tokens().get(AccessToken.hash(secret));
+  }
+
+  /** Other requests wait for the check, because the content may be empty or long outdated. */
+  private synchronized void check() {
+    if (System.nanoTime() - nextCheck >= 0) {
+      useChangedFile();
+      nextCheck = System.nanoTime() + CHECK_NANOS;
+    }
   }
 
   /** Reads the file again if it has changed. */

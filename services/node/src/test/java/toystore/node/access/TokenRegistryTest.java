@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +19,27 @@ import toystore.tls.TokenRole;
 
 class TokenRegistryTest {
   @TempDir private Path directory = Path.of("");
+
+  @Test
+  @DisplayName("A request that arrives while another one reads the file finds its token")
+  void simultaneousRequestsFindTheirToken() throws Exception {
+    TokenFile file = new TokenFile(directory.resolve("tokens"));
+    String web = Objects.requireNonNull(file.add("web", TokenRole.BUY, "2026-12-24"));
+    CyclicBarrier together = new CyclicBarrier(4);
+    try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
+      for (int round = 0; round < 200; round++) {
+        TokenRegistry registry = new TokenRegistry(file);
+        Callable<Boolean> request =
+            () -> {
+              together.await();
+              return registry.find(web) != null;
+            };
+        for (Future<Boolean> found : threads.invokeAll(Collections.nCopies(4, request))) {
+          assertThat(found.get()).isTrue();
+        }
+      }
+    }
+  }
 
   @Test
   @DisplayName("Tokens stay valid while the file cannot be opened, but not if it is damaged")
