@@ -250,7 +250,7 @@ class DocumentedCommandsTest {
                         "config", "service", "member", "archive")
                     .contains(words.getFirst())
                 && words.size() > 1
-                && words.get(1).matches("[a-z]+");
+                && words.get(1).matches("[a-z][a-z-]*");
         String command = String.join(" ", words.subList(0, hasSubcommand ? 2 : 1));
         String text = help.computeIfAbsent(command, DocumentedCommandsTest::helpOf);
         words.stream()
