@@ -54,7 +54,8 @@ http:
   # The time limit of a client request, including all retries inside the store. When the time limit
   # passes, the client gets status 503 with a Retry-After header.
   request-deadline: 10s
-  # The largest request body, in bytes. A request with a larger body gets status 413.
+  # The largest request body, in bytes. A request with a larger body gets status 413. A basket can
+  # always have 2 MiB.
   max-body-bytes: 65536
 
 batch:
@@ -100,7 +101,7 @@ catalog:
   # duplicates of requests for holds.
   retention: 1d
   # The metrics show the stock of this number of products, beginning with the first product of the
-  # catalog. Each of these products adds three time series to Prometheus. The largest allowed value
+  # catalog. Each of these products adds four time series to Prometheus. The largest allowed value
   # is 10000.
   product-metrics: 100
 

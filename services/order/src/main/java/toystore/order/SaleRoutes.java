@@ -155,8 +155,13 @@ final class SaleRoutes {
     String state = RequestParameters.text(request, "state");
     String next = RequestParameters.text(request, "after");
     int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
-    long after = next == null ? -1 : find(next).number();
-    var _ = Deadline.in(timeout).await(log.journalWritten(0));
+    long after =
+        next == null
+            ? -1
+            : next.matches("[0-9]{1,18}") ? Long.parseLong(next) : find(next).number();
+    if (customer == null && reference == null) {
+      var _ = Deadline.in(timeout).await(log.journalWritten(0));
+    }
     List<Long> numbers =
         reference != null
             ? journal.list(JournalRows.withReference(reference), after, MAX_SCANNED)
@@ -168,20 +173,22 @@ final class SaleRoutes {
     List<Checkout> page = new ArrayList<>();
     ByteBudget budget = new ByteBudget();
     for (long number : numbers) {
-      CheckoutRow checkout = requireNonNull(requireNonNull(journal.latest(number)).checkout());
-      if ((customer == null || customer.equals(checkout.customer()))
+      SaleRecord now = requireNonNull(journal.latest(number));
+      CheckoutRow checkout = now.kind() == SaleRecord.Kind.PURCHASED ? null : now.checkout();
+      if (checkout != null
+          && (customer == null || customer.equals(checkout.customer()))
           && (state == null || state.equals(checkout.state().toString()))) {
         if (page.size() == limit || !budget.admits(checkout.bytes())) {
           return new Found(page, next);
         }
         page.add(checkout.view(log.nowMs()));
       }
-      next = checkout.id().toString();
+      next = checkout == null ? Long.toString(number) : checkout.id().toString();
     }
     return new Found(page, numbers.size() < MAX_SCANNED ? null : next);
   }
 
-  private Found cancellations(ServerRequest request) throws Exception {
+  private Found cancellations(ServerRequest request) {
     long order =
         RequestParameters.number("order number", request.path().pathParameters().get("number"));
     int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE, FeedEvent.MAX_PAGE);
@@ -193,7 +200,6 @@ final class SaleRoutes {
       log.lookup().requireKept(order);
       return new Found(List.of(), null);
     }
-    var _ = Deadline.in(timeout).await(log.journalWritten(0));
     List<Long> numbers = journal.list(name, RequestParameters.after(request), limit + 1);
     List<Cancellation> page =
         numbers.stream()

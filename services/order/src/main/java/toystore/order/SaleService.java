@@ -102,7 +102,7 @@ final class SaleService {
     }
     switch (request) {
       case SaleRequest _
-          when request instanceof SaleRequest.Keyed keyed && journal.value(keyed.keyId()) != 0 ->
+          when request instanceof SaleRequest.Keyed keyed && journal.byKey(keyed.keyId()) != null ->
           attempt.step = new SaleStep(request, null, null);
       case SaleRequest.Create create ->
           want(

@@ -25,6 +25,7 @@ import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.ProductChanges;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
@@ -176,8 +177,10 @@ final class ProductChangeCommands {
         "The optional columns restock (auto or never) and limit also apply to products that exist."
       })
   static final class ImportCommand implements Callable<Integer> {
-    /** A request with this number of changes is shorter than the smallest limit for a body. */
+    /** The most changes in one request. Fewer are sent if they would pass the limit of a body. */
     private static final int PART = 200;
+
+    private static final int ENVELOPE_BYTES = 500;
 
     private final CommandContext context;
 
@@ -215,8 +218,13 @@ final class ProductChangeCommands {
                             rules(item, ruled.get(item.name()))))
                 .filter(change -> !change.isEmpty())
                 .toList();
-        for (int from = 0; from < changes.size(); from += PART) {
-          change(store, changes, from);
+        int longest =
+            changes.stream().mapToInt(change -> Json.toJson(change).length + 1).max().orElse(1);
+        int part =
+            Math.clamp(
+                (context.config().http().maxBodyBytes() - ENVELOPE_BYTES) / longest, 1, PART);
+        for (int from = 0; from < changes.size(); from += part) {
+          change(store, changes, from, Math.min(changes.size(), from + part));
         }
         List<Object> actions = changes.stream().map(change -> change.get("action")).toList();
         int changed = (int) changes.stream().map(change -> change.get("name")).distinct().count();
@@ -245,8 +253,8 @@ final class ProductChangeCommands {
     }
 
     /** Sends the changes of one part. If this fails, the earlier parts remain. */
-    private void change(ThrowingStoreClient store, List<Map<String, Object>> changes, int from) {
-      int to = Math.min(changes.size(), from + PART);
+    private void change(
+        ThrowingStoreClient store, List<Map<String, Object>> changes, int from, int to) {
       try {
         store.changeProducts(changes.subList(from, to), context.timeout());
       } catch (ToyctlException e) {

@@ -17,6 +17,7 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
 import toystore.order.sale.Journal;
+import toystore.order.sale.JournalTables;
 import toystore.order.sale.SaleRules;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
@@ -162,9 +163,11 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
       var _ = writer.install(position, List.copyOf(changes)).join();
       changes.clear();
       ByteBudget budget = new ByteBudget();
-      journal().open(-1, 1_000).stream()
-          .takeWhile(open -> budget.admits(open.bytes()))
-          .forEach(open -> rules.abandon(open.number()));
+      rules.abandon(
+          journal().open(-1, 1_000).stream()
+              .takeWhile(open -> budget.admits(open.bytes()))
+              .map(JournalTables.Open::number)
+              .toList());
     }
   }
 

@@ -198,7 +198,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     SaleRules rules =
         rules(new SaleRecord.Stamp(position.index(), logTimeMs, sell.wallMs()), changes);
     rules.begin();
-    sell.due().forEach(rules::expire);
+    rules.expire(sell.due());
     return sell.steps().stream().map(rules::decide).toList();
   }
 

@@ -5,12 +5,17 @@ import static java.util.Objects.requireNonNull;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -19,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.DatabaseWork;
+import toystore.protocol.api.Checkout;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleRecord;
@@ -35,6 +41,11 @@ public final class Journal {
   private final Map<Long, SaleRecord> records = new ConcurrentHashMap<>();
   private final Map<Long, SaleRecord> latest = new ConcurrentHashMap<>();
   private final Map<UUID, JournalRows> values = new ConcurrentHashMap<>();
+
+  private final NavigableSet<JournalTables.Named> listed =
+      new ConcurrentSkipListSet<>(
+          Comparator.comparing(JournalTables.Named::name)
+              .thenComparingLong(JournalTables.Named::number));
 
   /** The records that place orders, by the number of orders after them. */
   private final ConcurrentSkipListMap<Long, SaleRecord> placements = new ConcurrentSkipListMap<>();
@@ -64,16 +75,14 @@ public final class Journal {
   public JournalRows add(SaleRecord record) {
     JournalRows rows = JournalRows.of(record, forLog);
     records.put(record.number(), record);
-    CheckoutRow checkout = record.checkout();
-    if (checkout != null) {
-      latest.put(checkout.number(), record);
-    }
+    latest.put(record.firstNumber(), record);
     if (record.ordersAfter() > record.orders()) {
       placements.put(record.ordersAfter(), record);
     }
     open.addAndGet(record.kind().way().reserved());
     last = record;
     rows.values().keySet().forEach(name -> values.put(name, rows));
+    rows.lists().forEach(name -> listed.add(new JournalTables.Named(name, record.number())));
     return rows;
   }
 
@@ -95,10 +104,8 @@ public final class Journal {
     for (JournalRows rows : inTransaction) {
       SaleRecord record = rows.record();
       rows.values().keySet().forEach(name -> values.remove(name, rows));
-      CheckoutRow checkout = record.checkout();
-      if (checkout != null) {
-        latest.remove(checkout.number(), record);
-      }
+      rows.lists().forEach(name -> listed.remove(new JournalTables.Named(name, record.number())));
+      latest.remove(record.firstNumber(), record);
       placements.remove(record.ordersAfter(), record);
       records.remove(record.number());
     }
@@ -202,9 +209,32 @@ public final class Journal {
       return open.get();
     }
 
-    /** The numbers of the written records in a list of {@link JournalRows}, oldest first. */
+    @Override
     public List<Long> list(UUID name, long after, int limit) {
-      return read(c -> JournalTables.list(c, name, after, limit));
+      NavigableSet<Long> numbers = new TreeSet<>();
+      listed
+          .subSet(
+              new JournalTables.Named(name, after + 1),
+              new JournalTables.Named(name, Long.MAX_VALUE))
+          .forEach(row -> numbers.add(row.number()));
+      numbers.addAll(read(c -> JournalTables.list(c, name, after, limit)));
+      return numbers.stream().limit(limit).toList();
+    }
+
+    @Override
+    public List<CheckoutRow> reserved(List<Long> numbers) {
+      Map<Long, SaleRecord> found = new HashMap<>();
+      List<Long> written =
+          numbers.stream()
+              .filter(number -> found.computeIfAbsent(number, latest::get) == null)
+              .toList();
+      read(c -> JournalTables.ofOpen(c, written))
+          .forEach(record -> found.put(record.firstNumber(), record));
+      return numbers.stream()
+          .filter(found::containsKey)
+          .map(number -> requireNonNull(requireNonNull(found.get(number)).checkout()))
+          .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
+          .toList();
     }
 
     /** The written reservations, oldest first. */

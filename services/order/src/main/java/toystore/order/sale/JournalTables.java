@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Gatherers;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.node.replica.RecordTable;
@@ -30,21 +31,22 @@ public final class JournalTables {
 
   private record Placement(long endOrder, long number) {}
 
-  private record Named(UUID name, long number) {}
+  record Named(UUID name, long number) {}
 
   /**
    * A reserved checkout.
    *
+   * @param latest the number of its newest record
    * @param bytes see {@link ByteBudget}
    */
-  public record Open(long number, long deadlineMs, int bytes) {
+  public record Open(long number, long latest, long deadlineMs, int bytes) {
     /** Comes before all others. */
-    public static final Open FIRST = new Open(0, 0, 0);
+    public static final Open FIRST = new Open(0, 0, 0, 0);
   }
 
   private static final RecordTable<Stored> JOURNAL = new RecordTable<>("journal", Stored.class);
-  private static final RecordTable<Latest> LATEST =
-      new RecordTable<>("changed_checkouts", Latest.class);
+  private static final RecordTable<Latest> ENDED =
+      new RecordTable<>("ended_checkouts", Latest.class);
   private static final RecordTable<Open> OPEN = new RecordTable<>("open_checkouts", Open.class);
   private static final RecordTable<Placement> PLACEMENTS =
       new RecordTable<>("journal_orders", Placement.class);
@@ -62,9 +64,10 @@ public final class JournalTables {
     List<Placement> placements = new ArrayList<>();
     List<Named> listed = new ArrayList<>();
     Map<UUID, Named> values = new LinkedHashMap<>();
-    Map<Long, Latest> latest = new LinkedHashMap<>();
+    List<Latest> ends = new ArrayList<>();
+    List<Latest> afterEnds = new ArrayList<>();
     Map<Long, Open> open = new LinkedHashMap<>();
-    List<Long> ended = new ArrayList<>();
+    List<Long> outdated = new ArrayList<>();
     for (JournalRows rows : added) {
       SaleRecord record = rows.record();
       records.add(new Stored(record.number(), CborWriter.bytes(record)));
@@ -76,16 +79,17 @@ public final class JournalTables {
       CheckoutRow checkout = record.checkout();
       if (checkout != null) {
         long number = checkout.number();
-        if (number != record.number()) {
-          latest.put(number, new Latest(number, record.number()));
-        }
         if (checkout.state() == Checkout.State.RESERVED) {
-          open.put(number, new Open(number, checkout.deadlineMs(), checkout.bytes()));
+          open.put(
+              number, new Open(number, record.number(), checkout.deadlineMs(), checkout.bytes()));
         } else if (record.kind().way().reserved() < 0) {
           open.remove(number);
+          ends.add(new Latest(number, record.number()));
           if (number < records.getFirst().number()) {
-            ended.add(number);
+            outdated.add(number);
           }
+        } else if (number != record.number()) {
+          afterEnds.add(new Latest(number, record.number()));
         }
       }
     }
@@ -93,20 +97,45 @@ public final class JournalTables {
     PLACEMENTS.insert(transaction, placements);
     LISTS.insert(transaction, listed);
     VALUES.merge(transaction, values.values());
-    LATEST.merge(transaction, latest.values());
-    OPEN.merge(transaction, open.values());
-    deleteOpen(transaction, ended);
+    ENDED.insert(transaction, ends);
+    ENDED.merge(transaction, afterEnds);
+    open.keySet().stream()
+        .filter(number -> number < records.getFirst().number())
+        .forEach(outdated::add);
+    deleteOpen(transaction, outdated);
+    OPEN.insert(transaction, List.copyOf(open.values()));
   }
 
   private static void deleteOpen(Connection transaction, List<Long> numbers) throws SQLException {
     try (PreparedStatement delete =
-        transaction.prepareStatement("DELETE FROM open_checkouts WHERE number = ?")) {
-      for (long number : numbers) {
-        delete.setLong(1, number);
+        transaction.prepareStatement("DELETE FROM open_checkouts WHERE number = ANY(?)")) {
+      for (Object some : chunks(numbers)) {
+        delete.setObject(1, some);
         delete.addBatch();
       }
       delete.executeBatch();
     }
+  }
+
+  /** A statement costs more than a row, but H2 compares each row with every element of an array. */
+  private static List<Long[]> chunks(List<Long> numbers) {
+    return numbers.stream()
+        .gather(Gatherers.windowFixed(32))
+        .map(some -> some.toArray(Long[]::new))
+        .toList();
+  }
+
+  /** The newest records of those of these checkouts that are reserved. */
+  static List<SaleRecord> ofOpen(Connection connection, List<Long> numbers) throws SQLException {
+    List<SaleRecord> found = new ArrayList<>();
+    for (Object some : chunks(numbers)) {
+      Object newest =
+          OPEN.select(connection, "WHERE number = ANY(?)", some).stream()
+              .map(Open::latest)
+              .toArray(Long[]::new);
+      found.addAll(records(connection, "WHERE number = ANY(?)", newest));
+    }
+    return found;
   }
 
   static Optional<SaleRecord> last(Connection connection) throws SQLException {
@@ -124,7 +153,12 @@ public final class JournalTables {
   }
 
   static Optional<SaleRecord> latest(Connection connection, long number) throws SQLException {
-    Latest changed = LATEST.find(connection, "WHERE number = ?", number);
+    // A checkout can move from the first table to the second one between the queries.
+    Open open = OPEN.find(connection, "WHERE number = ?", number);
+    if (open != null) {
+      return record(connection, open.latest());
+    }
+    Latest changed = ENDED.find(connection, "WHERE number = ?", number);
     return record(connection, changed == null ? number : changed.latest());
   }
 
@@ -203,7 +237,7 @@ public final class JournalTables {
 
   private static boolean isIndexed(Connection connection, SaleRecord record) throws SQLException {
     SaleRecord.Key key = record.key();
-    if (key != null && value(connection, key.id()) != record.number()) {
+    if (key != null && !list(connection, key.id(), -1, 1).contains(record.number())) {
       return false;
     }
     CheckoutRow checkout = record.checkout();

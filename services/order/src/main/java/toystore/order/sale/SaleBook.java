@@ -2,6 +2,7 @@ package toystore.order.sale;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,19 @@ public interface SaleBook {
   /** The value with one of the names of {@link JournalRows}, or 0 if it was never set. */
   long value(UUID name);
 
+  /**
+   * The first numbers after a number in a list of {@link JournalRows}. A key names a list of one.
+   */
+  List<Long> list(UUID name, long after, int limit);
+
+  /** Those of these checkouts that are reserved, in the same order. */
+  default List<CheckoutRow> reserved(List<Long> numbers) {
+    return numbers.stream()
+        .map(number -> requireNonNull(requireNonNull(latest(number)).checkout()))
+        .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
+        .toList();
+  }
+
   /** The number of records. */
   default long count() {
     SaleRecord last = last();
@@ -36,8 +50,8 @@ public interface SaleBook {
 
   /** The record that the request with this id has made, or null. */
   default @Nullable SaleRecord byKey(UUID keyId) {
-    long number = value(keyId);
-    return number == 0 ? null : record(number);
+    List<Long> numbers = list(keyId, -1, 1);
+    return numbers.isEmpty() ? null : record(numbers.getFirst());
   }
 
   /** The present state of a checkout, or null if none has this id. */

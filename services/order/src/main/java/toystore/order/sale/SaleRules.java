@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiProblem;
@@ -69,18 +70,18 @@ public final class SaleRules {
     append(SaleRecord.Kind.RESTORED, null, null, null);
   }
 
-  /** Ends a reserved checkout for good, before its deadline. Only a restore does this. */
-  public void abandon(long number) {
-    change(SaleRecord.Kind.EXPIRED, null, numbered(number).ended(Checkout.State.EXPIRED, true));
+  /** Ends reserved checkouts for good, before their deadlines. Only a restore does this. */
+  public void abandon(List<Long> numbers) {
+    book.reserved(numbers)
+        .forEach(
+            checkout ->
+                change(
+                    SaleRecord.Kind.EXPIRED, null, checkout.ended(Checkout.State.EXPIRED, true)));
   }
 
-  /** Ends a checkout if it is reserved and its deadline has passed. */
-  public void expire(long number) {
-    expireIfDue(numbered(number));
-  }
-
-  private CheckoutRow numbered(long number) {
-    return requireNonNull(requireNonNull(book.latest(number)).checkout());
+  /** Ends those of these different checkouts that are reserved beyond their deadlines. */
+  public void expire(List<Long> numbers) {
+    book.reserved(numbers).forEach(this::expireIfDue);
   }
 
   private CheckoutRow expireIfDue(CheckoutRow checkout) {
@@ -175,12 +176,17 @@ public final class SaleRules {
 
   /** The catalog holds a product with a limit only for a customer. */
   private List<Refusal.Line> overLimit(CheckoutRow checkout, SaleStep.Held held) {
+    if (checkout.customer() == null
+        || held.terms().stream().allMatch(terms -> terms.limit() == 0)) {
+      return List.of();
+    }
+    ToLongFunction<String> owned = new CustomerUnits(book, checkout.customer()).read();
     List<Refusal.Line> over = new ArrayList<>();
     for (int i = 0; i < checkout.lines().size(); i++) {
       long limit = held.terms().get(i).limit();
-      if (limit > 0 && checkout.customer() != null) {
+      if (limit > 0) {
         CheckoutRow.Line line = checkout.lines().get(i);
-        long available = limit - book.value(JournalRows.unitsOf(checkout.customer(), line.name()));
+        long available = limit - owned.applyAsLong(line.name());
         if (available < line.quantity()) {
           over.add(new Refusal.Line(line.name(), line.quantity(), Math.max(0, available)));
         }

@@ -326,7 +326,7 @@ class OrderArchiveTest {
   }
 
   @Test
-  @DisplayName("The previous version reads files and pages until the first orders are archived")
+  @DisplayName("The previous version reads pages until orders are archived, and refuses the file")
   void changesFormatsOnlyWithTheFirstArchiving() {
     Copy before = open("leader");
     before.place(10);
@@ -334,7 +334,6 @@ class OrderArchiveTest {
     before.log.persist().join();
     before.close();
     Path file = directory.resolve("leader");
-    Database.open(file, PREVIOUS, SIZES, before.fatal::add).close();
 
     Copy after = open("leader");
     var _ = after.archive(5);
@@ -343,6 +342,6 @@ class OrderArchiveTest {
 
     assertThatThrownBy(() -> Database.open(file, PREVIOUS, SIZES, after.fatal::add))
         .isExactlyInstanceOf(StorageException.class)
-        .hasMessageContaining("schema version 4");
+        .hasMessageContaining("schema version 5");
   }
 }

@@ -113,6 +113,11 @@ public record SaleRecord(
     return new SaleRecord(number, stamp, orders, kind, key, checkout, cancelled, newHash);
   }
 
+  /** The number of the first record of its checkout, or its own if it has none. */
+  public long firstNumber() {
+    return checkout == null ? number : checkout.number();
+  }
+
   /** The number of orders after this record. */
   public long ordersAfter() {
     return kind.way().sold() > 0 ? orders + requireNonNull(checkout).lines().size() : orders;

@@ -2,6 +2,7 @@ package toystore.tests.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -20,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
 import toystore.tests.ports.TestPorts;
 
 /**
@@ -35,6 +38,8 @@ class ChangeWithoutStopTest {
 
   private static final Path PREVIOUS =
       SourceTree.HOME.resolve("tests/system/target/previous-" + PREVIOUS_COMMIT);
+
+  private static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
 
   @TempDir private Path temp = Path.of("");
 
@@ -93,7 +98,7 @@ class ChangeWithoutStopTest {
       previous.run("up", "--catalog=" + products, "--wait-timeout=300").succeeded();
       // All nodes already run, so this command only creates the start-up caches of the engine.
       present.run("up").succeeded();
-      Map<Long, String> orders = changeUnderLoad(client, previous, present);
+      Map<Long, String> orders = changeUnderLoad(client, present);
 
       JsonNode verified = present.run("verify", "-o", "json").succeeded().json();
       assertThat(verified.get("result").asText()).isEqualTo("equal");
@@ -104,8 +109,8 @@ class ChangeWithoutStopTest {
     }
   }
 
-  private static Map<Long, String> changeUnderLoad(
-      ToyStore client, ToyctlProcess previous, ToyctlProcess present) throws InterruptedException {
+  private static Map<Long, String> changeUnderLoad(ToyStore client, ToyctlProcess present)
+      throws InterruptedException {
     Buyers.Shop shop =
         new Buyers.Shop() {
           @Override
@@ -122,15 +127,21 @@ class ChangeWithoutStopTest {
     try (Buyers buyers = new Buyers(shop, List.of("Tux"), 4, Duration.ofMillis(50))) {
       buyers.awaitMore(100, "before the changes");
       var _ = buyers.takeSlowest();
+      for (String node : List.of("frontend", "frontend-2", "order-1", "order-2", "order-3")) {
+        change(buyers, "upgrade of " + node, present, "restart", node);
+        if (node.equals("frontend-2") || node.equals("order-3")) {
+          assertThatThrownBy(() -> client.sales().create(BASKET, "early"))
+              .hasMessageContaining("runs an older version");
+        }
+      }
       change(buyers, "upgrade", present, "restart", "--rolling");
+      assertThat(client.sales().create(BASKET, "early").state()).isEqualTo(Checkout.State.RESERVED);
       assertAllNodesRun(present, SourceTree.HOME.resolve("toyctl/target/dist"));
       change(buyers, "new certificates", present, "certs", "renew");
       present.run("certs", "issue", "order-4").succeeded();
       change(buyers, "added member", present, "member", "add", "order-4");
       change(buyers, "removed member", present, "member", "remove", "order-4");
       change(buyers, "rolling restart", present, "restart", "--rolling");
-      change(buyers, "downgrade", previous, "restart", "--rolling");
-      assertAllNodesRun(previous, PREVIOUS.resolve("toyctl/cli/target/dist"));
       return buyers.finish();
     }
   }

@@ -401,6 +401,10 @@ class ConventionsTest {
                 "CatalogState",
                 "CatalogStateMachine",
                 "CommandInventory",
+                "SaleRules",
+                "Journal",
+                "JournalRows",
+                "BasketRules",
                 "HoldRules"))
         .should()
         .callMethod(System.class, "currentTimeMillis")

@@ -60,12 +60,20 @@ class DocumentedCommandsTest {
    */
   private static final Map<String, String> SHORTER =
       Map.of(
-          "--duration \\S+", "--duration 1s",
-          "--times \\d+", "--times 1",
-          "toyctl (demo crash|chaos|check)", "toyctl $1 --clients 2",
-          "toyctl load( --duration \\S+)?$", "toyctl load --duration 1s --clients 2",
-          "toyctl evaluate", "toyctl evaluate --clients 2 --duration 1s --probabilities 0.8",
-          "toyctl bench(?!.*--rate)(.*)", "toyctl bench$1 --rate 100 --duration 1s --warm-up 0s");
+          "--duration \\S+",
+          "--duration 1s",
+          "demo sale",
+          "demo sale --buyers 100",
+          "--times \\d+",
+          "--times 1",
+          "toyctl (demo crash|chaos|check)",
+          "toyctl $1 --clients 2",
+          "toyctl load( --duration \\S+)?$",
+          "toyctl load --duration 1s --clients 2",
+          "toyctl evaluate",
+          "toyctl evaluate --clients 2 --duration 1s --probabilities 0.8",
+          "toyctl bench(?!.*--rate)(.*)",
+          "toyctl bench$1 --rate 100 --duration 1s --warm-up 0s");
 
   /** {@link RecordedExperimentTest} runs this command and checks its whole output. */
   private static final String RUN_BY_ANOTHER_TEST =
@@ -149,7 +157,12 @@ class DocumentedCommandsTest {
         if (block.isRun()) {
           for (Command command : block.commands()) {
             if (!command.line().equals(RUN_BY_ANOTHER_TEST)) {
-              check(command, work, document.equals(README) ? null : store.toyctl());
+              check(
+                  new Command(
+                      command.line().replace(":12503", ":" + (store.portBase() + 3)),
+                      command.output()),
+                  work,
+                  document.equals(README) ? null : store.toyctl());
             }
           }
         }
@@ -246,8 +259,19 @@ class DocumentedCommandsTest {
         }
         boolean hasSubcommand =
             List.of(
-                        "product", "order", "demo", "engine", "backup", "certs", "token", "leader",
-                        "config", "service", "member", "archive")
+                        "checkout",
+                        "product",
+                        "order",
+                        "demo",
+                        "engine",
+                        "backup",
+                        "certs",
+                        "token",
+                        "leader",
+                        "config",
+                        "service",
+                        "member",
+                        "archive")
                     .contains(words.getFirst())
                 && words.size() > 1
                 && words.get(1).matches("[a-z][a-z-]*");

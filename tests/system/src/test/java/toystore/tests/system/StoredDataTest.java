@@ -152,7 +152,12 @@ class StoredDataTest {
     }
     assertThat(store.product("Whale").status()).as("a retired product").isEqualTo(410);
 
+    assertThat(store.get(store.frontEnd() + "/events?limit=1000").json().findValues("number"))
+        .as("the orders in the feed")
+        .isNotEmpty()
+        .isEqualTo(store.get(store.frontEnd() + "/orders?limit=1000").json().findValues("number"));
     assertThat(store.buy("Tux", 1)).isEqualTo(orders);
+    store.toyctl().run("order", "cancel", "" + (orders - 1), "1", "--restock").succeeded();
     store.assertExact();
     assertThat(setAside(store.data())).isEmpty();
   }

@@ -1,0 +1,90 @@
+package toystore.order.sale;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.ToLongFunction;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRecord;
+
+/**
+ * A customer's reserved and bought units of each product, less the cancelled ones.
+ *
+ * <p>Most customers have few records, which are added up when a limit asks for it. So a reservation
+ * and its expiry change no row at a random place for each of their lines. Once a customer has more
+ * records, the sums are stored and kept up to date, so that no check takes long.
+ */
+record CustomerUnits(SaleBook book, String customer) {
+  private static final int MAX_ADDED_UP = 16;
+
+  /** Returns the units by the name of the product. */
+  ToLongFunction<String> read() {
+    if (book.value(storedFlag()) != 0) {
+      return product -> book.value(nameOf(product));
+    }
+    Map<String, Long> units = addUp(history());
+    return product -> units.getOrDefault(product, 0L);
+  }
+
+  /** Puts the values that the next record of this customer sets. */
+  void update(SaleRecord record, Map<UUID, Long> values) {
+    Map<String, Long> change = new HashMap<>();
+    add(record, record.kind().way().taken(), change);
+    if (change.isEmpty()) {
+      return;
+    }
+    if (book.value(storedFlag()) != 0) {
+      change.forEach(
+          (product, units) -> values.put(nameOf(product), book.value(nameOf(product)) + units));
+    } else if (JournalRows.isListed(record)) {
+      List<Long> history = history();
+      if (history.size() == MAX_ADDED_UP) {
+        addUp(history).forEach((product, units) -> change.merge(product, units, Long::sum));
+        change.forEach((product, units) -> values.put(nameOf(product), units));
+        values.put(storedFlag(), 1L);
+      }
+    }
+  }
+
+  private List<Long> history() {
+    return book.list(JournalRows.withCustomer(customer), -1, MAX_ADDED_UP);
+  }
+
+  private Map<String, Long> addUp(List<Long> history) {
+    Map<String, Long> units = new HashMap<>();
+    for (long number : history) {
+      SaleRecord now = requireNonNull(book.latest(number));
+      Checkout.State state = now.checkout() == null ? null : now.checkout().state();
+      add(
+          now,
+          state == Checkout.State.RESERVED || state == Checkout.State.CONFIRMED ? 1 : 0,
+          units);
+    }
+    return units;
+  }
+
+  /** Subtracts a cancellation, or adds the lines of a checkout this many times. */
+  private static void add(SaleRecord record, long times, Map<String, Long> units) {
+    if (record.cancelled()
+        instanceof SaleRecord.Cancelled(SaleRecord.Bought from, Cancellation made)) {
+      units.merge(from.order().name(), (long) -made.quantity(), Long::sum);
+    } else if (times != 0) {
+      requireNonNull(record.checkout())
+          .lines()
+          .forEach(line -> units.merge(line.name(), times * line.quantity(), Long::sum));
+    }
+  }
+
+  private UUID storedFlag() {
+    return JournalRows.withCustomer(customer);
+  }
+
+  private UUID nameOf(String product) {
+    return SaleIds.of("units", customer, product);
+  }
+}

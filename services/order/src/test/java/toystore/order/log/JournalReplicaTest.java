@@ -1,0 +1,249 @@
+package toystore.order.log;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.db.log.LogPosition;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Database;
+import toystore.db.storage.WriteBehind;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.order.sale.SaleStep;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRecord;
+import toystore.protocol.sale.SaleRequest;
+
+/** Applies checkouts to real files. The test itself is the replicated log. */
+@Timeout(120)
+class JournalReplicaTest {
+  private static final long NOW = 1_800_000_000_000L;
+
+  @TempDir private Path directory = Path.of("");
+  private final Map<String, Database> databases = new HashMap<>();
+  private final List<byte[]> entries = new ArrayList<>();
+
+  private OrderLog open(String name, MissedStateFetcher.Source<OrderPage.Key, OrderPage> source) {
+    Stream.ofNullable(databases.get(name)).forEach(Database::close);
+    Database database =
+        Database.open(
+            directory.resolve(name), OrderTables.MIGRATIONS, new Database.Sizes(1024, 2), _ -> {});
+    databases.put(name, database);
+    return new OrderLog(
+        database, new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000), source);
+  }
+
+  private OrderLog leader() {
+    return open(
+        "leader",
+        (_, _) -> {
+          throw new IOException("there is no other replica");
+        });
+  }
+
+  @AfterEach
+  void close() {
+    databases.values().forEach(Database::close);
+  }
+
+  private Object commit(OrderLog log, OrderLogCommand command) {
+    entries.add(command.encode());
+    return log.apply(new LogPosition(1, entries.size()), entries.getLast());
+  }
+
+  private Object sell(OrderLog log, long ms, SaleStep... steps) {
+    return ((List<?>)
+            commit(log, new OrderLogCommand.Sell(NOW + ms, NOW, List.of(steps), List.of())))
+        .getFirst();
+  }
+
+  private static SaleStep basket(int lines, int seconds, String customer) {
+    var request =
+        new SaleRequest.Create(
+            UUID.randomUUID(),
+            IntStream.range(0, lines)
+                .mapToObj(i -> new Basket.Line("x".repeat(60) + i, 1))
+                .toList(),
+            customer,
+            null,
+            seconds,
+            null,
+            false);
+    return new SaleStep(
+        request,
+        new SaleStep.Held(
+            Uuids.fresh(),
+            NOW,
+            UUID.randomUUID(),
+            Collections.nCopies(lines, new BasketHold.Terms(100, 1, 5))),
+        null);
+  }
+
+  private static SaleStep step(SaleRequest request) {
+    return new SaleStep(request, null, null);
+  }
+
+  @Test
+  @DisplayName(
+      "A catch-up that ends after any page, followed by the entries, gives the same replica")
+  void interruptedCatchUpConverges() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("seed " + seed);
+    Random random = new Random(seed);
+    OrderLog leader = leader();
+    for (long ms = 0; ms < 100_000; ms += 1_000) {
+      if (sell(
+              leader,
+              ms,
+              basket(1 + random.nextInt(20), 1 + random.nextInt(3), "c" + random.nextInt(30)),
+              basket(1, 9, "same"))
+          instanceof SaleAnswer.Done done) {
+        UUID id = done.checkout().id();
+        sell(
+            leader,
+            ms + 1_000,
+            step(
+                random.nextInt(4) == 0
+                    ? new SaleRequest.Release(id)
+                    : new SaleRequest.Confirm(id, false)));
+      }
+      commit(
+          leader,
+          new OrderLogCommand.Place(
+              NOW,
+              NOW,
+              List.of(
+                  new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1, 1, NOW))));
+    }
+    commit(
+        leader,
+        new OrderLogCommand.Archive(
+            NOW, 0, 50, requireNonNull(leader.lookup().byNumber(49)).hash()));
+
+    boolean complete = false;
+    for (int pages = 1; !complete; pages++) {
+      AtomicInteger left = new AtomicInteger(pages);
+      MissedStateFetcher.Source<OrderPage.Key, OrderPage> source =
+          (_, known) -> {
+            if (left.getAndDecrement() == 0) {
+              throw new IOException("planted");
+            }
+            return OrderPageCodec.decode(OrderPageCodec.encode(leader.missedAfter(known, 200)));
+          };
+      try {
+        complete = open("follower" + pages, source).install("leader").equals(leader.applied());
+      } catch (IOException e) {
+        assertThat(e).hasMessage("planted");
+      }
+      OrderLog follower = open("follower" + pages, source);
+      for (int i = 0; i < entries.size(); i++) {
+        var _ = follower.apply(new LogPosition(1, i + 1), entries.get(i));
+      }
+      assertThat(follower.head()).isEqualTo(leader.head());
+      assertThat(follower.journal().last()).isEqualTo(leader.journal().last());
+      assertThat(follower.journal().openCount()).isEqualTo(5);
+      assertThat(new FeedReader(follower, null).next(1_000))
+          .isEqualTo(new FeedReader(leader, null).next(1_000));
+    }
+  }
+
+  @Test
+  @DisplayName("An extension never shortens a reservation, and ends 24 hours after its start")
+  void extendsWithinItsBounds() {
+    OrderLog log = leader();
+    UUID id = ((SaleAnswer.Done) sell(log, 0, basket(1, 600, "ann"))).checkout().id();
+    for (int[] seconds : new int[][] {{5, 600}, {700, 800}, {86_400, 86_400}}) {
+      var done =
+          (SaleAnswer.Done)
+              sell(log, 100_000, step(new SaleRequest.Extend(UUID.randomUUID(), id, seconds[0])));
+      assertThat(done.checkout().deadlineMs()).isEqualTo(NOW + seconds[1] * 1_000L);
+    }
+    assertThat(sell(log, 86_400_000, step(new SaleRequest.Extend(UUID.randomUUID(), id, 5))))
+        .isEqualTo(new SaleAnswer.Ended(Checkout.State.EXPIRED));
+  }
+
+  @Test
+  @DisplayName("The scrub finds a record that is missing in the middle of the journal")
+  void scrubFindsDamage() {
+    OrderLog log = leader();
+    sell(log, 0, basket(1, 9, "ann"), basket(1, 9, "bob"));
+    log.persist().join();
+    assertThat(log.verification().scrubJournal(0, 100)).isZero();
+    requireNonNull(databases.get("leader"))
+        .write(c -> c.createStatement().executeUpdate("DELETE FROM journal WHERE number = 1"))
+        .join();
+
+    assertThatThrownBy(() -> log.verification().scrubJournal(0, 100))
+        .isInstanceOf(DamagedFileException.class);
+  }
+
+  @Test
+  @DisplayName("A follower whose clock is ahead of a restarted leader takes that leader's time")
+  void followerAdoptsTheTimeOfANewLeader() {
+    OrderLog follower = leader();
+    follower.clock().observe(NOW);
+    var _ = follower.apply(new LogPosition(1, 1), new OrderLogCommand.Fence(NOW).encode());
+    Awaitility.await().until(() -> follower.nowMs() > NOW + 300);
+
+    long begun = System.nanoTime();
+    var _ = follower.apply(new LogPosition(2, 2), new OrderLogCommand.Fence(NOW).encode());
+
+    assertThat(follower.nowMs() - NOW)
+        .isLessThanOrEqualTo((System.nanoTime() - begun) / 1_000_000 + 1);
+  }
+
+  @Test
+  @DisplayName("A limit counts the same before and after a customer's sums are stored")
+  void countsALongHistory() {
+    OrderLog log = leader();
+    sell(
+        log, 0, basket(1, 9, "ann"), basket(2, 9, "ann"), basket(1, 9, "ann"), basket(1, 9, "ann"));
+    for (int round = 0; round < 20; round++) {
+      UUID fifth = ((SaleAnswer.Done) sell(log, 0, basket(1, 9, "ann"))).checkout().id();
+      assertThat(sell(log, 0, basket(2, 9, "ann")))
+          .isEqualTo(new SaleAnswer.OverLimit(List.of(new Refusal.Line("x".repeat(60) + 0, 1, 0))));
+      if (round % 3 == 0) {
+        sell(log, 0, step(new SaleRequest.Release(fifth)));
+        log.persist().join();
+      } else {
+        long order =
+            ((SaleAnswer.Done) sell(log, 0, step(new SaleRequest.Confirm(fifth, false))))
+                .checkout()
+                .firstOrder();
+        var bought =
+            new SaleRecord.Bought(requireNonNull(log.lookup().byNumber(order)).sale(), "ann");
+        sell(
+            log,
+            0,
+            new SaleStep(
+                new SaleRequest.Cancel(UUID.randomUUID(), order, 1, round % 2 == 0, null),
+                null,
+                bought));
+      }
+    }
+  }
+}

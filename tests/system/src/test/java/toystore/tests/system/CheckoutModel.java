@@ -1,0 +1,351 @@
+package toystore.tests.system;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.state.ModelStock;
+import toystore.catalog.state.ProductRow;
+import toystore.order.sale.JournalRows;
+import toystore.order.sale.SaleBook;
+import toystore.order.sale.SaleRules;
+import toystore.order.sale.SaleStep;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRecord;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.StockMove;
+import toystore.tests.models.BreadthFirstSearch;
+import toystore.tests.models.ModelState;
+
+/**
+ * One state of the protocol of checkouts. {@link SaleRules} and the catalog's rules make every
+ * decision. One customer wants one unit with each basket.
+ *
+ * <p>Requests to the catalog, releases, pages of moves and the requests of clients arrive at any
+ * later time, any number of times, or never. An entry is applied once or never. A leader that
+ * crashes or is deposed is an attempt that never continues, or continues late.
+ */
+final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRules.Orders {
+  /**
+   * The purpose of each attempt that needs a hold: a basket with the key A or B, or a Late payment.
+   */
+  record Setup(String attempts, int stock, int limit) {}
+
+  static final List<Setup> SETUPS =
+      List.of(
+          new Setup("AA", 2, 0),
+          new Setup("AL", 1, 0),
+          new Setup("AB", 2, 1),
+          new Setup("ALL", 2, 0),
+          new Setup("ALB", 1, 0),
+          new Setup("ALB", 2, 1));
+
+  /** Returns the first violation in any setup. Another class loader can run it. */
+  public static final class Search implements Supplier<String> {
+    @Override
+    public String get() {
+      return SETUPS.stream()
+          .map(setup -> BreadthFirstSearch.explore(new CheckoutModel(setup)).violation())
+          .filter(Objects::nonNull)
+          .findFirst()
+          .orElse("none");
+    }
+  }
+
+  private enum Phase {
+    NEW,
+    ASKED,
+    GRANTED,
+    LOGGED
+  }
+
+  private static final UUID RANDOM = new UUID(1, 2);
+  private static final UUID FIRST = SaleIds.checkout(RANDOM, 1);
+  private static final List<Basket.Line> LINES = List.of(new Basket.Line("Tux", 1));
+
+  private final Setup setup;
+  private final ModelStock stock;
+  private final List<JournalRows> journal = new ArrayList<>();
+  private final List<Phase> phases;
+  private final Set<UUID> tombstones = new TreeSet<>();
+  private final Set<UUID> releases = new TreeSet<>();
+
+  /** The final outcomes of the first checkout that clients were told. */
+  private final Set<Checkout.State> told = new TreeSet<>();
+
+  private long timeMs;
+  private String step = "start";
+
+  CheckoutModel(Setup setup) {
+    this.setup = setup;
+    stock = new ModelStock(setup.stock(), setup.limit());
+    phases = new ArrayList<>(Collections.nCopies(setup.attempts().length(), Phase.NEW));
+    rules().begin();
+    stock.follow(moves(0, 1));
+  }
+
+  private CheckoutModel(CheckoutModel from) {
+    setup = from.setup;
+    stock = new ModelStock(from.stock);
+    phases = new ArrayList<>(from.phases);
+    journal.addAll(from.journal);
+    tombstones.addAll(from.tombstones);
+    releases.addAll(from.releases);
+    told.addAll(from.told);
+    timeMs = from.timeMs;
+  }
+
+  @Override
+  public void successors(Consumer<CheckoutModel> each) {
+    BiConsumer<String, Consumer<CheckoutModel>> may =
+        (name, change) -> {
+          CheckoutModel next = new CheckoutModel(this);
+          next.step = name;
+          change.accept(next);
+          each.accept(next);
+        };
+    IntStream.range(0, phases.size()).forEach(attempt -> attemptSteps(attempt, may));
+    for (long from = stock.followed() - 1; from < Math.min(count(), stock.followed() + 2); from++) {
+      StockMove.Page page = moves(from, from + 1);
+      may.accept("the catalog gets move " + from, next -> next.stock.follow(page));
+    }
+    CheckoutRow first = checkout(FIRST);
+    if (first == null) {
+      return;
+    }
+    may.accept("the deadline passes", next -> next.timeMs = 1_000);
+    may.accept("expiry", next -> next.rules().expire(List.of(1L)));
+    for (SaleRequest request :
+        List.of(
+            new SaleRequest.Confirm(FIRST, false),
+            new SaleRequest.Confirm(FIRST, true),
+            new SaleRequest.Release(FIRST))) {
+      may.accept(
+          request.getClass().getSimpleName(),
+          next -> next.decide(new SaleStep(request, null, null)));
+    }
+    for (int key = 0; key < 2 && nextNumber() > 0; key++) {
+      var order =
+          new OrdersSince.Sale(0, Uuids.fromIdempotencyKey("from the journal"), "Tux", 1, 100, 1);
+      SaleStep cancel =
+          new SaleStep(
+              new SaleRequest.Cancel(new UUID(9, key), 0, 1, true, null),
+              null,
+              new SaleRecord.Bought(order, "ann"));
+      may.accept("cancel with key " + key, next -> next.decide(cancel));
+    }
+  }
+
+  private void attemptSteps(int attempt, BiConsumer<String, Consumer<CheckoutModel>> may) {
+    BasketHold hold = hold(attempt);
+    CheckoutRow first = checkout(FIRST);
+    boolean late = hold.keyId().equals(FIRST);
+    if (phases.get(attempt) == Phase.NEW && late) {
+      if (first != null && mayRetake(first)) {
+        may.accept(
+            "a late payment asks for hold " + attempt,
+            next -> next.phases.set(attempt, Phase.ASKED));
+      }
+      return;
+    }
+    may.accept(
+        "the catalog is asked for hold " + attempt,
+        next -> {
+          if (next.stock.hold(hold) instanceof BasketHold.Granted
+              && phases.get(attempt) != Phase.LOGGED) {
+            next.phases.set(attempt, Phase.GRANTED);
+          }
+        });
+    if (phases.get(attempt) == Phase.GRANTED) {
+      var held =
+          new SaleStep.Held(
+              hold.holdId(), 0, RANDOM, List.of(new BasketHold.Terms(100, 1, setup.limit())));
+      SaleRequest request =
+          late
+              ? new SaleRequest.Retake(FIRST)
+              : new SaleRequest.Create(hold.keyId(), LINES, "ann", null, 1, null, false);
+      may.accept(
+          "the log decides attempt " + attempt,
+          next -> {
+            next.phases.set(attempt, Phase.LOGGED);
+            if (SaleRules.releases(held, next.decide(new SaleStep(request, held, null)))) {
+              next.releases.add(hold.holdId());
+            }
+          });
+    }
+    if (stock.isOpen(hold.holdId())) {
+      may.accept("the log resolves hold " + attempt, next -> next.resolve(hold));
+    }
+    if (releases.contains(hold.holdId())) {
+      may.accept("the catalog releases hold " + attempt, next -> next.stock.release(hold.holdId()));
+    }
+  }
+
+  private BasketHold hold(int attempt) {
+    char purpose = setup.attempts().charAt(attempt);
+    return new BasketHold(
+        new UUID(attempt, 0), purpose == 'L' ? FIRST : new UUID(8, purpose), LINES, true, null);
+  }
+
+  private void resolve(BasketHold hold) {
+    if (!holdsOf(hold.keyId()).test(hold.holdId())) {
+      tombstones.add(hold.holdId());
+      releases.add(hold.holdId());
+    }
+  }
+
+  private SaleRules rules() {
+    return new SaleRules(this, this, new SaleRecord.Stamp(0, timeMs, 0));
+  }
+
+  private SaleAnswer decide(SaleStep entry) {
+    SaleAnswer answer = rules().decide(entry);
+    if (answer instanceof SaleAnswer.Ended ended) {
+      told.add(ended.state());
+    } else if (answer instanceof SaleAnswer.Done done
+        && entry.request() instanceof SaleRequest.ToCheckout) {
+      told.add(done.checkout().state());
+    }
+    return answer;
+  }
+
+  private Stream<SaleRecord> records() {
+    return journal.stream().map(JournalRows::record);
+  }
+
+  private StockMove.Page moves(long from, long end) {
+    return new StockMove.Page(
+        from, records().limit(end).skip(from).map(SaleRecord::move).toList(), count());
+  }
+
+  long made(SaleRecord.Kind kind) {
+    return records().filter(record -> record.kind() == kind).count();
+  }
+
+  @Override
+  public @Nullable String violation() {
+    long reserved =
+        records()
+            .filter(r -> r.kind() == SaleRecord.Kind.RESERVED)
+            .filter(r -> requireNonNull(latest(r.number())).kind() == SaleRecord.Kind.RESERVED)
+            .count();
+    long sold = nextNumber() - made(SaleRecord.Kind.RETURNED);
+    if (told.size() > 1 || nextNumber() > 1) {
+      return "a checkout has two outcomes";
+    }
+    if (made(SaleRecord.Kind.RESERVED)
+        > setup.attempts().replace("L", "").chars().distinct().count()) {
+      return "one key has two checkouts";
+    }
+    if (timeMs == 0 && made(SaleRecord.Kind.EXPIRED) > 0) {
+      return "a reservation has expired early";
+    }
+    if (setup.limit() > 0 && reserved + sold > setup.limit()) {
+      return "the customer has passed the limit";
+    }
+    if (sold < 0 || reserved + sold + stock.row().onHand() > setup.stock()) {
+      return "a unit exists twice";
+    }
+    CheckoutModel rested = new CheckoutModel(this);
+    rested.stock.follow(moves(stock.followed(), count()));
+    IntStream.range(0, phases.size()).forEach(attempt -> rested.resolve(hold(attempt)));
+    rested.releases.forEach(rested.stock::release);
+    ProductRow row = rested.stock.row();
+    return row.reservedUnits() == reserved
+            && row.sold() == sold
+            && row.onHand() == setup.stock() - reserved - sold
+            && row.held() == 0
+        ? null
+        : "the stock at rest is wrong: " + row;
+  }
+
+  @Override
+  public long key() {
+    String state =
+        requireNonNull(last()).hash() + stock + phases + tombstones + releases + told + timeMs;
+    return UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).getLeastSignificantBits();
+  }
+
+  @Override
+  public String describeStep(int index) {
+    List<String> steps = new ArrayList<>();
+    successors(next -> steps.add(next.step));
+    return steps.get(index);
+  }
+
+  @Override
+  public @Nullable SaleRecord last() {
+    return record(journal.size() - 1L);
+  }
+
+  @Override
+  public @Nullable SaleRecord record(long number) {
+    return number < 0 || number >= journal.size() ? null : journal.get((int) number).record();
+  }
+
+  @Override
+  public @Nullable SaleRecord latest(long number) {
+    return records()
+        .filter(r -> r.checkout() != null && r.checkout().number() == number)
+        .reduce((_, later) -> later)
+        .orElse(record(number));
+  }
+
+  @Override
+  public long value(UUID name) {
+    return journal.reversed().stream()
+        .map(rows -> rows.values().get(name))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(0L);
+  }
+
+  @Override
+  public long nextNumber() {
+    return journal.isEmpty() ? 0 : journal.getLast().record().ordersAfter();
+  }
+
+  @Override
+  public boolean hasOrder(UUID orderId) {
+    return false;
+  }
+
+  @Override
+  public boolean isVoid(UUID holdId, long askedAtMs) {
+    return tombstones.contains(holdId);
+  }
+
+  @Override
+  public void append(SaleRecord record) {
+    journal.add(JournalRows.of(record, this));
+  }
+
+  @Override
+  public List<Long> list(UUID name, long after, int limit) {
+    return journal.stream()
+        .filter(rows -> rows.lists().contains(name))
+        .map(rows -> rows.record().number())
+        .filter(number -> number > after)
+        .limit(limit)
+        .toList();
+  }
+}

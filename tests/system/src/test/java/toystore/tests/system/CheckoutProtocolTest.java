@@ -1,0 +1,82 @@
+package toystore.tests.system;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import toystore.protocol.sale.SaleRecord;
+import toystore.tests.models.BreadthFirstSearch;
+import toystore.tests.simulation.PlantedFault;
+import toystore.tests.simulation.ReplacingLoader;
+
+/** Explores every state of the {@link CheckoutModel}, with and without planted faults. */
+class CheckoutProtocolTest {
+  private static final String RULES = "order/sale/SaleRules.java";
+  private static final String STOCK = "catalog/state/BasketRules.java";
+
+  @Test
+  @DisplayName("No sequence of messages and crashes breaks a promise of checkouts")
+  void noSequenceBreaksAPromise() {
+    Set<SaleRecord.Kind> reached = new HashSet<>();
+    for (CheckoutModel.Setup setup : CheckoutModel.SETUPS) {
+      var result =
+          BreadthFirstSearch.explore(
+              new CheckoutModel(setup), state -> reached.add(requireNonNull(state.last()).kind()));
+      System.out.println(setup + ": " + result.states() + " states");
+      assertThat(result.violation()).isNull();
+    }
+    assertThat(reached)
+        .map(Enum::name)
+        .contains("CONFIRMED", "RELEASED", "EXPIRED", "RETAKEN", "NOTED", "RETURNED");
+  }
+
+  static Stream<Arguments> faults() {
+    return Stream.of(
+        Arguments.of(
+            PlantedFault.in(RULES, "if (book.mayRetake(checkout))", "if (false)"), "two outcomes"),
+        Arguments.of(PlantedFault.in(RULES, "|| !book.mayRetake(checkout)", ""), "two outcomes"),
+        Arguments.of(PlantedFault.in(RULES, "repeated != null", "false"), "two checkouts"),
+        Arguments.of(PlantedFault.in(RULES, "&& isVoid(held)", "&& false"), "exists twice"),
+        Arguments.of(
+            PlantedFault.in(RULES, "checkout.deadlineMs() <= stamp.timeMs()", "true"), "early"),
+        Arguments.of(
+            PlantedFault.in(RULES, "available < line.quantity()", "available < 0"), "limit"),
+        Arguments.of(
+            PlantedFault.in(RULES, "cancel.quantity() > remaining", "false"), "exists twice"),
+        Arguments.of(
+            PlantedFault.in(RULES, "new SaleRecord.Key(checkout.id(), held.holdId())", "null"),
+            "exists twice"),
+        Arguments.of(PlantedFault.in(STOCK, ".skip(followed - page.from())", ""), "at rest"),
+        Arguments.of(
+            PlantedFault.in(STOCK, "      return followed;", "followed = page.from();"),
+            "at rest"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  @Tag("slow")
+  @DisplayName("The search finds each fault that is planted in the production rules")
+  void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
+      throws Exception {
+    Class<?> search =
+        new ReplacingLoader(fault.classFiles(directory), List.of("toystore."), Map.of())
+            .loadClass(CheckoutModel.Search.class.getName());
+
+    assertThat(((Supplier<?>) search.getConstructor().newInstance()).get())
+        .asString()
+        .contains(violation);
+  }
+}

@@ -1,0 +1,30 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+class SaleDemoTest {
+  @Test
+  @DisplayName(
+      "A short sale sells exactly its tickets while the order leader and the catalog are killed")
+  void sellsExactlyItsTickets(@TempDir Path directory) {
+    Path page = directory.resolve("sale.html");
+    JsonNode report =
+        new ToyctlProcess()
+            .run("demo", "sale", "--buyers=500", "-o", "json", "--report=" + page)
+            .succeeded()
+            .json();
+
+    assertThat(report.at("/proof/sales/sold").asInt()).isEqualTo(50);
+    assertThat(report.at("/proof/sales/most_per_customer").asInt()).isBetween(1, 4);
+    assertThat(report.get("kills_ms")).hasSizeGreaterThanOrEqualTo(2);
+    assertThat(page).content().contains("All promises held", "data-plot");
+  }
+}

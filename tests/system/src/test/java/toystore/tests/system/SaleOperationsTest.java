@@ -1,0 +1,204 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.tests.system.RandomSalesTest.expect;
+import static toystore.tests.system.RandomSalesTest.feed;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.client.Sales;
+import toystore.client.StoreAccess;
+import toystore.client.ToyStore;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullOrder;
+import toystore.tests.ports.TestPorts;
+import toystore.toyctl.cluster.ParallelTasks;
+
+/** Takes checkouts through the tasks of an operator. */
+@Tag("slow")
+@Timeout(600)
+class SaleOperationsTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private static Basket seats(String customer, int count) {
+    return Basket.of(new Basket.Line("Seat", count)).forCustomer(customer);
+  }
+
+  private static String run(TestStore store, String command) {
+    return store.toyctl().run(command.split(" ", -1)).succeeded().out().strip();
+  }
+
+  @Test
+  @DisplayName("Checkouts, keys and limits survive an archive, a heal, restores and another engine")
+  void surviveEveryTask() throws Exception {
+    try (TestStore store = TestStore.start();
+        ToyStore client = new ToyStore(List.of(store.frontEnd()), PATIENCE)) {
+      Sales sales = client.sales();
+      assertThat(run(store, "product add Seat --price 10 --quantity 10 --restock never --limit 4"))
+          .contains("never restocked", "at most 4");
+      Checkout paid = sales.create(seats("=ann", 4).confirmedAtOnce(), "paid");
+      assertThat(run(store, "order cancel 0 1 --restock --key refund")).endsWith("3 left");
+      assertThat(run(store, "order export --full")).contains(paid.id(), "'=ann");
+      assertThat(run(store, "order why 0")).contains(paid.id(), "back in stock");
+      String open = run(store, "checkout create Seat 2 --customer bob -q");
+      String lapsed = sales.create(seats("cy", 1).expiringIn(1), "lapsed").id();
+      Awaitility.await().atMost(PATIENCE).until(() -> sales.product("Seat").quantity() == 5);
+      String early = sales.events(null, 1).getFirst().id();
+      store.buy("Tux", 1);
+
+      run(store, "archive create --keep=1");
+      assertThat(feed(sales, 9)).map(FeedEvent::type).containsExactly("order.placed");
+      expect("410", () -> sales.events(early, 1));
+      expect("410", () -> sales.cancel(0, 1, true, null, "new"));
+      assertRemembers(sales, paid);
+      run(store, "backup create");
+      String saved = sales.endOfFeed();
+
+      // The backup lacks three of the seats that are sold now.
+      run(store, "product adjust Seat 3 --reason found");
+      run(store, "buy Seat 4 --customer di");
+      run(store, "checkout create Seat 4 --customer ed --confirm");
+      run(store, "checkout confirm " + open);
+      run(store, "order cancel 1 1 --restock");
+      String lost = sales.endOfFeed();
+      store.kill("order-1");
+      DurableFiles.deleteTree(store.data().resolve("order-1"));
+      run(store, "heal order-1");
+      store.kill("catalog");
+      DurableFiles.deleteTree(store.data().resolve("catalog"));
+      run(store, "backup restore --catalog");
+      store.startNode("catalog");
+      expect("409 out_of_stock", () -> sales.create(seats("fay", 1), "none"));
+      assertThat(store.quantities()).containsEntry("Tux", 100L);
+      assertThat(store.verify().succeeded().json().findValuesAsText("shortfall"))
+          .endsWith("0", "3");
+
+      store.down();
+      Files.move(store.data(), store.directory().resolve("lost"));
+      run(store, "backup restore");
+      run(store, "up");
+      assertRemembers(sales, paid);
+      expect("409 expired", () -> sales.confirm(open, true));
+      expect("409 expired", () -> sales.confirm(lapsed, true));
+      expect("410", () -> sales.events(lost, 1));
+      assertThat(sales.events(saved, 9)).map(FeedEvent::type).containsExactly("checkout.expired");
+      assertThat(run(store, "product get Seat -o wide"))
+          .containsPattern("10.00 +7 +0 +3 +never +4");
+
+      String waiting = sales.create(seats("gil", 4).expiringIn(3), "waiting").id();
+      store.down();
+      run(store, "engine convert --to ratis");
+      run(store, "up --skip-cache --wait-timeout=180");
+      Awaitility.await().atMost(PATIENCE).until(() -> sales.product("Seat").quantity() == 7);
+      expect("confirmed", () -> sales.confirm(waiting, true).state());
+      assertRemembers(sales, paid);
+      assertSellsTheLargestBasket(store, sales);
+      store.assertExact();
+    }
+  }
+
+  private static void assertRemembers(Sales sales, Checkout paid) throws Exception {
+    assertThat(sales.create(seats("=ann", 4).confirmedAtOnce(), "paid")).isEqualTo(paid);
+    expect("422", () -> sales.create(seats("=ann", 1), "paid"));
+    expect("3", () -> sales.cancel(0, 1, true, null, "refund").remaining());
+    expect("409 limit_exceeded", () -> sales.create(seats("=ann", 2), "more"));
+    assertThat(sales.cancellations(0)).hasSize(1);
+    assertThat(sales.checkouts("=ann", null, null, null, 9).items()).containsExactly(paid);
+  }
+
+  private static void assertSellsTheLargestBasket(TestStore store, Sales sales) throws Exception {
+    List<String> names =
+        IntStream.range(1_000, 1_000 + Basket.MAX_LINES)
+            .mapToObj(i -> "🧸".repeat(60) + i)
+            .toList();
+    Path file =
+        Files.writeString(
+            store.directory().resolve("many.csv"),
+            names.stream()
+                .map(name -> name + ",9999999.99,4000000,never\n")
+                .collect(Collectors.joining("", "name,price,quantity,restock\n", "")));
+    run(store, "product import " + file);
+    Basket basket =
+        Basket.of(
+                names.stream()
+                    .map(name -> new Basket.Line(name, 1_000_000))
+                    .toArray(Basket.Line[]::new))
+            .forCustomer("🧸".repeat(128));
+    int before = feed(sales, 1_000).size();
+
+    assertThat(
+            ParallelTasks.forEach(
+                    List.of("a", "b", "c"),
+                    key -> sales.confirm(sales.create(basket, key).id(), false).total())
+                .values())
+        .containsOnly(new BigDecimal("19999999980000000.00"));
+    assertThat(feed(sales, 1_000)).hasSize(before + 3 * (2 + Basket.MAX_LINES));
+  }
+
+  @Test
+  @DisplayName("A key belongs to its token, and only the role sell learns who has bought")
+  void rolesSeparateClients(@TempDir Path temp) throws Exception {
+    int base = TestPorts.storeBase();
+    Path settings =
+        Files.writeString(
+            temp.resolve("store.yaml"),
+            "security: {anonymous: read, certificates: '" + temp.resolve("certificates") + "'}");
+    ToyctlProcess toyctl =
+        new ToyctlProcess(
+            "--data=" + temp.resolve("data"), "--config=" + settings, "--port-base=" + base);
+    toyctl.run("certs", "init").succeeded();
+    try (ToyStore buyer = as(toyctl, temp, base, "buy");
+        ToyStore seller = as(toyctl, temp, base, "sell");
+        ToyStore nobody = as(toyctl, temp, base, "")) {
+      toyctl.run("up", "--wait-timeout=100").succeeded();
+      Basket basket = Basket.of(new Basket.Line("Tux", 1)).forCustomer("ann");
+      String id = buyer.sales().create(basket, "same").id();
+      assertThat(seller.sales().create(basket, "same").id()).isNotEqualTo(id);
+
+      // A payment needs no catalog.
+      toyctl.run("stop", "catalog", "--kill").succeeded();
+      expect("confirmed", () -> buyer.sales().confirm(id, false).state());
+
+      assertThat(seller.sales().order(0))
+          .extracting(FullOrder::checkout, FullOrder::customer)
+          .containsExactly(id, "ann");
+      assertThat(List.of(buyer.sales().order(0), nobody.sales().orders(null, 9).getFirst()))
+          .flatMap(FullOrder::checkout, FullOrder::customer)
+          .containsOnlyNulls();
+      expect("401", () -> nobody.sales().checkout(id));
+      expect("403", () -> buyer.sales().events(null, 1));
+      expect("403", () -> buyer.sales().checkouts("ann", null, null, null, 1));
+      expect("403", () -> buyer.sales().cancel(0, 1, false, null, "same"));
+      expect("0", () -> seller.sales().cancel(0, 1, false, null, "same").remaining());
+    } finally {
+      toyctl.run("down");
+    }
+  }
+
+  private static ToyStore as(ToyctlProcess toyctl, Path temp, int base, String role)
+      throws IOException {
+    String token =
+        role.isEmpty()
+            ? null
+            : toyctl.run("token", "create", role, "--role", role, "-q").succeeded().out().strip();
+    return new ToyStore(
+        List.of("https://127.0.0.1:" + (base + 3)),
+        PATIENCE,
+        new StoreAccess(temp.resolve("certificates/ca.pem"), token));
+  }
+}
