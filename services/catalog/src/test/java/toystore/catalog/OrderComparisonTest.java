@@ -48,6 +48,8 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.StockMove;
 
 /** Uses a log that applies each command at once, and an order log that consists of a list. */
 @Timeout(90)
@@ -146,6 +148,10 @@ class OrderComparisonTest {
   private CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     if (!orderLeaderResponds) {
       return CompletableFuture.completedFuture(new NodeReply(503, new byte[0], null));
+    }
+    if (url.endsWith(SalePaths.MOVES)) {
+      return CompletableFuture.completedFuture(
+          new NodeReply(200, MessageCodec.toCbor(new StockMove.Page(0, List.of(), 0)), null));
     }
     assertThat(url).endsWith(ApiPaths.ORDERS_SINCE);
     calls.incrementAndGet();

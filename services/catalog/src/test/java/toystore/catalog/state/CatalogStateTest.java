@@ -736,7 +736,7 @@ class CatalogStateTest {
             connection -> {
               try (var statement = connection.createStatement()) {
                 statement.executeUpdate("ALTER TABLE open_holds DROP COLUMN order_id");
-                statement.executeUpdate("ALTER TABLE log_time DROP COLUMN orders_below");
+                statement.executeUpdate("ALTER TABLE log_time DROP COLUMN orders_below, followed");
                 return statement.executeUpdate("DELETE FROM schema_version WHERE version >= 3");
               }
             })

@@ -134,11 +134,11 @@ class BackupFilesTest {
   @DisplayName("A backup in a format of a later version is refused with the reason")
   void refusesAnotherFormat() throws IOException {
     Path manifest = directory.resolve("manifest.json");
-    Files.writeString(manifest, "{\"format\": 2, \"chapters\": []}");
+    Files.writeString(manifest, "{\"format\": 3, \"chapters\": []}");
 
     assertThatThrownBy(() -> BackupFiles.open(directory))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("format 2")
-        .hasMessageContaining("reads only format 1");
+        .hasMessageContaining("format 3")
+        .hasMessageContaining("reads only format 1 to 2");
   }
 }
