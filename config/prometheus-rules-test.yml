@@ -318,3 +318,21 @@ tests:
             exp_annotations:
               help: "The store still sells. Let a time service such as chrony set the clock of the host"
               summary: "The clock of order-3 differs from the others by 1h 0m 0s"
+  - name: LateExpiry ignores a short delay, and fires for one that lasts
+    interval: 2s
+    input_series:
+      - series: 'toystore_expiry_late_seconds{node="order-1"}'
+        values: '0x60'
+      - series: 'toystore_expiry_late_seconds{node="order-3"}'
+        values: '1x19 0+2x40'
+    alert_rule_test:
+      - eval_time: 60s
+        alertname: LateExpiry
+        exp_alerts: []
+      - eval_time: 90s
+        alertname: LateExpiry
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              help: "Run toyctl status: the units return when the order leader reaches a catalog leader"
+              summary: "The units of an expired checkout are not back after 50s"

@@ -118,3 +118,12 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.node }} differs from the others by {{ $value | humanizeDuration }}"
           help: "The store still sells. Let a time service such as chrony set the clock of the host"
+
+      # A failover delays expiry for a few seconds.
+      - alert: LateExpiry
+        expr: max(toystore_expiry_late_seconds) > 2
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "The units of an expired checkout are not back after {{ $value | humanizeDuration }}"
+          help: "Run toyctl status: the units return when the order leader reaches a catalog leader"

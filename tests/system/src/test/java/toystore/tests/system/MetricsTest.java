@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class MetricsTest {
-  private static final int MAX_BYTES = 70_000;
+  private static final int MAX_BYTES = 85_000;
   private static final String OPEN_METRICS = "application/openmetrics-text";
 
   /**
@@ -192,6 +192,40 @@ class MetricsTest {
                   assertThat(scrape(store, store.frontEnd()))
                       .containsPattern(Pattern.quote(series) + " [1-9]"));
     }
+  }
+
+  @Test
+  @DisplayName("A reservation, its end and a refusal are measured under their labels")
+  void checkoutsAreMeasured(TestStore store) {
+    String[] replicas =
+        IntStream.rangeClosed(1, 3).mapToObj(store::orderReplica).toArray(String[]::new);
+    String released = "toystore_checkouts_ended_total{kind=\"released\"}";
+    String refused = "toystore_checkout_refusals_total{reason=\"released\"}";
+    double releasedBefore = sum(store, released, replicas);
+    double refusedBefore = sum(store, refused, store.frontEnd());
+
+    TestStore.Answer reserved =
+        store.post("/checkouts", "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}");
+    String checkout = "/checkouts/" + reserved.json().at("/data/id").asText();
+    Awaitility.await().until(() -> sum(store, "toystore_reservations_open", replicas) >= 3);
+    Awaitility.await()
+        .until(
+            () ->
+                sum(store, "toystore_stock{product=\"Tux\",state=\"reserved\"}", store.catalog())
+                    >= 1);
+    assertThat(store.post(checkout + "/release", "{}").status()).isEqualTo(200);
+    assertThat(store.post(checkout + "/confirm", "{}").status()).isEqualTo(409);
+
+    Awaitility.await().until(() -> sum(store, released, replicas) == releasedBefore + 1);
+    assertThat(sum(store, refused, store.frontEnd())).isEqualTo(refusedBefore + 1);
+  }
+
+  private static double sum(TestStore store, String series, String... nodeUrls) {
+    return Arrays.stream(nodeUrls)
+        .flatMap(url -> scrape(store, url).lines())
+        .filter(line -> line.startsWith(series + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+        .sum();
   }
 
   @Test
