@@ -41,6 +41,7 @@ record CheckoutQueries(OrderReader replicas) {
   }
 
   void cancellations(ServerRequest request, ServerResponse response) throws Exception {
+    var _ = RequestParameters.after(request);
     relay(
         request,
         response,

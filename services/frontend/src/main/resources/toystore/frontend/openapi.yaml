@@ -4,7 +4,7 @@ openapi: "3.1.0"
 info:
   title: toy store
   version: "1.0.0"
-  summary: The products and orders of a replicated store.
+  summary: The products, checkouts and orders of a replicated store.
   description: |
     Every front end of a store serves this API, and all front ends give the same answers.
 
@@ -24,6 +24,12 @@ security:
 tags:
   - name: products
   - name: orders
+  - name: checkouts
+    description: |
+      A checkout reserves the units of several products, all or none, at fixed prices. The shop then
+      confirms or releases it, or it expires. These operations refuse unknown fields and parameters.
+  - name: feed
+    description: One event for each change of a checkout or an order, in the same sequence everywhere.
   - name: nodes
     description: The state of the nodes, for people and programs that observe the store.
 
@@ -43,6 +49,7 @@ paths:
           in: query
           description: The largest number of products in the page.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        - {$ref: "#/components/parameters/View"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -77,6 +84,7 @@ paths:
       tags: [products]
       summary: Returns the current state of a product.
       parameters:
+        - {$ref: "#/components/parameters/View"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -87,7 +95,11 @@ paths:
             ETag:
               description: The version of the product in quotes. Each change increases the version.
               required: true
-              schema: {type: string, pattern: '^"[0-9]+"$'}
+              schema:
+                type: string
+                anyOf:
+                  - {pattern: '^"[0-9]+"$'}
+                  - {description: "With `view=full`, a tag of the body.", pattern: '^"[^"]+"$'}
             Age:
               description: |
                 The number of seconds since this state was last known to be current. Present only
@@ -187,6 +199,7 @@ paths:
           in: query
           description: The largest number of changes in the page.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+        - {$ref: "#/components/parameters/View"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -212,7 +225,23 @@ paths:
                         action: {$ref: "#/components/schemas/Action"}
                         name: {$ref: "#/components/schemas/Name"}
                         price: {$ref: "#/components/schemas/Price"}
-                        quantity: {type: integer, minimum: 0}
+                        quantity:
+                          type: integer
+                          anyOf:
+                            - {minimum: 0}
+                            - {description: Only for `adjust`., maximum: -1}
+                        restock: {$ref: "#/components/schemas/Restock"}
+                        limit: {$ref: "#/components/schemas/Limit"}
+                        if_version: {type: integer, minimum: 0}
+                        reason: {$ref: "#/components/schemas/Note"}
+                        automatic:
+                          description: |
+                            Whether this is an automatic restock. Only the full view has this field,
+                            and lists such restocks.
+                          type: boolean
+                        change_id:
+                          description: The id of the request. Only in the full view.
+                          type: string
                         version:
                           description: The version of the product after the change.
                           type: integer
@@ -248,6 +277,7 @@ paths:
               properties:
                 name: {$ref: "#/components/schemas/Name"}
                 quantity: {$ref: "#/components/schemas/Quantity"}
+                customer: {$ref: "#/components/schemas/Customer"}
             example: {name: Tux, quantity: 10}
       responses:
         "200":
@@ -290,6 +320,7 @@ paths:
       description: |
         Orders never change, and their numbers have no gaps. To read all orders, begin without
         parameters and follow the links with the relation `next`.
+        Orders cannot be searched by `customer` or `reference`; `GET /checkouts` can.
       parameters:
         - name: after
           in: query
@@ -308,6 +339,7 @@ paths:
             Selects this number of the newest orders, oldest first. Cannot be combined with other
             parameters.
           schema: {type: integer, minimum: 1, maximum: 1000}
+        - {$ref: "#/components/parameters/View"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -318,7 +350,11 @@ paths:
               description: |
                 The address of the next page. Absent if the page has fewer orders than `limit`, and
                 if the request has the parameter `newest`.
-              schema: {type: string, pattern: '^</orders\?after=[0-9]+&limit=[0-9]+>; rel="next"$'}
+              schema:
+                type: string
+                anyOf:
+                  - {pattern: '^</orders\?after=[0-9]+&limit=[0-9]+>; rel="next"$'}
+                  - {pattern: '^</orders\?after=[0-9]+&limit=[0-9]+&view=full>; rel="next"$'}
             X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
           content:
             application/json:
@@ -343,6 +379,7 @@ paths:
       tags: [orders]
       summary: Returns an order.
       parameters:
+        - {$ref: "#/components/parameters/View"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -397,6 +434,342 @@ paths:
         "400": {$ref: "#/components/responses/Invalid"}
         "404": {$ref: "#/components/responses/NotFound"}
         "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /orders/{number}/cancellations:
+    parameters:
+      - {$ref: "#/components/parameters/OrderNumber"}
+    post:
+      operationId: cancelOrder
+      tags: [orders]
+      summary: Takes back some units of an order.
+      description: |
+        The order itself does not change. The reason of a refusal is `too_many`. Needs the role
+        `sell`.
+      parameters:
+        - {$ref: "#/components/parameters/IdempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [quantity, restock]
+              properties:
+                quantity: {$ref: "#/components/schemas/Quantity"}
+                restock: {description: Whether the units can be bought again., type: boolean}
+                reason: {$ref: "#/components/schemas/Note"}
+      responses:
+        "200":
+          description: The cancellation is stored, and every front end shows the restocked units.
+          headers:
+            Idempotent-Replayed: {$ref: "#/components/headers/Replayed"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data: {$ref: "#/components/schemas/Cancellation"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/NotJson"}
+        "422": {$ref: "#/components/responses/KeyReused"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+    get:
+      operationId: listCancellations
+      tags: [orders]
+      summary: Returns one page of the cancellations of an order, oldest first.
+      description: |
+        Cancellations remain when their order is archived. Needs the role `sell`.
+      parameters:
+        - name: after
+          in: query
+          description: The position from the header `Link`. Without it, the first page.
+          schema: {type: integer, minimum: -1}
+        - name: limit
+          in: query
+          description: The largest number of cancellations in the page.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+      responses:
+        "200":
+          description: A page of cancellations.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            Link: {$ref: "#/components/headers/NextPage"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/Cancellation"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /checkouts:
+    post:
+      operationId: createCheckout
+      tags: [checkouts]
+      summary: Reserves the units of all lines, or of none.
+      description: |
+        The reason of a refusal is `out_of_stock`, `limit_exceeded` or `price_changed`. Needs the
+        role `buy`.
+      parameters:
+        - {$ref: "#/components/parameters/IdempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [lines]
+              properties:
+                lines:
+                  description: Lines of the same product are added up, to at most 1,000,000 units.
+                  type: array
+                  minItems: 1
+                  maxItems: 2000
+                  items:
+                    type: object
+                    required: [name, quantity]
+                    additionalProperties: false
+                    properties:
+                      name: {$ref: "#/components/schemas/Name"}
+                      quantity: {$ref: "#/components/schemas/Quantity"}
+                customer: {$ref: "#/components/schemas/Customer"}
+                reference: {$ref: "#/components/schemas/Reference"}
+                expires_in:
+                  default: 600
+                  $ref: "#/components/schemas/Lifetime"
+                expected_total:
+                  description: The store refuses the checkout if it has another total.
+                  $ref: "#/components/schemas/Total"
+                confirm:
+                  description: Whether the store places the orders at once.
+                  type: boolean
+                  default: false
+            example: {lines: [{name: Tux, quantity: 2}, {name: Whale, quantity: 1}], customer: c-17}
+      responses:
+        "200": {$ref: "#/components/responses/ChangedCheckout"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "410": {$ref: "#/components/responses/Retired"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/NotJson"}
+        "422": {$ref: "#/components/responses/KeyReused"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+    get:
+      operationId: listCheckouts
+      tags: [checkouts]
+      summary: Returns one page of checkouts, oldest first.
+      description: |
+        Give at least one of `customer`, `reference` and `state=reserved`. Needs the role `sell`.
+      parameters:
+        - name: customer
+          in: query
+          schema: {$ref: "#/components/schemas/Customer"}
+        - name: reference
+          in: query
+          schema: {$ref: "#/components/schemas/Reference"}
+        - name: state
+          in: query
+          schema: {$ref: "#/components/schemas/CheckoutState"}
+        - name: after
+          in: query
+          description: The id of the last checkout before the page. Without it, the first page.
+          schema: {$ref: "#/components/schemas/CheckoutId"}
+        - name: limit
+          in: query
+          description: The largest number of checkouts in the page.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      responses:
+        "200":
+          description: A page of checkouts. Only a page without `Link` is the last one.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            Link: {$ref: "#/components/headers/NextPage"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/Checkout"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /checkouts/{id}:
+    parameters:
+      - {$ref: "#/components/parameters/CheckoutId"}
+    get:
+      operationId: getCheckout
+      tags: [checkouts]
+      summary: Returns the current state of a checkout.
+      description: |
+        Nobody has seen a newer state before this request began. Needs the role `buy`.
+      responses:
+        "200":
+          description: The checkout.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data: {$ref: "#/components/schemas/Checkout"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /checkouts/{id}/confirm:
+    parameters:
+      - {$ref: "#/components/parameters/CheckoutId"}
+    post:
+      operationId: confirmCheckout
+      tags: [checkouts]
+      summary: Places one order for each line, with consecutive numbers.
+      description: |
+        A repeat gets the same orders, and needs no key. The reason of a refusal is `released` or
+        `expired`. A refusal is final, so the shop can refund the payment. Needs the role `buy`.
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                if_expired:
+                  description: |
+                    `retry` takes the units of an expired checkout again, if stock and limits allow
+                    it and the total is unchanged. A shop that wants this sends it with every confirm.
+                  enum: [refuse, retry]
+                  default: refuse
+      responses:
+        "200": {$ref: "#/components/responses/ChangedCheckout"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/NotJson"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /checkouts/{id}/release:
+    parameters:
+      - {$ref: "#/components/parameters/CheckoutId"}
+    post:
+      operationId: releaseCheckout
+      tags: [checkouts]
+      summary: Returns the reserved units to the stock.
+      description: |
+        A repeat has no further effect, and needs no key. The reason of a refusal is `confirmed` or
+        `expired`. After the refusal `expired`, no confirm can succeed. Needs the role `buy`.
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        "200": {$ref: "#/components/responses/ChangedCheckout"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/NotJson"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /checkouts/{id}/extend:
+    parameters:
+      - {$ref: "#/components/parameters/CheckoutId"}
+    post:
+      operationId: extendCheckout
+      tags: [checkouts]
+      summary: Moves the deadline of a reserved checkout.
+      description: |
+        A reservation never gets shorter, and lasts at most 24 hours in all. The reason of a refusal
+        is `confirmed`, `released` or `expired`. Needs the role `buy`.
+      parameters:
+        - {$ref: "#/components/parameters/IdempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [expires_in]
+              properties:
+                expires_in: {$ref: "#/components/schemas/Lifetime"}
+      responses:
+        "200": {$ref: "#/components/responses/ChangedCheckout"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/NotJson"}
+        "422": {$ref: "#/components/responses/KeyReused"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /events:
+    get:
+      operationId: listEvents
+      tags: [feed]
+      summary: Returns one page of the feed.
+      description: |
+        The feed has no gaps and no repeats. Needs the role `sell`.
+      parameters:
+        - {$ref: "#/components/parameters/AfterEvent"}
+        - name: limit
+          in: query
+          description: The largest number of events in the page.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      responses:
+        "200":
+          description: A page of events. Only an empty page means that the reader is up to date.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            Link: {$ref: "#/components/headers/NextPage"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/FeedEvent"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "410": {$ref: "#/components/responses/EventGone"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -464,6 +837,7 @@ paths:
             The number of the last order that the client has, or -1 for all orders that are not
             archived. Without it, the stream begins with the next new order.
           schema: {type: integer, minimum: -1}
+        - {$ref: "#/components/parameters/View"}
         - name: Last-Event-ID
           in: header
           description: Takes precedence over `after`. Browsers send it when they reconnect.
@@ -473,6 +847,28 @@ paths:
         "400": {$ref: "#/components/responses/Invalid"}
         "406": {$ref: "#/components/responses/NotAcceptable"}
         "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /streams/events:
+    get:
+      operationId: streamEvents
+      tags: [feed]
+      summary: Sends the feed, for as long as the client reads.
+      description: |
+        The data of each server-sent event is a `FeedEvent`, whose `id` and `type` are also the id
+        and the name of the event. Needs the role `sell`.
+      parameters:
+        - {$ref: "#/components/parameters/AfterEvent"}
+        - name: Last-Event-ID
+          in: header
+          description: Takes precedence over `after`. Browsers send it when they reconnect.
+          schema: {type: string}
+      responses:
+        "200": {$ref: "#/components/responses/Events"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "406": {$ref: "#/components/responses/NotAcceptable"}
+        "410": {$ref: "#/components/responses/EventGone"}
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -525,6 +921,10 @@ components:
       description: |
         Needed only if the store encrypts its connections. `toyctl token create` creates a token.
         Without a valid token, the status is 401, and without the permission it is 403.
+
+        Each of the roles `read`, `buy`, `sell` and `operate` includes those before it. `buy` places
+        orders, creates checkouts, and uses each checkout whose id it knows. `sell` cancels orders,
+        lists checkouts, reads the feed and sees who placed an order. `operate` changes products.
       type: http
       scheme: bearer
 
@@ -535,6 +935,30 @@ components:
       required: true
       schema: {$ref: "#/components/schemas/OrderNumber"}
       example: 0
+    CheckoutId:
+      name: id
+      in: path
+      required: true
+      schema: {$ref: "#/components/schemas/CheckoutId"}
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: |
+        A key belongs to one client and one path. The store remembers it for ever, but only after a
+        success. A repeat with the same body changes nothing, and returns the current state.
+      schema: {type: string, minLength: 1, maxLength: 255, pattern: "^[ -~]*$"}
+    View:
+      name: view
+      in: query
+      description: Selects the full view, which has further fields.
+      schema: {enum: [full]}
+    AfterEvent:
+      name: after
+      in: query
+      description: |
+        The id of the last event that the client has, or `now` for new events only. Without it, the
+        feed begins at the first order that is not archived.
+      schema: {type: string, minLength: 1, maxLength: 128}
     IfNoneMatch:
       name: If-None-Match
       in: header
@@ -546,6 +970,16 @@ components:
       description: A text in quotes that changes whenever the body changes.
       required: true
       schema: {type: string, pattern: '^"[^"]+"$'}
+    NextPage:
+      description: The address of the next page. A short page can have one too.
+      schema: {type: string, pattern: '^</[^>]+>; rel="next"$'}
+    NoStore:
+      description: Forbids caches to store the response.
+      required: true
+      schema: {const: no-store}
+    Replayed:
+      description: Present if the request has a key, and an earlier request has made the change.
+      schema: {const: "true"}
     VaryByAccept:
       description: The request header on which the format of the body depends.
       schema: {const: Accept}
@@ -568,6 +1002,18 @@ components:
       schema: {$ref: "#/components/schemas/RequestId"}
 
   responses:
+    ChangedCheckout:
+      description: The checkout after the request.
+      headers:
+        Idempotent-Replayed: {$ref: "#/components/headers/Replayed"}
+        X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [data]
+            properties:
+              data: {$ref: "#/components/schemas/Checkout"}
     NotModified:
       description: The resource still has the tag in `If-None-Match`.
       headers:
@@ -588,7 +1034,7 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     NotFound:
-      description: There is no such product, order or path.
+      description: There is no such product, order, checkout or path.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -608,7 +1054,9 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     NotEnoughStock:
-      description: There is not enough stock. A later request with the same key can succeed.
+      description: |
+        There is not enough stock, or the customer would pass a limit. A later request with the same
+        key can succeed. The error has a `reason` if the request has a `customer`.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -618,7 +1066,29 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     ProductExists:
-      description: A product to add exists, or the catalog is full. Nothing has changed.
+      description: |
+        A product to add exists, the catalog is full, or the store refuses a correction with the
+        reason `below_zero` or `version_changed`. Nothing has changed.
+      headers:
+        Vary: {$ref: "#/components/headers/VaryByAccept"}
+        X-Request-Id: {$ref: "#/components/headers/RequestId"}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Error"}
+        application/problem+json:
+          schema: {$ref: "#/components/schemas/Problem"}
+    Refused:
+      description: The store refuses the request. The field `reason` tells a program why.
+      headers:
+        Vary: {$ref: "#/components/headers/VaryByAccept"}
+        X-Request-Id: {$ref: "#/components/headers/RequestId"}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Error"}
+        application/problem+json:
+          schema: {$ref: "#/components/schemas/Problem"}
+    EventGone:
+      description: The orders after this event are archived, or a restore has lost the event.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -650,7 +1120,7 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     TooLarge:
-      description: The body is longer than 64 KiB.
+      description: The body is longer than 64 KiB, or than 2 MiB for a new checkout.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -738,8 +1208,10 @@ components:
     Action:
       description: |
         `add` adds a product, or sells a retired product again. `restock` adds units to the stock.
-        `retire` ends the sale of a product.
-      enum: [add, price, restock, retire]
+        `retire` ends the sale of a product. `set` changes its `restock`, its `limit` or both.
+        `adjust` corrects the stock by a difference, and `count` sets it; neither takes reserved or
+        sold units.
+      enum: [add, price, restock, retire, set, adjust, count]
     ProductChange:
       type: object
       required: [action, name]
@@ -752,11 +1224,37 @@ components:
           $ref: "#/components/schemas/Price"
         quantity:
           description: |
-            The number of additional units. Required for `add` and `restock`, and not allowed
-            otherwise.
+            The additional units for `add`, `restock` and `adjust`, or the units that can be bought
+            after `count`. Required for these actions, and not allowed otherwise.
+          type: integer
+          maximum: 1000000000
+          anyOf:
+            - {minimum: 0}
+            - {description: Only for `adjust`., minimum: -1000000000, maximum: -1}
+        restock:
+          description: Only for `add` and `set`. A new product has `auto` unless this is given.
+          $ref: "#/components/schemas/Restock"
+        limit:
+          description: Only for `add` and `set`.
+          $ref: "#/components/schemas/Limit"
+        if_version:
+          description: The version that was counted. Required for `count`, and not allowed otherwise.
           type: integer
           minimum: 0
-          maximum: 1000000000
+        reason:
+          description: Only for `adjust` and `count`.
+          $ref: "#/components/schemas/Note"
+    Restock:
+      description: Whether a product that is sold out refills itself.
+      enum: [auto, never]
+    Limit:
+      description: |
+        The most units that one customer may have reserved or bought, less the cancelled ones. 0
+        means no limit.
+      type: integer
+      minimum: 0
+      maximum: 1000000000
+    Note: {description: A text for people., type: string, minLength: 1, maxLength: 500}
     Quantity:
       type: integer
       minimum: 1
@@ -769,6 +1267,8 @@ components:
       type: string
       pattern: "^[A-Za-z0-9._~+/=:@-]{1,128}$"
     Product:
+      description: |
+        Only the full view has the optional fields. Its `reserved` and `sold` can lag by 2 seconds.
       type: object
       required: [name, price, quantity]
       properties:
@@ -778,13 +1278,119 @@ components:
           description: The number of units that can be bought now.
           type: integer
           minimum: 0
+        reserved: {description: The units in reserved checkouts., type: integer, minimum: 0}
+        sold: {description: The units that were ordered and not returned., type: integer, minimum: 0}
+        restock: {$ref: "#/components/schemas/Restock"}
+        limit: {$ref: "#/components/schemas/Limit"}
+        version: {description: The number in the `ETag` of the plain view., type: integer, minimum: 0}
     Order:
+      description: |
+        Only the full view has the optional fields. It has `checkout`, `customer` and `reference` if
+        they exist and the client has the role `sell`.
       type: object
       required: [number, name, quantity]
       properties:
         number: {$ref: "#/components/schemas/OrderNumber"}
         name: {$ref: "#/components/schemas/Name"}
         quantity: {$ref: "#/components/schemas/Quantity"}
+        unit_price: {$ref: "#/components/schemas/Price"}
+        placed_at: {type: string, format: date-time}
+        checkout: {$ref: "#/components/schemas/CheckoutId"}
+        customer: {$ref: "#/components/schemas/Customer"}
+        reference: {$ref: "#/components/schemas/Reference"}
+
+    CheckoutId: {description: A random text. Whoever knows it can use the checkout., type: string}
+    CheckoutState: {enum: [reserved, confirmed, released, expired]}
+    Customer:
+      description: The shop's name for the buyer. Required for a product with a limit.
+      type: string
+      minLength: 1
+      maxLength: 128
+    Reference:
+      description: The shop's name for a checkout, such as the number of a cart.
+      type: string
+      minLength: 1
+      maxLength: 128
+    Lifetime:
+      description: The seconds from now for which the units stay reserved.
+      type: integer
+      minimum: 1
+      maximum: 86400
+    Total: {description: The exact price of all lines., type: number, minimum: 0, multipleOf: 0.01}
+    Remaining: {description: The units of the order that are not cancelled., type: integer, minimum: 0}
+    Checkout:
+      type: object
+      required: [id, state, total, lines]
+      properties:
+        id: {$ref: "#/components/schemas/CheckoutId"}
+        state: {$ref: "#/components/schemas/CheckoutState"}
+        customer: {$ref: "#/components/schemas/Customer"}
+        reference: {$ref: "#/components/schemas/Reference"}
+        expires_in:
+          description: The whole seconds that remain. Present while the checkout is reserved.
+          type: integer
+          minimum: 0
+        total: {$ref: "#/components/schemas/Total"}
+        lines:
+          description: One line for each product, in the order of their first mention.
+          type: array
+          items:
+            type: object
+            required: [name, quantity, unit_price]
+            properties:
+              name: {$ref: "#/components/schemas/Name"}
+              quantity: {$ref: "#/components/schemas/Quantity"}
+              unit_price: {$ref: "#/components/schemas/Price"}
+              order_number:
+                description: Present if the checkout is confirmed.
+                $ref: "#/components/schemas/OrderNumber"
+    Cancellation:
+      type: object
+      required: [order_number, quantity, restock, reason, remaining]
+      properties:
+        order_number: {$ref: "#/components/schemas/OrderNumber"}
+        quantity: {$ref: "#/components/schemas/Quantity"}
+        restock: {type: boolean}
+        reason: {type: [string, "null"]}
+        remaining: {$ref: "#/components/schemas/Remaining"}
+    FeedEvent:
+      type: object
+      required: [id, type, data]
+      properties:
+        id: {description: An opaque text for `after` and `Last-Event-ID`., type: string}
+        type:
+          enum: [checkout.reserved, checkout.extended, checkout.confirmed, checkout.released,
+            checkout.expired, order.placed, order.cancelled]
+        data:
+          description: The checkout after the change, the full view of the order, or the cancellation.
+          oneOf:
+            - {$ref: "#/components/schemas/Checkout"}
+            - {$ref: "#/components/schemas/Order"}
+            - {$ref: "#/components/schemas/Cancellation"}
+
+    RefusalReason:
+      description: |
+        Why the status is 409.
+
+        - `out_of_stock`: the `lines` of the error lack stock.
+        - `limit_exceeded`: the customer would pass the limits of the `lines`.
+        - `price_changed`: the `total` differs from `expected_total`.
+        - `confirmed`, `released`, `expired`: the checkout has ended in this way.
+        - `too_many`: the order has only `remaining` units left to cancel.
+        - `below_zero`: `adjust` would take more units than can be bought.
+        - `version_changed`: the product no longer has the version in `if_version`.
+      enum: [out_of_stock, limit_exceeded, price_changed, confirmed, released, expired, too_many,
+        below_zero, version_changed]
+    ShortLines:
+      description: Every line that wants more units than the stock or a limit allows.
+      type: array
+      items:
+        type: object
+        required: [name, wanted, available]
+        properties:
+          name: {$ref: "#/components/schemas/Name"}
+          wanted: {$ref: "#/components/schemas/Quantity"}
+          available: {type: integer, minimum: 0}
 
     Error:
       description: The body of an error response, unless `Accept` names `application/problem+json`.
@@ -799,6 +1405,10 @@ components:
               description: The HTTP status.
               type: integer
             message: {type: string}
+            reason: {$ref: "#/components/schemas/RefusalReason"}
+            lines: {$ref: "#/components/schemas/ShortLines"}
+            total: {$ref: "#/components/schemas/Total"}
+            remaining: {$ref: "#/components/schemas/Remaining"}
             requested:
               description: The name, number, path or field in question.
               type: string
@@ -819,6 +1429,10 @@ components:
           description: The HTTP status.
           type: integer
         detail: {type: string}
+        reason: {$ref: "#/components/schemas/RefusalReason"}
+        lines: {$ref: "#/components/schemas/ShortLines"}
+        total: {$ref: "#/components/schemas/Total"}
+        remaining: {$ref: "#/components/schemas/Remaining"}
         requested:
           description: The name, number, path or field in question.
           type: string

@@ -3,25 +3,33 @@ package toystore.tests.system;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import toystore.protocol.api.Refusal;
 
 /** A running front end behaves as its OpenAPI document says, and the document omits nothing. */
 @ExtendWith(SharedStore.class)
@@ -38,6 +46,8 @@ class ApiContractTest {
   private static final Pattern NEEDED_BY_CLIENT =
       Pattern.compile(
           "/(toystore-(client|protocol)|jackson-(core|databind|annotations)|jspecify)-\\d");
+
+  private static final Pattern VARIABLE = Pattern.compile("\\$[A-Z]+");
 
   private static final Pattern NEXT = Pattern.compile("<([^>]+)>; rel=\"next\"");
 
@@ -107,17 +117,134 @@ class ApiContractTest {
       GET /openapi 304 | /openapi | If-None-Match: *
       """;
 
+  /**
+   * A sale of the product Gnu, in the same form. A status can be followed by the state of the
+   * checkout or the reason of the refusal. $ID, $ORDER and $VERSION come from the latest response
+   * that has such a value.
+   */
+  private static final String SALE =
+      """
+      GET /products/{name} 200 | /products/Gnu?view=full
+      GET /products 200 | /products?view=full
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"count","name":"Gnu","quantity":21,\
+      "if_version":$VERSION}]}
+      POST /product-changes 409 version_changed | /product-changes | | \
+      {"user":"ada","changes":[{"action":"count","name":"Gnu","quantity":21,\
+      "if_version":$VERSION}]}
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"adjust","name":"Gnu","quantity":-1,"reason":"torn"}]}
+      POST /product-changes 409 below_zero | /product-changes | | \
+      {"user":"ada","changes":[{"action":"adjust","name":"Gnu","quantity":-21}]}
+      POST /checkouts 409 out_of_stock | /checkouts | | {"lines":[{"name":"Gnu","quantity":21}]}
+      POST /checkouts 409 price_changed | /checkouts | | \
+      {"lines":[{"name":"Gnu","quantity":1}],"expected_total":1}
+      POST /checkouts 404 | /checkouts | | {"lines":[{"name":"none","quantity":1}]}
+      POST /checkouts 410 | /checkouts | | {"lines":[{"name":"Yak","quantity":1}]}
+      POST /checkouts 200 reserved | /checkouts | Idempotency-Key: gnu | \
+      {"lines":[{"name":"Gnu","quantity":1}]}
+      POST /checkouts 422 | /checkouts | Idempotency-Key: gnu | \
+      {"lines":[{"name":"Gnu","quantity":2}]}
+      GET /checkouts/{id} 200 reserved | /checkouts/$ID
+      GET /checkouts 200 | /checkouts?state=reserved
+      POST /checkouts/{id}/extend 200 reserved | /checkouts/$ID/extend | Idempotency-Key: gnu | \
+      {"expires_in":900}
+      POST /checkouts/{id}/extend 422 | /checkouts/$ID/extend | Idempotency-Key: gnu | \
+      {"expires_in":901}
+      POST /checkouts/{id}/release 200 released | /checkouts/$ID/release
+      POST /checkouts 200 released | /checkouts | Idempotency-Key: gnu | \
+      {"lines":[{"name":"Gnu","quantity":1}]}
+      POST /checkouts/{id}/confirm 409 released | /checkouts/$ID/confirm
+      POST /checkouts/{id}/extend 409 released | /checkouts/$ID/extend | | {"expires_in":1}
+      GET /checkouts/{id} 200 expired | /checkouts/$LATE
+      POST /checkouts/{id}/confirm 200 confirmed | /checkouts/$LATE/confirm | | \
+      {"if_expired":"retry"}
+      POST /checkouts/{id}/confirm 409 expired | /checkouts/$EXPIRED/confirm
+      POST /checkouts/{id}/confirm 409 expired | /checkouts/$EXPIRED/confirm | | \
+      {"if_expired":"retry"}
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"set","name":"Gnu","restock":"never","limit":5}]}
+      GET /product-changes 200 | /product-changes?view=full&limit=1000
+      POST /checkouts 400 | /checkouts | | {"lines":[{"name":"Gnu","quantity":1}]}
+      POST /orders 400 | /orders | | {"name":"Gnu","quantity":1}
+      POST /orders 200 | /orders | | {"name":"Gnu","quantity":1,"customer":"gil"}
+      POST /checkouts 200 confirmed | /checkouts | | \
+      {"lines":[{"name":"Gnu","quantity":1}],"customer":"gil","confirm":true}
+      POST /checkouts 200 reserved | /checkouts | | \
+      {"lines":[{"name":"Gnu","quantity":3}],"customer":"gil","reference":"cart 9",\
+      "expires_in":300,"expected_total":7.5}
+      POST /checkouts 409 limit_exceeded | /checkouts | | \
+      {"lines":[{"name":"Gnu","quantity":1}],"customer":"gil"}
+      POST /orders 409 limit_exceeded | /orders | | {"name":"Gnu","quantity":1,"customer":"gil"}
+      POST /checkouts/{id}/confirm 200 confirmed | /checkouts/$ID/confirm
+      POST /checkouts/{id}/release 409 confirmed | /checkouts/$ID/release
+      GET /checkouts 200 | /checkouts?customer=gil&limit=1
+      GET /checkouts 200 | /checkouts?reference=cart%209
+      GET /orders/{number} 200 | /orders/$ORDER?view=full
+      GET /orders 200 | /orders?limit=1&view=full
+      GET /streams/orders 200 | /streams/orders?view=full
+      GET /orders 400 | /orders?customer=gil
+      POST /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations | Idempotency-Key: gnu | \
+      {"quantity":1,"restock":true,"reason":"too small"}
+      POST /orders/{number}/cancellations 422 | /orders/$ORDER/cancellations | Idempotency-Key: gnu | \
+      {"quantity":1,"restock":false}
+      POST /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations | | \
+      {"quantity":1,"restock":false}
+      POST /orders/{number}/cancellations 409 too_many | /orders/$ORDER/cancellations | | \
+      {"quantity":2,"restock":false}
+      GET /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations?limit=1
+      POST /orders/{number}/cancellations 404 | /orders/987654321/cancellations | | \
+      {"quantity":1,"restock":false}
+      GET /orders/{number}/cancellations 404 | /orders/987654321/cancellations
+      GET /orders/{number}/cancellations 400 | /orders/$ORDER/cancellations?limit=0
+      GET /checkouts 400 | /checkouts?state=confirmed
+      GET /checkouts 404 | /checkouts?customer=gil&after=none
+      GET /checkouts/{id} 400 | /checkouts/$ID?view=full
+      GET /checkouts/{id} 404 | /checkouts/none
+      POST /checkouts/{id}/confirm 404 | /checkouts/$UNKNOWN/confirm
+      POST /checkouts/{id}/release 404 | /checkouts/$UNKNOWN/release
+      POST /checkouts/{id}/extend 404 | /checkouts/$UNKNOWN/extend | | {"expires_in":1}
+      POST /checkouts 413 | /checkouts | | HUGE
+      POST /checkouts 415 | /checkouts | Content-Encoding: gzip | {}
+      POST /checkouts/{id}/confirm 400 | /checkouts/$ID/confirm | | []
+      POST /checkouts/{id}/confirm 413 | /checkouts/$ID/confirm | | LONG
+      POST /checkouts/{id}/confirm 415 | /checkouts/$ID/confirm | Content-Encoding: gzip | {}
+      POST /checkouts/{id}/release 400 | /checkouts/$ID/release | | []
+      POST /checkouts/{id}/release 413 | /checkouts/$ID/release | | LONG
+      POST /checkouts/{id}/release 415 | /checkouts/$ID/release | Content-Encoding: gzip | {}
+      POST /checkouts/{id}/extend 400 | /checkouts/$ID/extend | | []
+      POST /checkouts/{id}/extend 413 | /checkouts/$ID/extend | | LONG
+      POST /checkouts/{id}/extend 415 | /checkouts/$ID/extend | Content-Encoding: gzip | {}
+      POST /orders/{number}/cancellations 400 | /orders/$ORDER/cancellations | | []
+      POST /orders/{number}/cancellations 413 | /orders/$ORDER/cancellations | | LONG
+      POST /orders/{number}/cancellations 415 | /orders/$ORDER/cancellations | Content-Encoding: gzip | \
+      {}
+      GET /events 200 | /events?after=$EVENT
+      GET /streams/events 200 | /streams/events?after=now
+      GET /events 400 | /events?after=x
+      GET /events 410 | /events?after=0-0-0123456789abcdef
+      GET /streams/events 400 | /streams/events?after=x
+      GET /streams/events 410 | /streams/events?after=0-0-0123456789abcdef
+      GET /streams/events 406 | /streams/events | Accept: text/html
+      """;
+
   private record Example(
-      ApiDocument.Operation operation, String status, String target, String header, String body) {
+      ApiDocument.Operation operation,
+      String status,
+      String outcome,
+      String target,
+      String header,
+      String body) {
     static Example parse(String line) {
-      String[] parts = line.split(" \\| ", -1);
-      String[] response = parts[0].split(" ", 3);
+      String[] parts = line.split(" ?\\| ", -1);
+      String[] response = parts[0].split(" ", 4);
       return new Example(
           new ApiDocument.Operation(response[0], response[1]),
           response[2],
+          response.length > 3 ? response[3] : "",
           parts[1],
-          parts.length > 2 ? parts[2] : "X-Request-Id: contract",
-          parts.length > 3 ? parts[3].replace("LONG", "x".repeat(70_000)) : "");
+          parts.length > 2 && !parts[2].isEmpty() ? parts[2] : "X-Request-Id: contract",
+          parts.length > 3 ? parts[3] : "");
     }
 
     /** Sends the request with another method, or with another value of the header Accept. */
@@ -128,7 +255,12 @@ class ApiContractTest {
                   method,
                   body.isEmpty()
                       ? HttpRequest.BodyPublishers.noBody()
-                      : HttpRequest.BodyPublishers.ofString(body))
+                      : HttpRequest.BodyPublishers.ofString(
+                          switch (body) {
+                            case "LONG" -> "x".repeat(70_000);
+                            case "HUGE" -> "x".repeat(method.equals("POST") ? (2 << 20) + 1 : 1);
+                            default -> body;
+                          }))
               .header("Content-Type", "application/json");
       String[] field = header.split(": ", 2);
       request.setHeader(field[0], field[1]);
@@ -139,8 +271,42 @@ class ApiContractTest {
     }
   }
 
-  private static List<Example> examples() {
-    return REQUESTS.lines().map(Example::parse).toList();
+  private static void changeGnu(TestStore store, String fields) {
+    TestStore.Answer answer =
+        store.post(
+            "/product-changes",
+            "{\"user\":\"ada\",\"changes\":[{\"name\":\"Gnu\"," + fields + "}]}");
+    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
+  }
+
+  /** Lets two checkouts expire, and returns the first values for the variables of {@link #SALE}. */
+  private static Map<String, String> prepareSale(TestStore store) {
+    Map<String, String> values = new HashMap<>();
+    values.put("$UNKNOWN", UUID.randomUUID().toString());
+    values.put(
+        "$EVENT",
+        store
+            .get(store.frontEnd() + "/events?after=now")
+            .header("Link")
+            .replaceAll(".*after=|>.*", ""));
+    String basket = "{\"lines\":[{\"name\":\"Gnu\",\"quantity\":1}],\"expires_in\":1}";
+    for (String name : List.of("$LATE", "$EXPIRED")) {
+      values.put(name, store.post("/checkouts", basket).json().at("/data/id").asText());
+    }
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> store.product("Gnu").json().at("/data/quantity").asInt() == 9);
+    return values;
+  }
+
+  private static void remember(JsonNode data, Map<String, String> values) {
+    Map.of("$ID", "/id", "$ORDER", "/lines/0/order_number", "$VERSION", "/version")
+        .forEach(
+            (name, field) -> {
+              if (data.at(field).isValueNode()) {
+                values.put(name, data.at(field).asText());
+              }
+            });
   }
 
   @BeforeEach
@@ -166,7 +332,17 @@ class ApiContractTest {
 
   @Test
   @DisplayName("Each response has a documented status, headers and body")
-  void responsesAreAsDocumented(TestStore store) {
+  void responsesAreAsDocumented(TestStore store) throws IOException {
+    changeGnu(store, "\"action\":\"add\",\"price\":2.5,\"quantity\":9,\"restock\":\"never\"");
+    try {
+      checkExamples(store, prepareSale(store));
+    } finally {
+      changeGnu(store, "\"action\":\"retire\"");
+    }
+  }
+
+  private static void checkExamples(TestStore store, Map<String, String> values)
+      throws IOException {
     ApiDocument document = ApiDocument.read(store);
     Set<String> untested = new TreeSet<>();
     for (ApiDocument.Operation operation : document.operations()) {
@@ -174,15 +350,29 @@ class ApiContractTest {
     }
     untested.removeIf(response -> response.endsWith(" 503"));
     // Other tests need the orders of this store, so ArchiveTest checks these responses.
-    untested.removeIf(response -> response.matches("GET .*/orders.* 410"));
+    untested.removeIf(response -> response.matches("(GET .*/orders.*|POST .*/cancellations) 410"));
+    Stream.of(Refusal.Reason.values()).forEach(reason -> untested.add("409 " + reason));
 
-    for (Example example : examples()) {
+    for (String line : (REQUESTS + SALE).lines().toList()) {
+      Example example =
+          Example.parse(VARIABLE.matcher(line).replaceAll(name -> values.get(name.group())));
       ApiDocument.Operation operation = example.operation();
       boolean endless = operation.path().startsWith("/streams") && example.status().equals("200");
       TestStore.Answer answer = example.send(store, endless ? "HEAD" : operation.method(), "");
       assertThat(answer.status()).as("%s %s", example, answer).hasToString(example.status());
       document.check(operation, answer);
       untested.remove(operation + " " + example.status());
+      if (!example.outcome().isEmpty()) {
+        assertThat(
+                answer.json().at(answer.status() == 200 ? "/data/state" : "/error/reason").asText())
+            .as("%s %s", example, answer)
+            .isEqualTo(example.outcome());
+        untested.remove(example.status() + " " + example.outcome());
+      }
+      if (answer.status() == 200 && answer.header("Content-Type").endsWith("json")) {
+        document.checkRequest(operation, example.body());
+        remember(answer.json().path("data"), values);
+      }
 
       if (answer.status() >= 400) {
         String accept = answer.status() == 406 ? "" : "*/*, ";
@@ -191,6 +381,7 @@ class ApiContractTest {
         assertThat(problem.header("Content-Type")).isEqualTo("application/problem+json");
         assertThat(problem.status()).isEqualTo(answer.status());
         document.check(operation, problem);
+        checkRefusal(answer.json().get("error"), problem.json());
       } else if (operation.method().equals("GET")) {
         document.check(operation, example.send(store, "HEAD", ""));
       }
@@ -200,6 +391,27 @@ class ApiContractTest {
       untested.remove(operation + " default");
     }
     assertThat(untested).as("documented responses without a request in this test").isEmpty();
+  }
+
+  /** Both formats of an error have the field that belongs to its reason. */
+  private static void checkRefusal(JsonNode error, JsonNode problem) {
+    String field =
+        switch (error.path("reason").asText()) {
+          case "out_of_stock", "limit_exceeded" -> "lines";
+          case "price_changed" -> "total";
+          case "too_many" -> "remaining";
+          default -> "request_id";
+        };
+    assertThat(List.of(error, problem)).allMatch(body -> body.has(field), field);
+    assertThat(Refusal.in(problem)).isEqualTo(Refusal.in(error));
+  }
+
+  @Test
+  @DisplayName("Without view=full, the tag of a product is a number and a link has no view")
+  void plainViewsKeepTheirHeaders(TestStore store) {
+    assertThat(store.product("Tux").header("ETag")).matches("\"[0-9]+\"");
+    assertThat(store.get(store.frontEnd() + "/orders?limit=1").header("Link"))
+        .isEqualTo("</orders?after=0&limit=1>; rel=\"next\"");
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import toystore.protocol.codec.Json;
 
 /**
  * The description of the API that a running front end sends, and a check of responses against it.
@@ -95,11 +97,14 @@ final class ApiDocument {
   }
 
   private JsonNode responses(Operation operation) {
+    return described(operation).get("responses");
+  }
+
+  private JsonNode described(Operation operation) {
     return document
         .get("paths")
         .path(operation.path())
-        .path(operation.method().equals("GET") ? "get" : "post")
-        .get("responses");
+        .path(operation.method().equals("GET") ? "get" : "post");
   }
 
   private JsonNode resolved(JsonNode node) {
@@ -134,6 +139,19 @@ final class ApiDocument {
           content.get("schema"),
           type.endsWith("json") ? answer.json() : TextNode.valueOf(answer.body()),
           what);
+    }
+  }
+
+  /** Fails if the document does not allow the body of a request. */
+  void checkRequest(Operation operation, String body) throws IOException {
+    JsonNode described = described(operation).path("requestBody");
+    if (body.isEmpty()) {
+      assertThat(described.path("required").asBoolean()).as("%s needs a body", operation).isFalse();
+    } else {
+      checkSchema(
+          described.at("/content/application~1json/schema"),
+          Json.mapper().readTree(body),
+          operation + " " + body);
     }
   }
 

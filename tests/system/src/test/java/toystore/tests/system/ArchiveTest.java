@@ -69,10 +69,16 @@ class ArchiveTest {
   private static void assertArchivedOrdersAreGone(TestStore store) {
     ApiDocument document = ApiDocument.read(store);
     Map.of(
-            "/orders/{number}", "/orders/1",
-            "/orders/{number}/origin", "/orders/1/origin",
-            "/orders", "/orders?after=0",
-            "/streams/orders", "/streams/orders?after=0")
+            "/orders/{number}",
+            "/orders/1",
+            "/orders/{number}/origin",
+            "/orders/1/origin",
+            "/orders/{number}/cancellations",
+            "/orders/1/cancellations",
+            "/orders",
+            "/orders?after=0",
+            "/streams/orders",
+            "/streams/orders?after=0")
         .forEach(
             (route, target) -> {
               TestStore.Answer answer = store.get(store.frontEnd() + target);
@@ -80,6 +86,10 @@ class ArchiveTest {
               assertThat(answer.body()).contains("order 1 is archived");
               document.check(new ApiDocument.Operation("GET", route), answer);
             });
+    TestStore.Answer cancelled =
+        store.post("/orders/1/cancellations", "{\"quantity\":1,\"restock\":true}");
+    assertThat(cancelled.status()).as("%s", cancelled).isEqualTo(410);
+    document.check(new ApiDocument.Operation("POST", "/orders/{number}/cancellations"), cancelled);
     assertThat(store.toyctl().run("order", "why", "1").err()).contains("order 1 is archived");
   }
 

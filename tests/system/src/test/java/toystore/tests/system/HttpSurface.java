@@ -28,6 +28,17 @@ final class HttpSurface {
 
   private static final Set<String> PROSE = Set.of("description", "summary");
 
+  /**
+   * Schemas that have gained an alternative for {@code view=full} or for the action {@code adjust}.
+   * Their first alternative must be the released one.
+   */
+  private static final Set<String> WIDENED =
+      Set.of(
+          "/orders get responses 200 headers Link schema",
+          "/products/{name} get responses 200 headers ETag schema",
+          "/product-changes get responses 200 content application/json schema properties data items properties quantity",
+          "schemas ProductChange properties quantity");
+
   /** The target of each request to the front end. A request with a body has the method POST. */
   private static final String REQUESTS =
       """
@@ -87,6 +98,9 @@ final class HttpSurface {
   }
 
   private static void describe(String path, JsonNode node, Set<String> facts) {
+    if (WIDENED.contains(path) && node.has("anyOf")) {
+      describe(path, node.at("/anyOf/0"), facts);
+    }
     if (node.isValueNode()) {
       facts.add(path + " = " + node.asText());
     } else if (node.isArray()) {
