@@ -132,7 +132,7 @@ final class CatalogService {
 
   /** Answers the order leader's call about baskets, and waits until the changes are published. */
   BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
-    doubtBeforeMs.accumulateAndGet(proposer.timeMs() - batch.leadsForMs(), Math::max);
+    doubtBeforeMs.accumulateAndGet(proposer.timeMs() - batch.ownedForMs(), Math::max);
     accounted.awaitCompared(CatalogProposer.TIMEOUT);
     BasketHold.Answers answers = follow(batch.moves(), batch.released(), batch.holds());
     if (answers.followed() > batch.moves().count()) {

@@ -1,5 +1,6 @@
 package toystore.frontend;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
@@ -11,12 +12,16 @@ import toystore.node.http.RequestBody;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Spelling;
 import toystore.protocol.codec.Json;
 
 /** The fields of a JSON object in a request. Each method refuses a wrong value with status 400. */
 record BodyFields(JsonNode object) {
+  /** More than any valid body has. A tree of many small values needs 50 times their bytes. */
+  private static final int MAX_TOKENS = 20_000;
+
   /** Reads a body with no other fields than these. An empty body is an empty object. */
   static BodyFields read(ServerRequest request, int maxBytes, String... known) {
     RequestParameters.allowOnly(request);
@@ -26,7 +31,13 @@ record BodyFields(JsonNode object) {
   }
 
   static JsonNode tree(byte[] bytes) {
-    try {
+    try (JsonParser tokens = Json.parser(bytes)) {
+      for (int count = 0; tokens.nextToken() != null; count++) {
+        if (count == MAX_TOKENS) {
+          throw ApiException.badRequest(
+              "the body has too many values; a basket has at most " + Basket.MAX_LINES + " lines");
+        }
+      }
       return Json.tree(bytes);
     } catch (IOException | NumberFormatException e) {
       boolean twice = String.valueOf(e.getMessage()).startsWith("Duplicate field");

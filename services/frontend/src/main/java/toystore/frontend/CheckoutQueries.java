@@ -65,12 +65,20 @@ record CheckoutQueries(OrderReader replicas) {
         query.put(name, InputLimits.checkText(name, value, InputLimits.MAX_LABEL));
       }
     }
-    JsonNode found = Json.tree(NodeErrors.bodyOf(replicas.get(ApiPaths.withQuery(path, query))));
-    String next = found.path("next").textValue();
-    if (next != null && !next.equals(query.put("after", next))) {
+    String after = query.get("after");
+    JsonNode found;
+    String next;
+    // A replica looks at a bounded number of records, of which none may be for this client.
+    do {
+      found = Json.tree(NodeErrors.bodyOf(replicas.get(ApiPaths.withQuery(path, query))));
+      next = found.path("next").textValue();
+    } while (next != null
+        && !next.equals(query.put("after", next))
+        && found.path("data").isEmpty());
+    if (next != null && !next.equals(after)) {
       response.header(HeaderNames.LINK, "<" + ApiPaths.withQuery(path, query) + ">; rel=\"next\"");
     }
     response.header(HeaderNames.CACHE_CONTROL, "no-store");
-    ApiResponses.sendData(request, response, found.path("data"));
+    ApiResponses.sendLargeData(request, response, found.path("data"));
   }
 }

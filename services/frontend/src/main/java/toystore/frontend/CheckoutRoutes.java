@@ -172,7 +172,7 @@ record CheckoutRoutes(SaleForwarder leader, SaleRefusals refusals, int maxBodyBy
     if (replayed && request.headers().contains(PurchaseRoute.KEY)) {
       response.header(PurchaseRoute.REPLAYED);
     }
-    ApiResponses.sendData(request, response, data);
+    ApiResponses.sendLargeData(request, response, data);
   }
 
   /** Decides a purchase with a customer. It counts for limits, so the journal records it. */

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import toystore.client.Deadline;
 import toystore.config.BatchSettings;
 import toystore.config.StoreConfig;
@@ -88,7 +90,9 @@ final class SaleForwarder implements AutoCloseable {
 
   private SaleAnswer repeat(SaleRequest request, Deadline deadline) throws InterruptedException {
     var batches =
-        request instanceof SaleRequest.Confirm || request instanceof SaleRequest.Extend
+        request instanceof SaleRequest.Confirm
+                || request instanceof SaleRequest.Extend
+                || (request instanceof SaleRequest.Cancel cancel && !cancel.restock())
             ? logOnly
             : withCatalog;
     String why = "no answer";
@@ -122,31 +126,38 @@ final class SaleForwarder implements AutoCloseable {
 
   private List<SaleAnswer> send(List<DeadlineItem<SaleRequest>> batch) throws IOException {
     Deadline deadline = DeadlineItem.latest(batch);
-    List<SaleAnswer> answers = new ArrayList<>();
-    while (answers.size() < batch.size()) {
+    List<SaleAnswer> answers =
+        new ArrayList<>(Collections.nCopies(batch.size(), new SaleAnswer.NoRoom()));
+    while (answers.contains(new SaleAnswer.NoRoom())) {
       ByteBudget budget = new ByteBudget();
-      List<SaleRequest> part =
-          DeadlineItem.items(batch).stream()
-              .skip(answers.size())
-              .takeWhile(request -> budget.admits(request.bytes()))
+      List<Integer> part =
+          IntStream.range(0, batch.size())
+              .filter(i -> answers.get(i) instanceof SaleAnswer.NoRoom)
+              .takeWhile(i -> budget.admits(batch.get(i).item().bytes()))
+              .boxed()
               .toList();
-      NodeReply reply =
-          orders.call(
-              SalePaths.REQUESTS,
-              MessageCodec.toCbor(new SaleRequest.Batch(deadline.left().toMillis(), part)),
-              deadline);
-      try {
-        answers.addAll(
-            MessageCodec.fromCbor(NodeErrors.bodyOf(reply), SaleAnswer.Batch.class).answers());
-      } catch (ApiException e) {
-        if (e.status() != 503) {
-          throw e;
-        }
-        // An upgrade takes longer than a client should wait.
-        answers.addAll(Collections.nCopies(part.size(), new SaleAnswer.Failed(e.problem())));
-      }
+      Iterator<SaleAnswer> decided =
+          call(part.stream().map(i -> batch.get(i).item()).toList(), deadline).iterator();
+      part.forEach(i -> answers.set(i, decided.next()));
     }
     return answers;
+  }
+
+  private List<SaleAnswer> call(List<SaleRequest> part, Deadline deadline) throws IOException {
+    NodeReply reply =
+        orders.call(
+            SalePaths.REQUESTS,
+            MessageCodec.toCbor(new SaleRequest.Batch(deadline.left().toMillis(), part)),
+            deadline);
+    try {
+      return MessageCodec.fromCbor(NodeErrors.bodyOf(reply), SaleAnswer.Batch.class).answers();
+    } catch (ApiException e) {
+      if (e.status() != 503) {
+        throw e;
+      }
+      // An upgrade takes longer than a client should wait.
+      return Collections.nCopies(part.size(), new SaleAnswer.Failed(e.problem()));
+    }
   }
 
   @Override

@@ -61,7 +61,11 @@ final class SaleRefusals {
               new Refusal(Refusal.Reason.TOO_MANY, null, null, remaining));
       case SaleAnswer.NoProduct(String name) -> products.notFound(name);
       case SaleAnswer.Failed(var problem) -> new ApiException(problem);
-      case SaleAnswer.Done _, SaleAnswer.Cancelled _, SaleAnswer.Undecided _, SaleAnswer.Lapsed _ ->
+      case SaleAnswer.Done _,
+          SaleAnswer.Cancelled _,
+          SaleAnswer.Undecided _,
+          SaleAnswer.NoRoom _,
+          SaleAnswer.Lapsed _ ->
           throw new IllegalArgumentException("not a refusal: " + answer.getClass());
     };
   }

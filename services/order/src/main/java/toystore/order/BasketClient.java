@@ -41,7 +41,7 @@ final class BasketClient implements LeadershipListener {
   /** The number of records that the catalog has followed, or -1 before this leader has asked. */
   private volatile long followed = -1;
 
-  private volatile long leadsSinceNanos = System.nanoTime();
+  private volatile long ownsSinceNanos = System.nanoTime();
 
   BasketClient(LeaderClient catalog, HoldClient ids, Journal.View journal) {
     this.catalog = catalog;
@@ -51,7 +51,14 @@ final class BasketClient implements LeadershipListener {
 
   @Override
   public void leadershipStarted(long term) {
-    leadsSinceNanos = System.nanoTime();
+    disownHolds();
+  }
+
+  /**
+   * Lets the catalog resolve all earlier holds, because this leader may not learn their outcomes.
+   */
+  void disownHolds() {
+    ownsSinceNanos = System.nanoTime();
     followed = -1;
   }
 
@@ -94,10 +101,10 @@ final class BasketClient implements LeadershipListener {
                 && moves.end() == end
                 && moves.moves().stream()
                     .allMatch(move -> move.lines().size() < Basket.MAX_LINES / 4);
-        long leadsForMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - leadsSinceNanos);
+        long ownedForMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ownsSinceNanos);
         BasketHold.Answers answers =
             call(
-                new BasketHold.Batch(moves, releases, withHolds ? holds : List.of(), leadsForMs),
+                new BasketHold.Batch(moves, releases, withHolds ? holds : List.of(), ownedForMs),
                 deadline);
         followed = answers.followed();
         releases.forEach(_ -> released.remove());

@@ -174,11 +174,14 @@ final class SaleRoutes {
     ByteBudget budget = new ByteBudget();
     for (long number : numbers) {
       SaleRecord now = requireNonNull(journal.latest(number));
+      if (!budget.admits(now.bytes())) {
+        return new Found(page, next);
+      }
       CheckoutRow checkout = now.kind() == SaleRecord.Kind.PURCHASED ? null : now.checkout();
       if (checkout != null
           && (customer == null || customer.equals(checkout.customer()))
           && (state == null || state.equals(checkout.state().toString()))) {
-        if (page.size() == limit || !budget.admits(checkout.bytes())) {
+        if (page.size() == limit) {
           return new Found(page, next);
         }
         page.add(checkout.view(log.nowMs()));

@@ -60,7 +60,7 @@ final class SaleService {
     final SaleRequest request;
     @Nullable BasketHold wanted;
     @Nullable SaleStep step;
-    SaleAnswer answer = new SaleAnswer.Undecided("other requests came first");
+    SaleAnswer answer = new SaleAnswer.Undecided("an equal request is in progress");
 
     Attempt(SaleRequest request) {
       this.request = request;
@@ -80,6 +80,11 @@ final class SaleService {
         catalog.update(deadline);
       }
       return attempts.stream().map(attempt -> attempt.answer).toList();
+    } catch (Exception e) {
+      if (attempts.stream().anyMatch(attempt -> attempt.wanted != null)) {
+        catalog.disownHolds();
+      }
+      throw e;
     } finally {
       attempts.stream()
           .flatMap(attempt -> Stream.ofNullable(attempt.wanted))
@@ -98,6 +103,7 @@ final class SaleService {
       }
     }
     if (!budget.admits(checkout == null ? request.bytes() : checkout.bytes())) {
+      attempt.answer = new SaleAnswer.NoRoom();
       return;
     }
     switch (request) {
@@ -220,7 +226,8 @@ final class SaleService {
           catalog.release(held);
           returns = true;
         }
-      } else if (!(attempt.answer instanceof SaleAnswer.Undecided)) {
+      } else if (!(attempt.answer instanceof SaleAnswer.Undecided
+          || attempt.answer instanceof SaleAnswer.NoRoom)) {
         attempt.answer =
             requireNonNullElse(
                 journal.repeat(attempt.request, proposer.reachedTimeMs()), attempt.answer);

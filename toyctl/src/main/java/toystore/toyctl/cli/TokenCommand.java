@@ -1,6 +1,7 @@
 package toystore.toyctl.cli;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -8,7 +9,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import toystore.client.ApiHttpClient;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.protocol.api.ApiPaths;
 import toystore.tls.AccessToken;
 import toystore.tls.CertificateFiles;
 import toystore.tls.TokenFile;
@@ -72,7 +77,7 @@ final class TokenCommand {
     record Created(String name, String role, String secret) {}
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
       TokenFile tokens = file(context.settings());
       if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
         throw new ToyctlException(
@@ -81,6 +86,9 @@ final class TokenCommand {
             "it must have 1 to 63 letters, digits, dots, hyphens and underscores",
             null);
       }
+      if (role == TokenRole.SELL) {
+        requireKnownRole();
+      }
       String secret = tokens.add(name, role, LocalDate.now(ZoneOffset.UTC).toString());
       if (secret == null) {
         throw new ToyctlException(
@@ -88,6 +96,27 @@ final class TokenCommand {
       }
       context.output().data(new Created(name, role.word(), secret), () -> secret);
       return ExitCode.OK;
+    }
+
+    /** A front end that does not know a role in the file refuses all tokens. */
+    private void requireKnownRole() throws InterruptedException {
+      StoreConfig config = context.config();
+      try (ApiHttpClient http = new ApiHttpClient()) {
+        for (Node node : config.nodes(Role.FRONTEND)) {
+          try {
+            if (http.get(config.url(node) + ApiPaths.CHECKOUTS, Duration.ofSeconds(3)).status()
+                == 404) {
+              throw new ToyctlException(
+                  ExitCode.FAILED,
+                  "--role sell",
+                  node.name() + " runs an older version, which would then refuse every token",
+                  "toyctl restart --rolling");
+            }
+          } catch (IOException _) {
+            // Tokens are also created for a store that does not run.
+          }
+        }
+      }
     }
   }
 

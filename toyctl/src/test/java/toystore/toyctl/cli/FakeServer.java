@@ -79,7 +79,7 @@ final class FakeServer implements AutoCloseable {
                   query == null ? "" : query,
                   headers,
                   exchange.getRequestBody().readAllBytes()));
-      byte[] body = Json.toJson(reply.body);
+      byte[] body = reply.body() instanceof byte[] bytes ? bytes : Json.toJson(reply.body());
       reply.headers.forEach(exchange.getResponseHeaders()::set);
       exchange.sendResponseHeaders(reply.status, body.length);
       exchange.getResponseBody().write(body);

@@ -1,5 +1,6 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,10 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.SaleRecord;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.cluster.ExitCode;
@@ -44,6 +51,7 @@ class VerifierTest {
   private @Nullable String leader = "order-3";
   private final Map<String, ArchivedOrders> archived = new HashMap<>();
   private int pageSize = 5;
+  private final Map<String, SaleRecord> journals = new HashMap<>();
 
   @BeforeEach
   void openStore() throws IOException {
@@ -86,7 +94,7 @@ class VerifierTest {
     assertThat(json.at("/stock/0").toString())
         .isEqualTo(
             "{\"name\":\"Tux\",\"stocked\":100,\"on_hand\":76,\"held\":0,\"sold\":24,"
-                + "\"ordered\":24,\"exact\":true}");
+                + "\"ordered\":24,\"exact\":true,\"reserved\":0,\"returned\":0,\"shortfall\":0}");
   }
 
   @Test
@@ -368,22 +376,64 @@ class VerifierTest {
       case ApiPaths.STATUS -> Reply.ok(status(node));
       case ApiPaths.FENCE ->
           node.equals(leader)
-              ? Reply.ok(new LoggedOrder.Fence(30, logs.isEmpty() ? 0 : expectedOrders()))
+              ? Reply.ok(
+                  new LoggedOrder.Fence(
+                      30, logs.isEmpty() ? 0 : expectedOrders(), journals.isEmpty() ? null : 1L))
               : Reply.problem(421, "this replica does not lead");
       case ApiPaths.LOG -> Reply.ok(page(node, request.parameter("after", -1)));
+      case SalePaths.JOURNAL ->
+          Reply.ok(
+              MessageCodec.toCbor(
+                  new SaleRecord.Page(List.of(requireNonNull(journals.get(node))))));
       case ApiPaths.ARCHIVE ->
           archived.containsKey(node)
               ? Reply.ok(archived.get(node))
               : Reply.problem(404, "no such path");
       case ApiPaths.STOCK -> {
         Stock exact = new Stock("Tux", 1599, 100, 76, 0, 24, 25);
-        Reply reply = Reply.ok(new Stock.Report(12, List.of(stockChange.apply(exact))));
+        Reply reply =
+            Reply.ok(
+                new Stock.Report(
+                    12, List.of(stockChange.apply(exact)), journals.isEmpty() ? null : 1L));
         int reads = stockReads.incrementAndGet();
         assertThat(reads).isPositive();
         yield reply;
       }
       default -> Reply.problem(404, "no such path");
     };
+  }
+
+  @Test
+  @DisplayName("A checkout that differs on one replica, or that the stock lacks, is reported")
+  void checkoutsAreCompared() {
+    logs.keySet().forEach(node -> journals.put(node, reservation("ann")));
+    assertThat(verify().err()).contains("the stock of Tux does not match");
+
+    stockChange = _ -> new Stock("Tux", 1599, 100, 73, 0, 24, 25, false, 3L, null, null, null);
+    assertThat(verify().exitCode()).isZero();
+
+    journals.put("order-1", reservation("bob"));
+    CliHarness.Result result = verify();
+    assertThat(verdict(result, "order-1")).isEqualTo("diverged");
+    assertThat(result.err()).contains("record 0 of the journal is the first that differs");
+  }
+
+  private static SaleRecord reservation(String customer) {
+    var checkout =
+        new CheckoutRow(
+            new UUID(0, 0),
+            new UUID(3, 0),
+            Checkout.State.RESERVED,
+            false,
+            customer,
+            null,
+            0,
+            9,
+            -1,
+            List.of(new CheckoutRow.Line("Tux", 3, 1599, 1)));
+    return new SaleRecord(
+            0, new SaleRecord.Stamp(1, 0, 0), 0, SaleRecord.Kind.RESERVED, null, checkout, null, "")
+        .after(new RunningHash(), RunningHash.START);
   }
 
   private long expectedOrders() {

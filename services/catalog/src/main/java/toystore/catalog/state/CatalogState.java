@@ -36,6 +36,7 @@ public final class CatalogState implements ReplicatedState {
   private final WriteBehind<CatalogRowChange> writer;
   private final CatalogStateMachine state;
   private final LogClock clock = new LogClock();
+  private long edits;
 
   /**
    * Loads the state from the H2 file.
@@ -87,9 +88,14 @@ public final class CatalogState implements ReplicatedState {
       return CatalogCommand.Result.EMPTY;
     }
     List<CatalogRowChange> changes = new ArrayList<>();
-    CatalogCommand.Result result = state.apply(position, CatalogCommand.decode(command), changes);
+    CatalogCommand decoded = CatalogCommand.decode(command);
+    CatalogCommand.Result result = state.apply(position, decoded, changes);
     clock.observe(state.logTimeMs());
     writer.append(position, changes);
+    if (decoded instanceof CatalogCommand.Edit && ++edits % (ProductEdits.REMEMBERED / 2) == 0) {
+      // H2 must have each request before memory forgets it.
+      var _ = writer.commit().join();
+    }
     return result;
   }
 

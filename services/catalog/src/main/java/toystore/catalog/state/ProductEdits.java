@@ -26,7 +26,7 @@ import toystore.protocol.message.ProductChanges;
 /** Applies the changes of products that people request, and records who requested them. */
 final class ProductEdits {
   /** How many requests are remembered in memory. Older ones are looked up in H2. */
-  private static final int REMEMBERED = 10_000;
+  static final int REMEMBERED = 10_000;
 
   private static final int ROWS_PER_READ = 1_000;
 

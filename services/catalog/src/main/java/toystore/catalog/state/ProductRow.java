@@ -118,12 +118,13 @@ public record ProductRow(
   }
 
   private ProductRow takeBack(long quantity) {
-    long paid = Math.min(units(shortfall), quantity);
+    long paid = Math.clamp(quantity, 0, units(shortfall));
     return plus(quantity - paid, 0, 0, 0).changed(version + 1, units(shortfall) - paid);
   }
 
+  /** Sets the units on hand. They are known now, so a shortfall ends. */
   ProductRow restockTo(long wanted) {
-    return restock(wanted - onHand);
+    return plus(wanted - onHand, 0, 0, 0).changed(version + 1, null);
   }
 
   /** Whether the product is no longer sold. */
@@ -136,9 +137,9 @@ public record ProductRow(
     return retired() ? -1 - position : position;
   }
 
-  /** Adds or removes units on hand. Somebody has decided on the stock, so a shortfall ends. */
+  /** Adds or removes units on hand. A lost restock that is repeated first covers the shortfall. */
   ProductRow restock(long quantity) {
-    return plus(quantity, 0, 0, 0).changed(version + 1, null);
+    return takeBack(quantity);
   }
 
   ProductRow withPrice(long newPriceCents) {

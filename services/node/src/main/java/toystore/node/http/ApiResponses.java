@@ -9,6 +9,8 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import org.jspecify.annotations.Nullable;
 import toystore.node.failure.ErrorResponses;
+import toystore.node.failure.OverloadedException;
+import toystore.node.limit.MemoryBudget;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
@@ -27,6 +29,21 @@ public final class ApiResponses {
   /** Sends a successful response of the public API. */
   public static void sendData(ServerRequest request, ServerResponse response, Object data) {
     sendJson(request, response, new Data(data));
+  }
+
+  /** Like {@link #sendData}, for data with which clients that do not read could fill the heap. */
+  public static void sendLargeData(ServerRequest request, ServerResponse response, Object data) {
+    byte[] json = Json.toJson(new Data(data));
+    int reserved = json.length > MemoryBudget.SHORT_BYTES ? json.length : 0;
+    if (!MemoryBudget.tryReserve(reserved)) {
+      throw new OverloadedException(
+          "too many long answers are being sent; a write may have happened");
+    }
+    try {
+      sendEncoded(request, response, json);
+    } finally {
+      MemoryBudget.release(reserved);
+    }
   }
 
   public static void sendJson(ServerRequest request, ServerResponse response, Object body) {

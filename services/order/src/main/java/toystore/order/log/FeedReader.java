@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.order.sale.Journal;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullOrder;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.sale.ByteBudget;
@@ -93,7 +94,7 @@ public final class FeedReader {
         + journalHash.substring(0, 8);
   }
 
-  /** The next events. The list is empty only if there are no more. */
+  /** The next events. There are no more only if this reader has not moved. */
   public List<FeedEvent> next(int limit) {
     Iterator<LoggedOrder> rows = log.lookup().after(orders.orders() - 1, limit).iterator();
     log.lookup().requireKept(orders.orders());
@@ -106,7 +107,7 @@ public final class FeedReader {
       next = next == null && records.hasNext() ? records.next() : next;
       if (next != null && next.orders() <= orders.orders()) {
         String type = next.kind().event();
-        if (type != null && !budget.admits(next.bytes())) {
+        if (!budget.admits(next.bytes())) {
           break;
         }
         record = next;
@@ -116,8 +117,15 @@ public final class FeedReader {
         next = null;
       } else if (orders.orders() < end.orders()) {
         LoggedOrder row = rows.next();
+        FullOrder order = views.withBuyer(row);
+        if (!budget.admits(
+            ByteBudget.of(order.name())
+                + ByteBudget.of(order.customer())
+                + ByteBudget.of(order.reference()))) {
+          break;
+        }
         orders = LogPrefix.upTo(row);
-        events.add(new FeedEvent(id(), FeedEvent.ORDER_PLACED, views.withBuyer(row)));
+        events.add(new FeedEvent(id(), FeedEvent.ORDER_PLACED, order));
       } else {
         break;
       }

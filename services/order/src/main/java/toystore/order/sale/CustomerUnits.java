@@ -17,10 +17,13 @@ import toystore.protocol.sale.SaleRecord;
  *
  * <p>Most customers have few records, which are added up when a limit asks for it. So a reservation
  * and its expiry change no row at a random place for each of their lines. Once a customer has more
- * records, the sums are stored and kept up to date, so that no check takes long.
+ * records or products, the sums are stored and kept up to date, so that no check takes long.
  */
 record CustomerUnits(SaleBook book, String customer) {
   private static final int MAX_ADDED_UP = 16;
+
+  /** Bounds the sums that one small request can cause, and so the memory for an entry. */
+  private static final int MAX_PRODUCTS = 32;
 
   /** Returns the units by the name of the product. */
   ToLongFunction<String> read() {
@@ -33,18 +36,19 @@ record CustomerUnits(SaleBook book, String customer) {
 
   /** Puts the values that the next record of this customer sets. */
   void update(SaleRecord record, Map<UUID, Long> values) {
-    Map<String, Long> change = new HashMap<>();
-    add(record, record.kind().way().taken(), change);
-    if (change.isEmpty()) {
+    int taken = record.kind().way().taken();
+    if (taken == 0 && record.cancelled() == null) {
       return;
     }
+    Map<String, Long> change = new HashMap<>();
+    add(record, taken, change);
     if (book.value(storedFlag()) != 0) {
       change.forEach(
           (product, units) -> values.put(nameOf(product), book.value(nameOf(product)) + units));
     } else if (JournalRows.isListed(record)) {
       List<Long> history = history();
-      if (history.size() == MAX_ADDED_UP) {
-        addUp(history).forEach((product, units) -> change.merge(product, units, Long::sum));
+      addUp(history).forEach((product, units) -> change.merge(product, units, Long::sum));
+      if (history.size() == MAX_ADDED_UP || change.size() > MAX_PRODUCTS) {
         change.forEach((product, units) -> values.put(nameOf(product), units));
         values.put(storedFlag(), 1L);
       }
@@ -73,7 +77,7 @@ record CustomerUnits(SaleBook book, String customer) {
     if (record.cancelled()
         instanceof SaleRecord.Cancelled(SaleRecord.Bought from, Cancellation made)) {
       units.merge(from.order().name(), (long) -made.quantity(), Long::sum);
-    } else if (times != 0) {
+    } else {
       requireNonNull(record.checkout())
           .lines()
           .forEach(line -> units.merge(line.name(), times * line.quantity(), Long::sum));

@@ -105,7 +105,12 @@ public interface SaleBook {
               remaining(from.order())),
           true);
     }
-    SaleRecord now = requireNonNull(latest(requireNonNull(first.checkout()).number()));
+    SaleRecord now =
+        requireNonNull(
+            latest(
+                request instanceof SaleRequest.ToCheckout to
+                    ? SaleIds.number(to.checkout())
+                    : first.number()));
     return new SaleAnswer.Done(requireNonNull(now.checkout()), nowMs, true);
   }
 }

@@ -258,10 +258,11 @@ public final class SaleRules {
         Math.min(
             stamp.timeMs() + extend.seconds() * 1000L,
             checkout.createdMs() + Basket.MAX_SECONDS * 1000L);
-    return done(
-        deadlineMs > checkout.deadlineMs()
-            ? change(SaleRecord.Kind.EXTENDED, extend.key(), checkout.until(deadlineMs))
-            : change(SaleRecord.Kind.NOTED, extend.key(), checkout));
+    if (deadlineMs > checkout.deadlineMs()) {
+      return done(change(SaleRecord.Kind.EXTENDED, extend.key(), checkout.until(deadlineMs)));
+    }
+    append(SaleRecord.Kind.NOTED, extend.key(), null, null);
+    return done(checkout);
   }
 
   private SaleAnswer cancel(SaleRequest.Cancel cancel, SaleRecord.Bought bought) {

@@ -177,9 +177,10 @@ class JournalReplicaTest {
     OrderLog log = leader();
     UUID id = ((SaleAnswer.Done) sell(log, 0, basket(1, 600, "ann"))).checkout().id();
     for (int[] seconds : new int[][] {{5, 600}, {700, 800}, {86_400, 86_400}}) {
-      var done =
-          (SaleAnswer.Done)
-              sell(log, 100_000, step(new SaleRequest.Extend(UUID.randomUUID(), id, seconds[0])));
+      SaleStep extend = step(new SaleRequest.Extend(UUID.randomUUID(), id, seconds[0]));
+      var done = (SaleAnswer.Done) sell(log, 100_000, extend);
+      assertThat(sell(log, 100_000, extend))
+          .isEqualTo(new SaleAnswer.Done(done.checkout(), done.nowMs(), true));
       assertThat(done.checkout().deadlineMs()).isEqualTo(NOW + seconds[1] * 1_000L);
     }
     assertThat(sell(log, 86_400_000, step(new SaleRequest.Extend(UUID.randomUUID(), id, 5))))
@@ -244,6 +245,19 @@ class JournalReplicaTest {
                 null,
                 bought));
       }
+    }
+  }
+
+  @Test
+  @DisplayName("A small basket adds few rows, whatever its customer has bought before")
+  void smallBasketStaysSmall() {
+    OrderLog log = leader();
+    sell(log, 0, basket(200, 9, "ann"));
+    for (int round = 0; round < 20; round++) {
+      log.persist().join();
+      UUID id = ((SaleAnswer.Done) sell(log, 0, basket(1, 9, "ann"))).checkout().id();
+      assertThat(log.pendingRows()).isLessThan(20);
+      sell(log, 0, step(new SaleRequest.Release(id)));
     }
   }
 }

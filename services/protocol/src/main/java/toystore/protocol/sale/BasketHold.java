@@ -30,10 +30,10 @@ public record BasketHold(
    * One call to the catalog, which applies the moves, then the releases, then the holds.
    *
    * @param released holds of lines that no record will ever use
-   * @param leadsForMs how long the sender has led. Older holds are those of its predecessors
+   * @param ownedForMs the sender knows nothing of older holds, such as those of its predecessors
    */
   public record Batch(
-      StockMove.Page moves, List<UUID> released, List<BasketHold> holds, long leadsForMs)
+      StockMove.Page moves, List<UUID> released, List<BasketHold> holds, long ownedForMs)
       implements CborRecord {}
 
   /**

@@ -15,7 +15,7 @@ public final class ByteBudget {
   private long used;
 
   /** An upper bound of the encoding of a text, together with the numbers of its line. */
-  static int of(@Nullable String text) {
+  public static int of(@Nullable String text) {
     return text == null ? 0 : 40 + 3 * text.length();
   }
 

@@ -49,6 +49,10 @@ public sealed interface SaleAnswer extends CborRecord {
   @CborTag(10)
   record Failed(ApiProblem problem) implements SaleAnswer {}
 
+  /** The batch had no room for the checkout of this request. Its first request always has. */
+  @CborTag(11)
+  record NoRoom() implements SaleAnswer {}
+
   /** One answer for each request of a batch. */
   record Batch(List<SaleAnswer> answers) implements CborRecord {}
 }

@@ -98,6 +98,8 @@ class ChangeWithoutStopTest {
       previous.run("up", "--catalog=" + products, "--wait-timeout=300").succeeded();
       // All nodes already run, so this command only creates the start-up caches of the engine.
       present.run("up").succeeded();
+      assertThat(present.run("token", "create", "shop", "--role=sell").err())
+          .contains("runs an older version");
       Map<Long, String> orders = changeUnderLoad(client, present);
 
       JsonNode verified = present.run("verify", "-o", "json").succeeded().json();

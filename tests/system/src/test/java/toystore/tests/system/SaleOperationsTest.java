@@ -87,6 +87,7 @@ class SaleOperationsTest {
       assertThat(store.quantities()).containsEntry("Tux", 100L);
       assertThat(store.verify().succeeded().json().findValuesAsText("shortfall"))
           .endsWith("0", "3");
+      assertThat(run(store, "product adjust Seat 4")).contains(" 1 in stock");
 
       store.down();
       Files.move(store.data(), store.directory().resolve("lost"));

@@ -1,0 +1,68 @@
+package toystore.toyctl.chaos.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.Price;
+
+class SaleLedgerTest {
+  @ParameterizedTest
+  @CsvSource({
+    "reserved confirmed placed, confirmed, 4, ''",
+    "reserved confirmed, confirmed, 4, order 7 of a confirmed checkout is lost",
+    "reserved confirmed placed placed, confirmed, 4, is no line",
+    "reserved released, confirmed, 4, its shopper was told confirmed",
+    "reserved released released, released, 4, in the state released",
+    "reserved reserved, reserved, 9, in the state reserved",
+    "reserved expired, reserved, 4, before its deadline",
+    "reserved, reserved, 1, more than the limit",
+    "reserved confirmed placed cancelled, confirmed, 4, cancellations in the feed"
+  })
+  @DisplayName("The ledger accepts a right feed, and names what is wrong with each other one")
+  void findsViolations(String feed, String told, long limit, String finding) {
+    Violations violations = new Violations();
+    SaleLedger ledger = new SaleLedger(violations, Map.of("Tux", limit));
+    ledger.requested(Basket.of(new Basket.Line("Tux", 2)).withReference("cart"));
+    ledger.told(checkout(told));
+    for (String type : feed.split(" ", -1)) {
+      ledger.saw(
+          switch (type) {
+            case "placed" ->
+                new FeedEvent(
+                    "",
+                    FeedEvent.ORDER_PLACED,
+                    new FullOrder(7, "Tux", 2, new Price(50), "", "id", "ann", "cart"));
+            case "cancelled" ->
+                new FeedEvent("", FeedEvent.ORDER_CANCELLED, new Cancellation(7, 1, true, null, 1));
+            default -> new FeedEvent("", "checkout." + type, checkout(type));
+          });
+    }
+    ledger.finish();
+
+    assertThat(violations.first().isEmpty()).isEqualTo(finding.isEmpty());
+    assertThat(violations.first().toString()).contains(finding);
+  }
+
+  private static Checkout checkout(String state) {
+    var line = new Checkout.Line("Tux", 2, new Price(50), state.equals("confirmed") ? 7L : null);
+    return new Checkout(
+        "id",
+        Checkout.State.valueOf(state.toUpperCase(Locale.ROOT)),
+        "ann",
+        "cart",
+        null,
+        BigDecimal.ONE,
+        List.of(line));
+  }
+}
