@@ -57,6 +57,10 @@ http:
   # The largest request body, in bytes. A request with a larger body gets status 413. A basket can
   # always have 2 MiB.
   max-body-bytes: 65536
+  # The sites whose pages may read /products, /products/NAME and /streams/products (CORS), such as
+  # ["https://shop.example"]. These pages send no credentials, so a store with certificates also
+  # needs security.anonymous: read.
+  cors-origins: []
 
 batch:
   # The largest number of requests that share one call between nodes, one Raft entry and one fsync.

@@ -82,7 +82,8 @@ public final class FrontendMain {
                 new ProductChangesRoute(catalog, config.http()),
                 streams,
                 cache)
-            .routes(new ReadMetrics(node.metrics()));
+            .routes(
+                new ReadMetrics(node.metrics()), new CrossOriginReads(config.http().corsOrigins()));
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
     }

@@ -32,13 +32,19 @@ record FrontendRoutes(
     @Nullable ProductCache cache) {
 
   /** Helidon tries the routes in this order, so the frequent ones come first. */
-  NodeRoutes routes(ReadMetrics reads) {
+  NodeRoutes routes(ReadMetrics reads, CrossOriginReads otherSites) {
     PageRoutes pages = new PageRoutes();
     return new NodeRoutes()
         .post(BUY, ApiPaths.ORDERS, purchase)
-        .get(READ, ApiPaths.PRODUCTS + "/{name}", reads.measured("product", queries::product))
+        .get(
+            READ,
+            ApiPaths.PRODUCTS + "/{name}",
+            otherSites.allow(reads.measured("product", queries::product)))
         .get(READ, ApiPaths.ORDERS + "/{number}", reads.measured("order", queries::order))
-        .get(READ, ApiPaths.PRODUCTS, reads.measured("products", queries::products))
+        .get(
+            READ,
+            ApiPaths.PRODUCTS,
+            otherSites.allow(reads.measured("products", queries::products)))
         .get(READ, ApiPaths.ORDERS, reads.measured("orders", queries::orders))
         .post(BUY, ApiPaths.CHECKOUTS, sales::create)
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", sales::confirm)
@@ -52,7 +58,7 @@ record FrontendRoutes(
         .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, streams::events)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)
-        .get(READ, ApiPaths.STREAMS + "/products", streams::products)
+        .get(READ, ApiPaths.STREAMS + "/products", otherSites.allow(streams::products))
         .get(READ, ApiPaths.STREAMS + "/cluster", streams::cluster)
         .get(READ, ApiPaths.STREAMS, streams::topics)
         .get(READ, PageFiles.STORE, pages::store)

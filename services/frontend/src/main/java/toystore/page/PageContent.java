@@ -30,9 +30,12 @@ final class PageContent {
   static final List<String> OWN_FILES =
       List.of(
           "actions.js",
+          "basket.js",
           "charts.js",
+          "checkout.js",
           "console.css",
           "console.js",
+          "customer.js",
           "elements.js",
           "events.js",
           "format.js",
@@ -42,6 +45,7 @@ final class PageContent {
           "nodes.js",
           "page.css",
           "purchase.js",
+          "saved.js",
           "shared.js",
           "storage.js",
           "store.css",

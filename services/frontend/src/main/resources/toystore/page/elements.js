@@ -2,6 +2,9 @@
 
 import {h} from './preact.js';
 
+// For the files with checked types: tsc cannot find Preact, which the front end serves from a jar.
+export {h};
+
 /** The head of a page: the name of the store, the links, and whether the page is up to date. */
 export function PageHead({current, connected}) {
   const link = (path, text) => h('a', {href: path, 'aria-current': path === current ? 'page' : null}, text);

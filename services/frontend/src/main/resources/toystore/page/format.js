@@ -11,6 +11,8 @@ export const counted = (n, one, many = one + 's') => `${grouped.format(n)} ${n =
 
 export const price = (n) => n.toFixed(2);
 
+export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
 /** The time of day in the time zone of the browser, such as 14:03:12. */
 export const timeOfDay = (ms) => clock.format(ms);
 

@@ -5,14 +5,14 @@ import {recall, remember} from './storage.js';
 const FIRST_PAUSE_MS = 300;
 const MAX_PAUSE_MS = 5000;
 /** Longer than a front end works on a request. One that hangs would not answer at all. */
-const MAX_ANSWER_MS = 15_000;
+export const MAX_ANSWER_MS = 15_000;
 const PENDING = 'toystore.pending-purchases';
 
 /**
  * Sends a purchase until its outcome is known. Every attempt has the same Idempotency-Key, so the
  * store places at most one order, even if it executed an attempt whose answer was lost.
  *
- * @param purchase {key, name, quantity}
+ * @param purchase {key, name, quantity, customer}
  * @param onRetry is called before each further attempt with the number of attempts so far and the
  *     reason
  * @return {receipt} or {error}, a sentence
@@ -36,15 +36,18 @@ export async function buy(purchase, onRetry) {
   }
 }
 
-async function attempt({key, name, quantity}) {
+/** Whether a response leaves open what became of the request or of an earlier attempt. */
+export const isUndecided = ({status}) => status >= 500 || status === 408 || status === 429;
+
+async function attempt({key, name, quantity, customer}) {
   try {
     const response = await fetch('/orders', {
       method: 'POST',
       headers: {'Content-Type': 'application/json', 'Idempotency-Key': key},
-      body: JSON.stringify({name, quantity}),
+      body: JSON.stringify({name, quantity, customer}),
       signal: AbortSignal.timeout(MAX_ANSWER_MS),
     });
-    if (response.status >= 500) {
+    if (isUndecided(response)) {
       return {retry: await problem(response)};
     }
     if (!response.ok) {
@@ -66,12 +69,15 @@ async function attempt({key, name, quantity}) {
 }
 
 /**
- * Asks which replica placed an order: {leader, term, log_index}. Empty if the store does not answer
- * now, because a receipt is valid without it.
+ * Asks for the price of an order and the replica that placed it: {unit_price, leader, log_index}.
+ * Empty if the store does not answer now, because a receipt is valid without them.
  */
-export async function originOf(number) {
+export const detailsOf = async (number) =>
+  Object.assign(...await Promise.all([`/orders/${number}?view=full`, `/orders/${number}/origin`].map(dataAt)));
+
+async function dataAt(path) {
   try {
-    const response = await fetch(`/orders/${number}/origin`);
+    const response = await fetch(path);
     return response.ok ? (await response.json()).data : {};
   } catch {
     return {};

@@ -1,10 +1,13 @@
-// The store's page: products with live stock, purchases with their receipts, and a look-up of orders.
+// The store's page: products with live stock, a basket, purchases with their receipts, and a look-up of orders.
 
 import {h, render} from './preact.js';
+import {Basket} from './basket.js';
+import {addToBasket, basket, isFixed, watchBasket} from './checkout.js';
+import {customer, keepReceipt, receipts} from './customer.js';
 import {PageHead, Panel} from './elements.js';
 import {listen} from './events.js';
-import {counted, duration, price, quantity, timeOfDay} from './format.js';
-import {buy, newKey, originOf, pendingPurchases, problem} from './purchase.js';
+import {counted, duration, price, quantity, sentence, timeOfDay} from './format.js';
+import {buy, detailsOf, newKey, pendingPurchases, problem} from './purchase.js';
 
 const MAX_ROWS = 100;
 const FILTER_FROM = 15;
@@ -30,7 +33,7 @@ function Page() {
     h('main', {class: 'store'},
       h('h1', {class: 'hidden'}, 'Store'),
       h(Products),
-      h('aside', {'aria-label': 'Orders'}, h(Receipts), h(OrderSearch))),
+      h('aside', {'aria-label': 'Orders'}, h(Basket, {products: state.products}), h(Receipts), h(OrderSearch))),
     h('p', {class: 'hidden', 'aria-live': 'polite'}, state.announcement),
   ];
 }
@@ -54,34 +57,46 @@ function Products() {
 function Product({product}) {
   const {name} = product;
   const latest = state.purchases.find((p) => p.name === name);
+  const inBasket = basket().lines.find((line) => line.name === name);
+  const soldOut = product.quantity === 0;
   return h('li', {'data-product': name},
     h('h3', {}, name),
     h('p', {class: 'price number'}, price(product.price)),
-    h('div', {class: 'stock', 'data-empty': product.quantity === 0},
-      h('span', {class: 'number'}, product.quantity === 0 ? 'Sold out' : `${quantity(product.quantity)} in stock`),
+    h('div', {class: 'stock', 'data-empty': soldOut},
+      h('span', {class: 'number'}, soldOut ? 'Sold out' : `${quantity(product.quantity)} in stock`),
       h('svg', {viewBox: '0 0 100 4', preserveAspectRatio: 'none', 'aria-hidden': 'true'},
         h('rect', {class: 'full', width: 100, height: 4}),
         h('rect', {class: 'left', width: (100 * product.quantity) / state.fullStock, height: 4}))),
     h('form', {onSubmit: (event) => order(event, name)},
       h('input', {type: 'number', name: 'quantity', min: 1, max: 1000000, step: 1, defaultValue: 1, required: true, 'aria-label': `Quantity of ${name}`}),
-      h('button', {type: 'submit', 'aria-label': `Buy ${name}`}, 'Buy')),
+      h('button', {type: 'submit', class: 'quiet', disabled: soldOut, 'aria-label': `Buy ${name}`}, 'Buy'),
+      h('button', {type: 'submit', name: 'add', disabled: soldOut || isFixed(), 'aria-label': `Add ${name} to the basket`}, 'Add')),
+    inBasket && h('p', {class: 'progress'}, h('a', {href: '#basket'}, `${quantity(inBasket.quantity)} in your basket`)),
+    latest && isPending(latest) && h('p', {class: 'progress'}, latest.reason ? 'No answer yet. Trying again…' : 'Buying…'),
     latest?.error && h('p', {class: 'problem'}, sentence(latest.error)),
     // On a narrow screen, the receipts are far below.
     latest?.receipt && h('p', {class: 'bought'}, `You bought ${quantity(latest.quantity)}: order ${latest.receipt.number}.`));
 }
 
-const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+const isPending = ({receipt, error}) => !receipt && !error;
 
 function order(event, name) {
   event.preventDefault();
-  purchase({key: newKey(), name, quantity: Number(new FormData(event.target).get('quantity'))});
+  const wanted = Number(new FormData(event.target).get('quantity'));
+  if (event.submitter?.name === 'add') {
+    state.announcement = `Added ${wanted} ${name} to the basket`;
+    addToBasket(name, wanted);
+  } else {
+    purchase({key: newKey(), name, quantity: wanted, customer: customer()});
+  }
 }
 
-async function purchase({key, name, quantity: wanted}) {
-  const entry = {key, name, quantity: wanted, unitPrice: () => state.products.get(name)?.price};
+async function purchase(request) {
+  const {key, name, quantity: wanted} = request;
+  const entry = {...request};
   state.purchases = [entry, ...state.purchases.filter((p) => !(p.name === name && p.error))];
   show();
-  const outcome = await buy({key, name, quantity: wanted}, (attempts, reason) => {
+  const outcome = await buy(request, (attempts, reason) => {
     Object.assign(entry, {attempts, reason});
     state.announcement = `The purchase of ${name} has no answer yet. Trying again.`;
     show();
@@ -90,28 +105,38 @@ async function purchase({key, name, quantity: wanted}) {
   state.announcement = outcome.error
     ? `${name} was not bought: ${outcome.error}`
     : `Bought ${wanted} ${name}: order ${outcome.receipt.number}`;
-  show();
   if (outcome.receipt) {
-    entry.origin = await originOf(outcome.receipt.number);
+    const line = {name, quantity: wanted, order_number: outcome.receipt.number};
+    const receipt = {...outcome.receipt, id: key, lines: [line]};
+    keepReceipt(receipt);
     show();
+    const {unit_price, leader, log_index} = await detailsOf(line.order_number);
+    keepReceipt({...receipt, lines: [{...line, unit_price}], origin: {leader, log_index}});
   }
+  show();
 }
 
 function Receipts() {
-  const listed = state.purchases.filter((p) => !p.error);
+  const items = [
+    ...state.purchases.filter(isPending).map((p) => h('li', {key: p.key}, h(Pending, p))),
+    ...receipts().map((receipt) => h('li', {key: receipt.id}, h(Receipt, receipt))),
+  ];
   return h(Panel, {title: 'Your orders', id: 'receipts'},
-    listed.length === 0 && h('p', {class: 'note'}, 'What you buy appears here.'),
-    h('ol', {class: 'receipts'}, listed.map((p) => h('li', {key: p.key}, p.receipt ? h(Receipt, p) : h(Pending, p)))));
+    items.length === 0 && h('p', {class: 'note'}, 'What you buy appears here.'),
+    h('ol', {class: 'receipts'}, items));
 }
 
-function Receipt({receipt, origin, unitPrice}) {
-  const {number, name, attempts, ms, replayed, time} = receipt;
-  const unit = unitPrice();
+function Receipt({lines, total, time, origin, attempts, ms, replayed}) {
+  const first = lines[0].order_number;
+  const day = new Date(time).toDateString();
   return [
-    h('div', {class: 'line'}, h('strong', {}, `Order ${number}`), h('span', {class: 'note number'}, timeOfDay(time))),
-    h('div', {class: 'line'}, `${quantity(receipt.quantity)} × ${name}`,
-      unit !== undefined && h('span', {class: 'number'}, price(unit * receipt.quantity))),
-    h('dl', {class: 'facts'},
+    h('div', {class: 'line'},
+      h('strong', {}, lines.length === 1 ? `Order ${first}` : `Orders ${first} to ${lines.at(-1).order_number}`),
+      h('span', {class: 'note number'}, day === new Date().toDateString() ? timeOfDay(time) : day)),
+    lines.map((line) => h('div', {class: 'line'}, `${quantity(line.quantity)} × ${line.name}`,
+      line.unit_price !== undefined && h('span', {class: 'number'}, price(line.unit_price * line.quantity)))),
+    lines.length > 1 && h('div', {class: 'line total'}, 'Total', h('span', {class: 'number'}, price(total))),
+    attempts && h('dl', {class: 'facts'},
       origin?.leader && [h('dt', {}, 'placed by'), h('dd', {}, origin.leader)],
       origin?.log_index && [h('dt', {}, 'log index'), h('dd', {class: 'number'}, origin.log_index)],
       h('dt', {}, 'answered after'), h('dd', {class: 'number'}, duration(ms)),
@@ -171,4 +196,5 @@ function updateProducts({all, products}) {
 
 show();
 listen(['products'], {products: updateProducts}, (connected) => { state.connected = connected; show(); });
+watchBasket(show);
 pendingPurchases().forEach(purchase);

@@ -116,7 +116,7 @@ class ProductReaderTest {
         shipped.topology(),
         shipped.frontends(),
         shipped.security(),
-        new HttpSettings(deadline, 65_536),
+        new HttpSettings(deadline, 65_536, List.of()),
         shipped.batch(),
         new CacheSettings(true, 2, LEASE, Duration.ZERO, serveStale),
         shipped.catalog(),

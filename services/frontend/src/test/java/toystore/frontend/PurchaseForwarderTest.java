@@ -48,7 +48,7 @@ class PurchaseForwarderTest {
         shipped.topology(),
         shipped.frontends(),
         shipped.security(),
-        new HttpSettings(deadline, 65_536),
+        new HttpSettings(deadline, 65_536, List.of()),
         sizes,
         shipped.cache(),
         shipped.catalog(),

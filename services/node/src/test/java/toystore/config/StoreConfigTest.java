@@ -91,6 +91,21 @@ class StoreConfigTest {
     assertThat(config.http().maxBodyBytes()).isEqualTo(2048);
   }
 
+  @Test
+  @DisplayName("No origin is listed by default, and one that no browser would send is refused")
+  void corsOrigins() throws IOException {
+    assertThat(load(file("http: {}")).http().corsOrigins()).isEmpty();
+    assertThat(
+            load(file("http: {cors-origins: ['https://a.example', 'http://[::1]:8080']}"))
+                .http()
+                .corsOrigins())
+        .containsExactly("https://a.example", "http://[::1]:8080");
+    for (String bad : new String[] {"*", "null", "a", "http://a/", "http://A", "https://a:443"}) {
+      assertThatThrownBy(() -> load(file("http: {cors-origins: ['" + bad + "']}")))
+          .hasMessageContaining("http.cors-origins: '" + bad + "' must be like");
+    }
+  }
+
   @ParameterizedTest
   @DisplayName("The error for an unknown key mentions the file and the key")
   @CsvSource({

@@ -80,10 +80,15 @@ final class TestStore implements AutoCloseable {
    * @param engine the value of the setting {@code replication.engine}
    */
   static TestStore startOnEngine(String engine) {
+    return startWithShippedProducts(engineSetting(engine));
+  }
+
+  /** Starts a store with the given settings, as YAML. */
+  static TestStore startWithShippedProducts(String settings) {
     try {
       Path directory = Files.createTempDirectory("toystore-test");
       Path file = directory.resolve("settings.yaml");
-      Files.writeString(file, engineSetting(engine), UTF_8);
+      Files.writeString(file, settings, UTF_8);
       return new TestStore(directory, TestPorts.storeBase(), "--config", file.toString())
           .upWith("--skip-cache");
     } catch (IOException e) {

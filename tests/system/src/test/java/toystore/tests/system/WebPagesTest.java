@@ -3,11 +3,17 @@ package toystore.tests.system;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,16 +50,37 @@ class WebPagesTest {
   private static TestBrowser browser;
   private static TestStore store;
 
+  /** A shop's own site. The store lists it as 127.0.0.1, but not as localhost. */
+  private static HttpServer site;
+
   @BeforeAll
-  static void start() {
+  static void start() throws IOException {
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS);
     browser = TestBrowser.launch();
-    store = TestStore.start();
+    site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    site.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.getResponseHeaders().set("Content-Type", "text/html");
+            exchange.sendResponseHeaders(200, -1);
+          }
+        });
+    site.start();
+    store =
+        TestStore.startWithShippedProducts("http: {cors-origins: ['" + siteAt("127.0.0.1") + "']}");
+  }
+
+  private static String siteAt(String host) {
+    return "http://" + host + ":" + site.getAddress().getPort();
   }
 
   @AfterAll
   static void stop() {
-    // Both are null if the tests were skipped.
+    // All are null if the tests were skipped.
+    if (site != null) {
+      site.stop(0);
+    }
     if (browser != null) {
       browser.close();
     }
@@ -93,6 +120,134 @@ class WebPagesTest {
   private static void buy(Page page, String name, int quantity) {
     quantity(page, name).fill(Integer.toString(quantity));
     button(page, "Buy " + name).click();
+  }
+
+  private static void add(Page page, String name, int quantity) {
+    quantity(page, name).fill(Integer.toString(quantity));
+    button(page, "Add " + name).click();
+  }
+
+  /** Adds a product that is never restocked, with a limit of four for each customer. */
+  private static void offer(String name, int quantity) {
+    String body =
+        """
+    {"user":"test","changes":[
+      {"action":"add","name":"%s","price":1.10,"quantity":%d,"restock":"never","limit":4}]}
+    """
+            .formatted(name, quantity);
+    assertThat(store.post("/product-changes", body).status()).isEqualTo(200);
+  }
+
+  private static JsonNode checkoutsOf(Page page) {
+    Object customer = page.evaluate("JSON.parse(localStorage['toystore.shop.customer'])");
+    return store.get(store.frontEnd() + "/checkouts?customer=" + customer).json().get("data");
+  }
+
+  /** The store executes the request of a button, but no answer arrives until after a reload. */
+  private static void clickAndLoseAnswers(Page page, String name, Locator progress) {
+    page.evaluate(
+        """
+    () => {
+      const send = fetch;
+      window.fetch = (...request) => send(...request).then(() => Promise.reject(new Error()));
+    }
+    """);
+    button(page, name).click();
+    assertThat(progress.getByText("No answer yet")).isVisible();
+    TestBrowser.screenshot(page, "shop-no-answer-" + name.replace(' ', '-'));
+    page.reload();
+  }
+
+  @Test
+  @DisplayName("On a phone, lost answers and reloads reserve, pay and buy once, and receipts stay")
+  void shopSurvivesLostAnswers() {
+    offer("Seat", 10);
+    offer("Box", 10);
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.PHONE);
+    add(page, "Seat", 1);
+    add(page, "Box", 1);
+    add(page, "Seat", 1);
+    assertThat(page.getByText("2 in your basket")).isVisible();
+
+    clickAndLoseAnswers(page, "Reserve", page.locator(".basket"));
+    assertThat(page.getByRole(AriaRole.TIMER)).hasText(Pattern.compile("9:\\d\\d"));
+    TestBrowser.checkAccessibility(page);
+    clickAndLoseAnswers(page, "Pay", page.locator(".basket"));
+    assertThat(page.locator(".receipts .total")).containsText("3.30");
+    assertThat(checkoutsOf(page).findValuesAsText("state")).containsExactly("confirmed");
+    clickAndLoseAnswers(page, "Buy Box", product(page, "Box"));
+    assertThat(page.getByText("You bought it once")).isVisible();
+
+    page.reload();
+    assertThat(page.locator(".receipts li")).containsText(new String[] {"1 × Box", "2 × Seat"});
+    assertThat(store.quantities()).containsEntry("Seat", 8L).containsEntry("Box", 8L);
+    add(page, "Seat", 3);
+    button(page, "Reserve").click();
+    assertThat(page.locator(".basket")).containsText("limit: 2 of 'Seat' left");
+    button(page, "Remove Seat").click();
+    assertThat(page.locator(".basket")).containsText("empty");
+    page.context().close();
+  }
+
+  @Test
+  @DisplayName(
+      "A reservation sells a product out until it is abandoned, expires or is paid elsewhere")
+  void shopShowsEachEndOfAReservation() {
+    offer("Stall", 2);
+    Page page = open("/");
+    add(page, "Stall", 2);
+    button(page, "Reserve").click();
+    assertThat(product(page, "Stall")).containsText("Sold out");
+    assertThat(button(page, "Buy Stall")).isDisabled();
+    TestBrowser.screenshot(page, "shop-reserved");
+    Page tab = browser.openTab(page.context(), store.frontEnd() + "/");
+    button(tab, "Abandon").click();
+    assertThat(page.locator(".basket")).containsText("is released");
+    assertThat(product(page, "Stall")).containsText("2 in stock");
+    tab.close();
+
+    page.route(
+        "**/checkouts",
+        route ->
+            route.resume(
+                new Route.ResumeOptions()
+                    .setPostData("{\"expires_in\":1," + route.request().postData().substring(1))));
+    button(page, "Reserve").click();
+    assertThat(page.locator(".basket")).containsText("has expired");
+    assertThat(product(page, "Stall")).containsText("2 in stock");
+    page.unrouteAll();
+
+    page.route(
+        "**/release",
+        route -> {
+          store.post(
+              route.request().url().replace(store.frontEnd(), "").replace("release", "confirm"),
+              "{}");
+          route.resume();
+        });
+    button(page, "Reserve").click();
+    button(page, "Abandon").click();
+    assertThat(page.locator(".receipts li")).containsText("2 × Stall");
+    assertThat(checkoutsOf(page).findValuesAsText("state"))
+        .containsExactly("released", "expired", "confirmed");
+    page.context().close();
+  }
+
+  @Test
+  @DisplayName("Only a listed site reads products and their stream, and it reads nothing else")
+  void listedSiteReadsProducts() {
+    String statuses =
+        """
+    (store) => Promise.all(
+      ['/products', '/products/Tux', '/products/None', '/streams/products', '/orders', '/streams/orders']
+        .map((path) => fetch(store + path).then(({status}) => status, () => 'no'))).then(String)
+    """;
+    Page page = browser.open(siteAt("127.0.0.1"), TestBrowser.View.LIGHT);
+    assertThat(page.evaluate(statuses, store.frontEnd())).isEqualTo("200,200,404,200,no,no");
+    page.navigate(siteAt("localhost"));
+    assertThat(page.evaluate(statuses, store.frontEnd())).isEqualTo("no,no,no,no,no,no");
+    assertThat(store.product("Tux").header("Vary")).isEqualTo("Origin");
+    page.context().close();
   }
 
   @Test
@@ -196,6 +351,10 @@ class WebPagesTest {
         buy(page, "Python", 1);
         assertThat(page.locator(".receipts li").first()).containsText("placed by");
         assertThat(product(page, "Python")).containsText("99 in stock");
+        add(page, "Python", 2);
+        button(page, "Reserve").click();
+        button(page, "Pay").click();
+        assertThat(page.locator(".receipts li").first()).containsText("2 × Python");
       }
     }
     assertThat(browser.takeErrors()).isEmpty();

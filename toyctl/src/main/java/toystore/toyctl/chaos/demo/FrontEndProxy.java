@@ -42,8 +42,8 @@ final class FrontEndProxy implements AutoCloseable {
     static final Limits DEFAULT = new Limits(Duration.ofSeconds(12), Duration.ofSeconds(3));
   }
 
-  /** The largest body of a request, like the default of {@code http.max-body-bytes}. */
-  private static final int MAX_BODY = 1 << 16;
+  /** The largest body of a request, which is that of the largest basket. */
+  private static final int MAX_BODY = 2 << 20;
 
   /** The headers of a request that a front end needs. */
   private static final List<String> FORWARDED =

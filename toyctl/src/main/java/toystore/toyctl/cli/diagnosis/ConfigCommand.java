@@ -47,7 +47,7 @@ public final class ConfigCommand {
       TextTable table = new TextTable("KEY", "VALUE", "SOURCE");
       for (StoreConfig.Setting setting : settings) {
         Object value = setting.value();
-        if (value instanceof List<?> elements) {
+        if (value instanceof List<?> elements && !elements.isEmpty()) {
           elements.forEach(element -> table.row(setting.key(), element, setting.source()));
         } else {
           table.row(setting.key(), value, setting.source());

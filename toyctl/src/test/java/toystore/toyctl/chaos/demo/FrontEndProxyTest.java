@@ -109,6 +109,34 @@ class FrontEndProxyTest {
   }
 
   @Test
+  @DisplayName("The largest basket reaches the front end with its key, and a refusal comes back")
+  void passesCheckouts() throws IOException, InterruptedException {
+    URI frontEnd =
+        serve(
+            exchange -> {
+              int length = exchange.getRequestBody().readAllBytes().length;
+              String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
+              exchange.sendResponseHeaders(409, 0);
+              exchange
+                  .getResponseBody()
+                  .write((exchange.getRequestURI() + " " + key + " " + length).getBytes(UTF_8));
+            });
+    try (FrontEndProxy direct =
+        new FrontEndProxy(List.of(frontEnd.toString()), FrontEndProxy.Limits.DEFAULT)) {
+      HttpResponse<String> response =
+          http.send(
+              HttpRequest.newBuilder(serve(direct::handle).resolve("/checkouts"))
+                  .header("Idempotency-Key", "k")
+                  .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[2 << 20]))
+                  .build(),
+              HttpResponse.BodyHandlers.ofString(UTF_8));
+
+      assertThat(response.statusCode()).isEqualTo(409);
+      assertThat(response.body()).isEqualTo("/checkouts k 2097152");
+    }
+  }
+
+  @Test
   @DisplayName("If a front end accepts a request but does not answer, the next one answers")
   void changesToTheNextFrontEnd() throws IOException, InterruptedException {
     assertThat(get("/products")).isEqualTo("healthy\n");

@@ -1,0 +1,34 @@
+// The customer of this browser: a random name, and the receipts of what this customer has bought.
+
+import {newKey} from './purchase.js';
+import {forget, load, loadAll, save} from './saved.js';
+
+/** Each receipt is a value of its own, so that tabs which buy at the same time lose none. */
+const RECEIPT = 'receipt.';
+const MAX_RECEIPTS = 50;
+
+/**
+ * @typedef {{name: string, quantity: number, unit_price?: number, order_number?: number}} Line
+ * @typedef {object} Receipt
+ * @property {string} id the id of a checkout, or the key of a single purchase
+ * @property {number} time milliseconds since 1970
+ * @property {Line[]} lines
+ * @property {number} [total]
+ */
+
+/** @return {string} the name under which the store counts purchases towards a product's limit */
+export function customer() {
+  if (!load('customer')) {
+    save('customer', `browser-${newKey()}`);
+  }
+  return String(load('customer'));
+}
+
+/** @return {Receipt[]} the newest first */
+export const receipts = () => /** @type {Receipt[]} */ (loadAll(RECEIPT)).sort((a, b) => b.time - a.time);
+
+/** @param {Receipt} receipt replaces the one with the same id */
+export function keepReceipt(receipt) {
+  save(RECEIPT + receipt.id, receipt);
+  receipts().slice(MAX_RECEIPTS).forEach(({id}) => forget(RECEIPT + id));
+}
