@@ -82,7 +82,8 @@ class UserMessagesTest {
                   line.add(option.longestName());
                 } else if (argument instanceof PositionalParamSpec other
                     && other.index().min() > 0) {
-                  line.add("Tux");
+                  // This is both the name of a product and the number of an order.
+                  line.add("7");
                 }
                 line.add("1x");
                 lines.add(line);

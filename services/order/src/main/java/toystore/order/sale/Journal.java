@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -37,6 +38,17 @@ import toystore.protocol.sale.StockMove;
  * <p>One thread at a time adds records, the writer thread removes them, and any thread may read.
  */
 public final class Journal {
+  private static final int FILTER_BITS = 1 << 20;
+
+  /** With more values than this, a start does not read their names, and the filter passes all. */
+  private static final int MAX_FILTERED = 50_000;
+
+  /**
+   * Has a bit for each name that may have a value. Each expiry asks for one that most customers
+   * lack. Only the thread that adds records uses the filter.
+   */
+  private final BitSet mayHaveValue = new BitSet(FILTER_BITS);
+
   private final Database database;
   private final Map<Long, SaleRecord> records = new ConcurrentHashMap<>();
   private final Map<Long, SaleRecord> latest = new ConcurrentHashMap<>();
@@ -60,6 +72,13 @@ public final class Journal {
     this.database = database;
     this.last = database.readForLog(JournalTables::last).orElse(null);
     this.open = new AtomicLong(database.readForLog(JournalTables::countOpen));
+    List<UUID> names = database.readForLog(c -> JournalTables.namesOfValues(c, MAX_FILTERED));
+    mayHaveValue.set(0, FILTER_BITS, names.size() == MAX_FILTERED);
+    names.forEach(name -> mayHaveValue.set(bit(name)));
+  }
+
+  private static int bit(UUID name) {
+    return Math.floorMod(name.hashCode(), FILTER_BITS);
   }
 
   /** Reads on the connection that is reserved for the thread that applies the log. */
@@ -81,6 +100,7 @@ public final class Journal {
     }
     open.addAndGet(record.kind().way().reserved());
     last = record;
+    rows.values().keySet().forEach(name -> mayHaveValue.set(bit(name)));
     rows.values().keySet().forEach(name -> values.put(name, rows));
     rows.lists().forEach(name -> listed.add(new JournalTables.Named(name, record.number())));
     return rows;
@@ -143,6 +163,9 @@ public final class Journal {
 
     @Override
     public long value(UUID name) {
+      if (reserved && !mayHaveValue.get(bit(name))) {
+        return 0;
+      }
       JournalRows rows = values.get(name);
       return rows != null
           ? requireNonNull(rows.values().get(name))

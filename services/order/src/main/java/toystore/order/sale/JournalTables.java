@@ -174,6 +174,10 @@ public final class JournalTables {
     return row == null ? 0 : row.number();
   }
 
+  static List<UUID> namesOfValues(Connection connection, int limit) throws SQLException {
+    return VALUES.select(connection, "LIMIT ?", limit).stream().map(Named::name).toList();
+  }
+
   static List<Long> list(Connection connection, UUID name, long after, int limit)
       throws SQLException {
     return LISTS

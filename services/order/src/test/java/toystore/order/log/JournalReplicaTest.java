@@ -230,6 +230,7 @@ class JournalReplicaTest {
       if (round % 3 == 0) {
         sell(log, 0, step(new SaleRequest.Release(fifth)));
         log.persist().join();
+        log = leader();
       } else {
         long order =
             ((SaleAnswer.Done) sell(log, 0, step(new SaleRequest.Confirm(fifth, false))))
