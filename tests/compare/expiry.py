@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Measures how soon reservations that expire in the same second are back, and how long purchases wait meanwhile.
+"""Measures how soon reservations that expire in the same second are back.
 
     expiry.py URL [COUNT [SECONDS]]
 
-Use a throwaway store without certificates. The script makes COUNT reservations (default: 100,000), each for another
-customer. All expire SECONDS after the start (default: 90), which must be enough to make them.
+Use a throwaway store without certificates. The script makes COUNT reservations (default: 100,000),
+each for another customer. All expire SECONDS after the start (default: 90), which must be enough
+to make them. One client buys meanwhile.
 """
 import http.client
 import json
@@ -42,7 +43,8 @@ def measure(url: str, count: int = 100_000, seconds: int = 90) -> None:
     def reserve(first: int) -> None:
         store = connect(url)
         for number in range(first, count, CONNECTIONS):
-            call(store, "/checkouts", {"lines": [{"name": ticket, "quantity": 1}], "customer": f"c-{number}",
+            call(store, "/checkouts", {"lines": [{"name": ticket, "quantity": 1}],
+                                       "customer": f"c-{number}",
                                        "expires_in": math.ceil(deadline - time.monotonic())})
 
     with ThreadPoolExecutor(CONNECTIONS) as clients:
