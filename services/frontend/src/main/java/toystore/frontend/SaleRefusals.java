@@ -59,7 +59,7 @@ final class SaleRefusals {
           refused(
               "the order has only " + remaining + " left to cancel",
               new Refusal(Refusal.Reason.TOO_MANY, null, null, remaining));
-      case SaleAnswer.NoProduct(String name) -> products.notFound(name);
+      case SaleAnswer.NoProduct(String name) -> named(products.notFound(name).problem());
       case SaleAnswer.Failed(var problem) -> new ApiException(problem);
       case SaleAnswer.Done _,
           SaleAnswer.Cancelled _,
@@ -68,6 +68,14 @@ final class SaleRefusals {
           SaleAnswer.Lapsed _ ->
           throw new IllegalArgumentException("not a refusal: " + answer.getClass());
     };
+  }
+
+  /** A basket has many products, so the message says which one is unknown. */
+  private static ApiException named(ApiProblem problem) {
+    String message =
+        problem.message() + (problem.code() == 404 ? ": '" + problem.requested() + "'" : "");
+    return new ApiException(
+        new ApiProblem(problem.code(), message, problem.requested(), problem.suggestion()));
   }
 
   private static String describe(List<Refusal.Line> lines) {

@@ -61,6 +61,28 @@ final class OrderCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+      if (context.output().isWide()) {
+        FullOrder full = context.sales("order " + number, null, sales -> sales.order(number));
+        TextTable table =
+            new TextTable(
+                    "NUMBER",
+                    "NAME",
+                    "QUANTITY",
+                    "UNIT PRICE",
+                    "PLACED AT",
+                    "CUSTOMER",
+                    "REFERENCE")
+                .row(
+                    number,
+                    full.name(),
+                    full.quantity(),
+                    full.unitPrice().amount(),
+                    full.placedAt(),
+                    full.customer(),
+                    full.reference());
+        context.output().data(full, table::render);
+        return ExitCode.OK;
+      }
       try (ApiHttpClient http = new ApiHttpClient()) {
         Order order = context.store(context.config(), http).order(number, context.timeout());
         context.output().data(order, () -> table(List.of(order)).render());
@@ -125,6 +147,7 @@ final class OrderCommand {
       description = {
         "Prints all orders that are not archived, as comma-separated values unless --output"
             + " selects another format.",
+        "Quantities include cancelled units; toyctl feed has the cancellations.",
         "The time limit of --timeout applies to each 1000 orders."
       })
   static final class ExportCommand implements Callable<Integer> {

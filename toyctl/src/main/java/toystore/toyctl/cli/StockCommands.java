@@ -47,7 +47,7 @@ final class StockCommands {
     static String inWords(FullProduct product) {
       return (product.restock() == RestockPolicy.AUTO
               ? "It refills itself when it is sold out; --restock never ends that."
-              : "It is never restocked automatically.")
+              : "It is never restocked automatically (by --restock never or catalog.restock-to: 0).")
           + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".");
     }
   }

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
@@ -138,7 +139,7 @@ public final class CommandOutput {
           case TABLE, WIDE -> text.get();
           case JSON -> DataText.json(data);
           case YAML -> DataText.yaml(data);
-          case CSV -> DataText.csv(data, true);
+          case CSV -> forTerminal(DataText.csv(data, true));
         });
   }
 
@@ -152,12 +153,19 @@ public final class CommandOutput {
   public boolean elements(List<?> data, boolean first, Supplier<String> text) {
     print(
         switch (options.output) {
-          case TABLE, WIDE -> text.get();
+          case TABLE, WIDE -> forTerminal(text.get());
           case JSON -> data.stream().map(DataText::json).collect(Collectors.joining("\n"));
           case YAML -> DataText.yaml(data);
-          case CSV -> DataText.csv(data, first);
+          case CSV -> forTerminal(DataText.csv(data, first));
         });
     return isRead();
+  }
+
+  /** A file gets the exact text, but a terminal would obey the control characters in it. */
+  private static String forTerminal(String text) {
+    return ProgressLine.terminal() == null
+        ? text
+        : text.lines().map(TextTable::printable).collect(Collectors.joining("\n"));
   }
 
   /** Whether somebody still reads the output. */
