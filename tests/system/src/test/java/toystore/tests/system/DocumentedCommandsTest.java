@@ -47,7 +47,8 @@ class DocumentedCommandsTest {
    */
   private static final Pattern PLAIN =
       Pattern.compile(
-          TOYCTL + "(?!demo|chaos|evaluate|simulate|product import|--config)[-\\w ,.]+");
+          TOYCTL
+              + "(?!demo|chaos|evaluate|simulate|product import|config init|--config)[-\\w ,.]+");
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern BLOCK =
