@@ -67,7 +67,7 @@ class DocumentedCommandsTest {
           "demo sale --buyers 100",
           "--times \\d+",
           "--times 1",
-          "toyctl (demo crash|chaos|check)",
+          "toyctl (demo crash|chaos|check)\\b",
           "toyctl $1 --clients 2",
           "toyctl load( --duration \\S+)?$",
           "toyctl load --duration 1s --clients 2",
