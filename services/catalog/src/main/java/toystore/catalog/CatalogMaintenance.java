@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -85,7 +86,10 @@ final class CatalogMaintenance implements AutoCloseable {
     timer.scheduleWithFixedDelay(
         opening::releaseFirstProducts, MEMORY_CHECK_MS, MEMORY_CHECK_MS, TimeUnit.MILLISECONDS);
     every(settings.restockInterval(), "restocking", this::restock);
-    every(RESOLVE_INTERVAL, "resolving doubtful holds", this::resolve);
+    every(
+        Collections.min(List.of(RESOLVE_INTERVAL, settings.doubtAfter().dividedBy(10))),
+        "resolving doubtful holds",
+        this::resolve);
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
     every(settings.doubtAfter(), "accounting for orders", comparison::closeGaps);
     every(settings.retention().dividedBy(PRUNES_PER_RETENTION), "pruning", this::prune);
