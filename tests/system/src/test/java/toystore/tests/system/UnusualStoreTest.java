@@ -206,6 +206,7 @@ class UnusualStoreTest {
     SSLContext nobody = TlsProbe.withoutCertificate(files);
     String reader = token("reader", "read");
     String buyer = token("buyer", "buy");
+    String seller = token("seller", "sell");
     for (int offset : List.of(1, 2, 3, 4, 5)) {
       int port = place.portBase() + offset;
       List<Route> routes = routes(monitor, port);
@@ -215,8 +216,16 @@ class UnusualStoreTest {
         if (offset == 3) {
           assertThat(status(nobody, port, route)).as(route.toString()).isEqualTo(401);
           assertThat(status(nobody, port, route, bearer("toystore_x"))).isEqualTo(401);
-          boolean mayRead = route.method().equals("GET") && !ONLY_OPERATORS.contains(route.path());
-          boolean mayBuy = mayRead || route.path().equals("/orders");
+          boolean maySell = !ONLY_OPERATORS.contains(route.path());
+          boolean mayBuy =
+              maySell
+                  && !route.path().matches(".*/(events|cancellations)")
+                  && !route.equals(new Route("GET", "/checkouts"));
+          boolean mayRead =
+              mayBuy && route.method().equals("GET") && !route.path().startsWith("/checkouts");
+          assertThat(refused(status(nobody, port, route, bearer(seller))))
+              .as(route + " with the role sell")
+              .isEqualTo(!maySell);
           assertThat(refused(status(nobody, port, route, bearer(reader))))
               .as(route + " with the role read")
               .isEqualTo(!mayRead);
