@@ -56,6 +56,12 @@ public final class JournalTables {
   /** H2 keeps a whole result in memory, and this many of the largest records have 5 MB. */
   private static final int RECORDS_PER_QUERY = 8;
 
+  /**
+   * The index has deadlines rounded up to this step. Reservations that are due together then expire
+   * in the order of their rows, and not at random places all over the file.
+   */
+  private static final long DUE_STEP_MS = 250;
+
   private JournalTables() {}
 
   /** Writes consecutive records, and only the last state of each row that they change. */
@@ -80,8 +86,8 @@ public final class JournalTables {
       if (checkout != null) {
         long number = checkout.number();
         if (checkout.state() == Checkout.State.RESERVED) {
-          open.put(
-              number, new Open(number, record.number(), checkout.deadlineMs(), checkout.bytes()));
+          long dueMs = Math.ceilDiv(checkout.deadlineMs(), DUE_STEP_MS) * DUE_STEP_MS;
+          open.put(number, new Open(number, record.number(), dueMs, checkout.bytes()));
         } else if (record.kind().way().reserved() < 0) {
           open.remove(number);
           ends.add(new Latest(number, record.number()));
