@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,9 @@ final class CatalogService {
    * the lock and has published knows that readers see all moves up to the cursor.
    */
   private final ReentrantLock following = new ReentrantLock();
+
+  /** Only the first requests wait for the journal. Later ones learn the reason at once. */
+  private final AtomicReference<Deadline> patience = new AtomicReference<>();
 
   /** Holds from before this time of the log are doubtful, however young they are. */
   private final AtomicLong doubtBeforeMs = new AtomicLong();
@@ -189,7 +193,8 @@ final class CatalogService {
   private void awaitUpgraded() throws InterruptedException {
     accounted.awaitCompared(CatalogProposer.TIMEOUT);
     // A store that has just started begins its journal within this time.
-    Deadline deadline = Deadline.in(Duration.ofSeconds(2));
+    patience.compareAndSet(null, Deadline.in(Duration.ofSeconds(2)));
+    Deadline deadline = requireNonNull(patience.get());
     while (state.followed() == 0) {
       if (deadline.passed()) {
         throw new ApiException(

@@ -1,11 +1,14 @@
 package toystore.order;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import toystore.client.Deadline;
 import toystore.config.Role;
@@ -30,6 +33,10 @@ final class SaleUpgrade {
   private final OrderProposer proposer;
   private final PeerReader peers;
   private final Supplier<StoreConfig> settings;
+
+  /** Only the first requests wait for the journal. Later ones learn the reason at once. */
+  private final AtomicReference<Deadline> patience = new AtomicReference<>();
+
   private final Set<String> upgraded = new HashSet<>();
   private volatile String obstacle = "not all have answered yet";
 
@@ -82,7 +89,8 @@ final class SaleUpgrade {
 
   /** Throws an {@link ApiException} that names the obstacle unless the journal has begun. */
   void require() throws InterruptedException {
-    Deadline deadline = Deadline.in(PATIENCE);
+    patience.compareAndSet(null, Deadline.in(PATIENCE));
+    Deadline deadline = requireNonNull(patience.get());
     while (journal.count() == 0) {
       if (deadline.passed()) {
         throw new ApiException(SalePaths.NOT_UPGRADED, obstacle);
