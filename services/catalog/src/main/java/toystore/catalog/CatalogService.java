@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -15,7 +14,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +21,11 @@ import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.ProductRow;
-import toystore.client.Deadline;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.metrics.Meters;
+import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
@@ -37,7 +35,6 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SalePaths;
 import toystore.protocol.sale.StockMove;
 
 /**
@@ -75,8 +72,7 @@ final class CatalogService {
    */
   private final ReentrantLock following = new ReentrantLock();
 
-  /** Only the first requests wait for the journal. Later ones learn the reason at once. */
-  private final AtomicReference<Deadline> patience = new AtomicReference<>();
+  private final UpgradeGate gate = new UpgradeGate();
 
   /** Holds from before this time of the log are doubtful, however young they are. */
   private final AtomicLong doubtBeforeMs = new AtomicLong();
@@ -192,16 +188,7 @@ final class CatalogService {
   /** Waits until corrections may be made: the stock is right, and every replica knows them. */
   private void awaitUpgraded() throws InterruptedException {
     accounted.awaitCompared(CatalogProposer.TIMEOUT);
-    // A store that has just started begins its journal within this time.
-    patience.compareAndSet(null, Deadline.in(Duration.ofSeconds(2)));
-    Deadline deadline = requireNonNull(patience.get());
-    while (state.followed() == 0) {
-      if (deadline.passed()) {
-        throw new ApiException(
-            SalePaths.NOT_UPGRADED, "one runs an older version or does not answer");
-      }
-      deadline.pause(Duration.ofMillis(20));
-    }
+    gate.await(() -> state.followed() > 0, () -> "one runs an older version or does not answer");
   }
 
   /**

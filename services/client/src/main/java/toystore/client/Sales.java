@@ -240,12 +240,6 @@ public final class Sales {
     return fields;
   }
 
-  /** Reads the body of a successful response. */
-  @FunctionalInterface
-  interface Content<T> {
-    T of(ApiHttpClient.Response response) throws IOException;
-  }
-
   private static JsonNode data(ApiHttpClient.Response response) throws IOException {
     JsonNode data = Json.tree(response.body()).path("data");
     if (!data.isContainerNode()) {
@@ -254,11 +248,11 @@ public final class Sales {
     return data;
   }
 
-  private static <T> Content<T> one(Class<T> type) {
+  private static <T> FrontEndSelector.Decode<T> one(Class<T> type) {
     return response -> Json.lenient(data(response), type);
   }
 
-  private static <T> Content<Page<T>> page(Class<T> type) {
+  private static <T> FrontEndSelector.Decode<Page<T>> page(Class<T> type) {
     return response -> {
       List<T> items = new ArrayList<>();
       for (JsonNode item : data(response)) {
@@ -269,11 +263,12 @@ public final class Sales {
     };
   }
 
-  private <T> T get(String path, Content<T> content) throws InterruptedException {
+  private <T> T get(String path, FrontEndSelector.Decode<T> content) throws InterruptedException {
     return send(path, null, null, content);
   }
 
-  private <T> T send(String path, @Nullable Object body, @Nullable String key, Content<T> content)
+  private <T> T send(
+      String path, @Nullable Object body, @Nullable String key, FrontEndSelector.Decode<T> content)
       throws InterruptedException {
     byte[] json = body == null ? null : Json.toJson(body);
     AtomicReference<@Nullable Refusal> refusal = new AtomicReference<>();

@@ -197,7 +197,9 @@ public final class StoreClient {
     return productChanges(after, limit, false, deadline);
   }
 
-  /** Like the other method. The full view also contains the automatic restocks. */
+  /**
+   * Reads one page of the changes of products. The full view also contains the automatic restocks.
+   */
   public StoreResult<JsonNode> productChanges(
       long after, int limit, boolean full, Deadline deadline) throws InterruptedException {
     String path =
@@ -325,7 +327,7 @@ public final class StoreClient {
       byte @Nullable [] body,
       @Nullable String key,
       Deadline deadline,
-      Sales.Content<T> content,
+      FrontEndSelector.Decode<T> content,
       Consumer<@Nullable Refusal> onConflict)
       throws InterruptedException {
     return frontEnds.attempt(
@@ -339,7 +341,7 @@ public final class StoreClient {
           }
           return response;
         },
-        content::of);
+        content);
   }
 
   private <T> StoreResult<T> get(String path, TypeReference<Data<T>> type, Deadline deadline)

@@ -45,7 +45,7 @@ record CheckoutQueries(OrderReader replicas) {
     relay(
         request,
         response,
-        ApiPaths.ORDERS + "/" + CheckoutRoutes.order(request) + ApiPaths.CANCELLATIONS,
+        ApiPaths.ORDERS + "/" + RequestParameters.orderNumber(request) + ApiPaths.CANCELLATIONS,
         "after",
         "limit");
   }

@@ -123,7 +123,7 @@ record CheckoutRoutes(SaleForwarder leader, SaleRefusals refusals, int maxBodyBy
 
   void cancel(ServerRequest request, ServerResponse response) throws InterruptedException {
     BodyFields body = BodyFields.read(request, maxBodyBytes, "quantity", "restock", "reason");
-    long order = order(request);
+    long order = RequestParameters.orderNumber(request);
     answer(
         request,
         response,
@@ -137,10 +137,6 @@ record CheckoutRoutes(SaleForwarder leader, SaleRefusals refusals, int maxBodyBy
 
   static UUID checkout(ServerRequest request) {
     return InputLimits.checkoutId(request.path().pathParameters().get("id"));
-  }
-
-  static long order(ServerRequest request) {
-    return RequestParameters.number("order number", request.path().pathParameters().get("number"));
   }
 
   /**

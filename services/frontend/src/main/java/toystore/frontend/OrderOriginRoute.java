@@ -36,8 +36,7 @@ final class OrderOriginRoute implements Handler {
 
   @Override
   public void handle(ServerRequest request, ServerResponse response) throws Exception {
-    long number =
-        RequestParameters.number("order number", request.path().pathParameters().get("number"));
+    long number = RequestParameters.orderNumber(request);
     // LeaderClient sends purchases to the node that answered last, so only the leader may answer.
     NodeReply reply = orders.call(ApiPaths.ORIGINS + "/" + number, null, Deadline.in(timeout));
     OrderReader.requireOk(reply);

@@ -95,7 +95,8 @@ final class ProductChangesBody {
   }
 
   /**
-   * Some programs write the nearest double of 15.99 with 17 digits. Each price has one of its own.
+   * Some programs send 0.1 as 0.10000000000000001. Reading the number as a double gives back the
+   * price that they mean.
    */
   private static long priceCents(BigDecimal price) {
     double nearest = price.doubleValue();

@@ -57,8 +57,7 @@ final class QueryRoutes {
   }
 
   void order(ServerRequest request, ServerResponse response) throws Exception {
-    long number =
-        RequestParameters.number("order number", request.path().pathParameters().get("number"));
+    long number = RequestParameters.orderNumber(request);
     send(request, response, read(request, "/" + number));
   }
 

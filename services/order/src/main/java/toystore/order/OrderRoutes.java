@@ -164,8 +164,7 @@ final class OrderRoutes {
    * the order, it waits until it has applied everything that was committed, and then looks again.
    */
   private void order(ServerRequest request, ServerResponse response) throws Exception {
-    long number =
-        RequestParameters.number("order number", request.path().pathParameters().get("number"));
+    long number = RequestParameters.orderNumber(request);
     LoggedOrder row =
         replica.readGuard().findImmutable(() -> log.lookup().byNumber(number), timeout);
     log.lookup().requireKept(number);
@@ -209,8 +208,7 @@ final class OrderRoutes {
    * Returns what this replica knows about the origin of an order, even if the replica lags behind.
    */
   private void history(ServerRequest request, ServerResponse response) {
-    long number =
-        RequestParameters.number("order number", request.path().pathParameters().get("number"));
+    long number = RequestParameters.orderNumber(request);
     ApiResponses.sendJson(request, response, histories.read(number));
   }
 
@@ -219,8 +217,7 @@ final class OrderRoutes {
    * that was committed, so an order that is missing in the response does not exist.
    */
   private void origin(ServerRequest request, ServerResponse response) throws Exception {
-    long number =
-        RequestParameters.number("order number", request.path().pathParameters().get("number"));
+    long number = RequestParameters.orderNumber(request);
     var _ = replica.readGuard().findImmutable(() -> log.lookup().byNumber(number), timeout);
     ApiResponses.sendJson(request, response, histories.read(number));
   }

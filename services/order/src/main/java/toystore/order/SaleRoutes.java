@@ -192,8 +192,7 @@ final class SaleRoutes {
   }
 
   private Found cancellations(ServerRequest request) {
-    long order =
-        RequestParameters.number("order number", request.path().pathParameters().get("number"));
+    long order = RequestParameters.orderNumber(request);
     int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE, FeedEvent.MAX_PAGE);
     if (order >= log.head().orders()) {
       throw ApiException.notFound("order not found", Long.toString(order), null);

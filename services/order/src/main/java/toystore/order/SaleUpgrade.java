@@ -1,20 +1,17 @@
 package toystore.order;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import toystore.client.Deadline;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.node.replica.PeerReader;
+import toystore.node.replica.UpgradeGate;
 import toystore.order.log.OrderProposer;
 import toystore.order.sale.Journal;
 import toystore.protocol.api.ApiException;
@@ -26,16 +23,15 @@ import toystore.protocol.sale.SalePaths;
  * would halt at their entries. The catalog learns of it from the first record.
  */
 final class SaleUpgrade {
-  /** A store that has just started begins its journal within this time. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final Journal.View journal;
   private final OrderProposer proposer;
   private final PeerReader peers;
   private final Supplier<StoreConfig> settings;
 
-  /** Only the first requests wait for the journal. Later ones learn the reason at once. */
-  private final AtomicReference<Deadline> patience = new AtomicReference<>();
+  private final UpgradeGate gate = new UpgradeGate();
 
   private final Set<String> upgraded = new HashSet<>();
   private volatile String obstacle = "not all have answered yet";
@@ -66,7 +62,7 @@ final class SaleUpgrade {
       }
     }
     if (missing.isEmpty()) {
-      var _ = proposer.sell(List.of(), List.of(), PATIENCE);
+      var _ = proposer.sell(List.of(), List.of(), TIMEOUT);
     } else {
       obstacle = String.join(", ", missing);
     }
@@ -89,13 +85,6 @@ final class SaleUpgrade {
 
   /** Throws an {@link ApiException} that names the obstacle unless the journal has begun. */
   void require() throws InterruptedException {
-    patience.compareAndSet(null, Deadline.in(PATIENCE));
-    Deadline deadline = requireNonNull(patience.get());
-    while (journal.count() == 0) {
-      if (deadline.passed()) {
-        throw new ApiException(SalePaths.NOT_UPGRADED, obstacle);
-      }
-      deadline.pause(Duration.ofMillis(20));
-    }
+    gate.await(() -> journal.count() > 0, () -> obstacle);
   }
 }

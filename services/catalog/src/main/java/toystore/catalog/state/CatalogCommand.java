@@ -213,7 +213,7 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param visible the new state of each product that changed visibly or that an answer describes.
    *     The catalog must publish these states before it sends the answers
    * @param refusal why an {@link Edit} changed nothing, or null
-   * @param reason the same for programs, if the API has a word for it
+   * @param reason the value of {@code error.reason} for this refusal, or null
    * @param baskets one answer for each basket, in order
    */
   record Result(

@@ -102,24 +102,20 @@ public record ProductRow(
   }
 
   ProductRow release(int quantity) {
-    return plus(0, -quantity, 0, 0).takeBack(quantity);
+    return plus(0, -quantity, 0, 0).restock(quantity);
   }
 
   /**
-   * Moves units as a record of the journal says. Fewer can be there than the record moves only if
-   * the order replicas got older files. That must not stop the catalog; a verification shows it.
+   * Moves units as a record of the journal says. If the order replicas got older files, the product
+   * may have fewer units than the record names. The catalog then moves those that it has, and
+   * {@code toyctl verify} reports the difference.
    */
   ProductRow move(StockMove.Way way, int quantity) {
     long moved =
         Math.min(quantity, way.reserved() < 0 ? reservedUnits() : way.sold() < 0 ? sold : held);
     ProductRow after =
         plus(0, way.taken() > 0 ? -moved : 0, way.reserved() * moved, way.sold() * moved);
-    return way.taken() < 0 ? after.takeBack(moved) : after;
-  }
-
-  private ProductRow takeBack(long quantity) {
-    long paid = Math.clamp(quantity, 0, units(shortfall));
-    return plus(quantity - paid, 0, 0, 0).changed(version + 1, units(shortfall) - paid);
+    return way.taken() < 0 ? after.restock(moved) : after;
   }
 
   /** Sets the units on hand. They are known now, so a shortfall ends. */
@@ -137,9 +133,10 @@ public record ProductRow(
     return retired() ? -1 - position : position;
   }
 
-  /** Adds or removes units on hand. A lost restock that is repeated first covers the shortfall. */
+  /** Adds or removes units on hand. Added units first cover the shortfall. */
   ProductRow restock(long quantity) {
-    return takeBack(quantity);
+    long paid = Math.clamp(quantity, 0, units(shortfall));
+    return plus(quantity - paid, 0, 0, 0).changed(version + 1, units(shortfall) - paid);
   }
 
   ProductRow withPrice(long newPriceCents) {

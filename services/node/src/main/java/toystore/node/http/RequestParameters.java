@@ -124,4 +124,9 @@ public final class RequestParameters {
       }
     }
   }
+
+  /** Parses the segment {@code {number}} of the path of an order. */
+  public static long orderNumber(ServerRequest request) {
+    return number("order number", request.path().pathParameters().get("number"));
+  }
 }
