@@ -44,11 +44,6 @@ public final class GroupMemberReader {
     public String role() {
       return votes == null ? "unknown" : votes ? "voting" : "catching up";
     }
-
-    /** Whether the node serves requests. */
-    boolean ready() {
-      return state.equals("ready");
-    }
   }
 
   /** Reads the members of a group, ordered by id. */

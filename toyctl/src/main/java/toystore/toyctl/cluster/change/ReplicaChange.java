@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import toystore.client.ApiHttpClient;
@@ -220,13 +219,7 @@ public final class ReplicaChange {
   }
 
   List<Node> notReady(List<Node> nodes) throws InterruptedException {
-    return client.probeAll(nodes, PROBE_TIMEOUT).entrySet().stream()
-        .filter(
-            probe ->
-                !(probe.getValue() instanceof ProbeResult.Answered answer)
-                    || !answer.status().ready())
-        .map(Map.Entry::getKey)
-        .toList();
+    return Readiness.notReady(client, nodes, PROBE_TIMEOUT);
   }
 
   private void requireMajorityWithout(Node removed) throws InterruptedException {
@@ -236,8 +229,12 @@ public final class ReplicaChange {
             .read(removed.role()).stream()
                 .filter(member -> !Boolean.FALSE.equals(member.votes()))
                 .toList();
-    List<GroupMember> others =
-        members.stream().filter(member -> !member.node().equals(removed.name())).toList();
+    List<Node> others =
+        members.stream()
+            .map(GroupMember::node)
+            .filter(name -> !name.equals(removed.name()))
+            .map(config::node)
+            .toList();
     if (others.size() < Math.min(FEWEST_REPLICAS, members.size())) {
       throw new ToyctlException(
           ExitCode.USAGE,
@@ -249,8 +246,7 @@ public final class ReplicaChange {
               + "; add another one first",
           "toyctl member add --help");
     }
-    List<String> names =
-        others.stream().filter(member -> !member.ready()).map(GroupMember::node).toList();
+    List<String> names = notReady(others).stream().map(Node::name).toList();
     if (others.size() - names.size() <= others.size() / 2) {
       throw new ToyctlException(
           ExitCode.NOT_RUNNING,

@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import toystore.client.Deadline;
-import toystore.client.cluster.ProbeResult;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -28,8 +25,6 @@ import toystore.toyctl.cluster.process.ReadyNode;
  */
 public final class RollingRestart {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration READY_TIME = Duration.ofSeconds(5);
-  private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
 
   /** After this time, the restart continues even if the node with the highest id does not lead. */
@@ -116,20 +111,10 @@ public final class RollingRestart {
     return ready;
   }
 
-  /**
-   * If one node is down already, its group might not work without another one. A node that runs
-   * gets some time, because it is not ready for a moment after each change of a leader.
-   */
+  /** If one node is down already, its group might not work without another one. */
   private void requireReady(List<Node> wanted) throws InterruptedException {
-    Deadline deadline = Deadline.in(READY_TIME);
-    Map<Node, ProbeResult> notReady = notReady(wanted);
-    while (!notReady.isEmpty()
-        && notReady.values().stream().allMatch(ProbeResult.Answered.class::isInstance)
-        && !deadline.passed()) {
-      deadline.pause(POLL);
-      notReady = notReady(wanted);
-    }
-    List<String> missing = wanted.stream().filter(notReady::containsKey).map(Node::name).toList();
+    List<String> missing =
+        Readiness.notReady(client, wanted, PROBE_TIMEOUT).stream().map(Node::name).toList();
     if (!missing.isEmpty()) {
       throw new ToyctlException(
           ExitCode.NOT_RUNNING,
@@ -137,14 +122,6 @@ public final class RollingRestart {
           WaitReason.enumerate(missing) + (missing.size() == 1 ? " is" : " are") + " not ready",
           "toyctl start " + String.join(" ", missing));
     }
-  }
-
-  private Map<Node, ProbeResult> notReady(List<Node> nodes) throws InterruptedException {
-    Map<Node, ProbeResult> probes = new LinkedHashMap<>(client.probeAll(nodes, PROBE_TIMEOUT));
-    probes
-        .values()
-        .removeIf(probe -> probe instanceof ProbeResult.Answered answer && answer.status().ready());
-    return probes;
   }
 
   private static ToyctlException stopped(Node node, List<Node> left, ToyctlException cause) {
