@@ -2,6 +2,7 @@ package toystore.toyctl.chaos.check;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -56,6 +57,12 @@ public final class AcknowledgedOrders {
   /** The number of acknowledged purchases. */
   public long acknowledged() {
     return acknowledged.size();
+  }
+
+  /** Whether two purchases received the same order number, as they do after a loss of orders. */
+  public boolean hasReusedNumber() {
+    List<Long> numbers = List.copyOf(acknowledged.values());
+    return Set.copyOf(numbers).size() < numbers.size();
   }
 
   /** The number of requested purchases that were neither acknowledged nor refused. */

@@ -139,7 +139,13 @@ public final class MissingPartDemo {
           cutOffFrontEnd(experiment);
           losePower(experiment);
         }
-        case FSYNC -> losePower(experiment);
+        case FSYNC ->
+            repeatUntilNoticed(
+                experiment,
+                () -> {
+                  losePower(experiment);
+                  experiment.awaitPurchases(2);
+                });
         case QUORUM -> {
           ChangedFile.disableMethodsIn(changes);
           cutOffOrderLeader(experiment);
@@ -158,13 +164,15 @@ public final class MissingPartDemo {
   /**
    * Repeats a fault until a client has noticed the broken promise, but at most {@link #ATTEMPTS}
    * times. One attempt can be harmless by chance. For example, if a cache lacks one product when
-   * its front end is cut off, all its clients soon wait for this product, and read no stale one.
+   * its front end is cut off, all its clients soon wait for this product, and read no stale one. Or
+   * the kernel writes unsynced orders to a disk just before the power fails.
    */
   private void repeatUntilNoticed(ChaosExperiment experiment, FaultAction fault)
       throws IOException, InterruptedException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       fault.run();
-      if (!missing.evidence(experiment.monitor().violations().first()).isEmpty()) {
+      if (experiment.monitor().ledger().hasReusedNumber()
+          || !missing.evidence(experiment.monitor().violations().first()).isEmpty()) {
         return;
       }
       experiment.awaitPurchases(5);

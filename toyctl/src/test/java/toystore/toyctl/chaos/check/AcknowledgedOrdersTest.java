@@ -49,6 +49,16 @@ class AcknowledgedOrdersTest {
   }
 
   @Test
+  @DisplayName("An order number is reused if another purchase receives it, but not by a repetition")
+  void noticesReusedNumber() {
+    ledger.acknowledged(id(2), 2);
+    assertThat(ledger.hasReusedNumber()).isFalse();
+
+    ledger.acknowledged(id(3), 2);
+    assertThat(ledger.hasReusedNumber()).isTrue();
+  }
+
+  @Test
   @DisplayName("An order in the log is no violation if its client received no response")
   void orderWithoutResponseIsNoViolation() {
     ledger.requested(id(3), "Tux", 4);
