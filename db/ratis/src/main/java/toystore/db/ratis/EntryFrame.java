@@ -34,12 +34,19 @@ record EntryFrame(int start, int message, int end) {
 
   /** Whether the whole entry is in the file and matches its checksum. */
   boolean isIntact(ByteBuffer bytes) {
-    if (message < 0 || end > bytes.limit()) {
+    return message >= 0 && end <= bytes.limit() && !contradictsItsChecksum(bytes, end);
+  }
+
+  /** Whether a byte of the checksum lies before this offset, and is wrong. */
+  boolean contradictsItsChecksum(ByteBuffer bytes, int written) {
+    int checksum = end - CHECKSUM_BYTES;
+    if (written <= checksum) {
       return false;
     }
     CRC32C crc = new CRC32C();
-    crc.update(bytes.slice(start, end - CHECKSUM_BYTES - start));
-    return (int) crc.getValue() == bytes.getInt(end - CHECKSUM_BYTES);
+    crc.update(bytes.slice(start, checksum - start));
+    ByteBuffer expected = ByteBuffer.allocate(CHECKSUM_BYTES).putInt(0, (int) crc.getValue());
+    return !expected.limit(written - checksum).equals(bytes.slice(checksum, written - checksum));
   }
 
   ByteBuffer message(ByteBuffer bytes) {

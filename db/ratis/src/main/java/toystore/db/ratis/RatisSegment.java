@@ -141,7 +141,6 @@ record RatisSegment(
 
   /** A crash may leave a new file without its header. Such a file never had an entry. */
   private static RatisSegment withoutHeader(Name name, ByteBuffer bytes) {
-    boolean isNew = name.open() && EntryFrame.endOfWritten(bytes) < TornWrite.SECTOR_BYTES;
     boolean hasEntry = EntryFrame.endOfWritten(bytes) > SegmentedRaftLogFormat.getHeaderLength();
     return new RatisSegment(
         name.file(),
@@ -150,7 +149,7 @@ record RatisSegment(
         0,
         name.open(),
         0,
-        isNew && !hasEntry ? null : name.file() + " has no valid header");
+        name.open() && !hasEntry ? null : name.file() + " has no valid header");
   }
 
   private static @Nullable LogEntryProto parse(ByteBuffer bytes, EntryFrame frame) {

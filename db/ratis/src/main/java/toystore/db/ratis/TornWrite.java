@@ -5,12 +5,10 @@ import java.nio.ByteBuffer;
 /**
  * Distinguishes a write that a crash interrupted from damage. Ratis does not record which entries
  * it has synced, so this class accepts only what an interrupted write leaves behind: the beginning
- * of an entry up to the end of a sector, and then nothing but zeros, or the end of the file. No
- * member has acknowledged such an entry. Everything else counts as damage of an acknowledged entry.
+ * of an entry, and then nothing but zeros, or the end of the file. A short write can end after any
+ * byte. Everything else counts as damage of an acknowledged entry.
  */
 final class TornWrite {
-  static final int SECTOR_BYTES = 512;
-
   private TornWrite() {}
 
   /**
@@ -24,9 +22,9 @@ final class TornWrite {
     if (written <= start) {
       return true;
     }
-    int sectorEnd = Math.ceilDiv(written, SECTOR_BYTES) * SECTOR_BYTES;
     EntryFrame entry = EntryFrame.at(bytes, start);
-    return entry.end() > Math.min(sectorEnd, bytes.limit())
+    return entry.end() > written
+        && !entry.contradictsItsChecksum(bytes, written)
         && !isIntactButForItsLength(bytes, start, written);
   }
 

@@ -61,6 +61,39 @@ public abstract class DamagedLogSuite {
   }
 
   @Test
+  @DisplayName("A write can end after any byte, but an entry with a changed byte is damaged")
+  void writeEndsAfterAnyByte() throws IOException {
+    try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
+      group.submit(FIRST);
+      group.submit(LAST);
+      Path image = directory.resolve("image");
+      copy(group.raftDirectory(1), image);
+      long last = intact(engine.open(group.asMember(1), image)).lastIndex();
+      Path segment = segmentWith(image, LAST);
+      byte[] content = Files.readAllBytes(segment);
+      int command = offsetOf(content, LAST);
+      int end = content.length;
+      while (content[end - 1] == 0) {
+        end--;
+      }
+      for (int written = command - 4; written < end; written++) {
+        byte[] torn = content.clone();
+        Arrays.fill(torn, written, torn.length, (byte) 0);
+        Files.write(segment, torn);
+        assertThat(intact(engine.open(group.asMember(1), image)).lastIndex())
+            .as("written up to byte %d of %d", written, end)
+            .isEqualTo(last - 1);
+      }
+
+      // One checksum in 256 ends with a zero, and then looks as if its last byte were missing.
+      content[end - 1] = 0;
+      content[command] ^= 1;
+      Files.write(segment, content);
+      assertThat(engine.open(group.asMember(1), image)).isInstanceOf(CheckedLogFiles.Damaged.class);
+    }
+  }
+
+  @Test
   @DisplayName("A damaged last entry is reported, and the only member can continue without it")
   void damagedLastEntryIsReportedAndHealed() throws IOException {
     try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
