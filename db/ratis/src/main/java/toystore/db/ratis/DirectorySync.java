@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -15,58 +16,76 @@ import toystore.db.log.LogListener;
 import toystore.db.log.files.DurableFiles;
 
 /**
- * Adds the syncs that Ratis 3.3.0 leaves out. Ratis syncs no directory after it renames the vote or
- * creates a segment, and no segment that it truncates. A power loss could then undo a vote, or lose
- * acknowledged entries.
+ * Makes the writes of Ratis 3.3.0 durable. Ratis syncs no directory after it creates a segment, and
+ * no segment that it truncates, so a power loss could lose acknowledged entries. If the disk is
+ * full, Ratis replaces the files of the vote and of the members by empty ones.
  */
 final class DirectorySync implements RaftStorageMetadataFile {
-  private final Path directory;
-  private final RaftStorageMetadataFile vote;
-  private final LogListener listener;
+  private static final String MEMBERS_FILE = "raft-meta.conf";
 
-  private DirectorySync(RaftStorage storage, LogListener listener) {
+  private final Path directory;
+  private final LogListener listener;
+  private RaftStorageMetadata vote;
+
+  private DirectorySync(RaftStorage storage, LogListener listener) throws IOException {
     this.directory = storage.getStorageDir().getCurrentDir().toPath();
-    this.vote = storage.getMetadataFile();
+    this.vote = storage.getMetadataFile().getMetadata();
     this.listener = listener;
   }
 
   /** Call this method before Ratis opens the log. */
   @SuppressWarnings("unchecked") // Ratis reads the reference only through the interface
-  static void install(RaftServer.Division division, RaftStorage storage, LogListener listener) {
+  static DirectorySync install(
+      RaftServer.Division division, RaftStorage storage, LogListener listener) throws IOException {
     DirectorySync sync = new DirectorySync(storage, listener);
     ((AtomicReference<RaftStorageMetadataFile>) field(field(storage, "metaFile"), "ref")).set(sync);
     NoRatisMetrics.afterTask(
         division.getMemberId(), "startlogsegment", () -> sync.segmentChanged(false));
     NoRatisMetrics.afterTask(
         division.getMemberId(), "truncatelog", () -> sync.segmentChanged(true));
+    return sync;
   }
 
   @Override
-  public RaftStorageMetadata getMetadata() throws IOException {
-    return vote.getMetadata();
+  public synchronized RaftStorageMetadata getMetadata() {
+    return vote;
   }
 
   @Override
-  public void persist(RaftStorageMetadata changed) throws IOException {
-    vote.persist(changed);
-    sync(directory);
+  public synchronized void persist(RaftStorageMetadata changed) {
+    if (!changed.equals(vote)) {
+      Vote stored = new Vote(changed.getTerm(), changed.getVotedFor().toString());
+      writeOrHalt(() -> stored.write(directory.resolve(Vote.FILE)));
+      vote = changed;
+    }
+  }
+
+  /**
+   * Stores a committed list of members. Ratis has just tried this too, but ignores a failure, and
+   * would later delete the entry with the only other copy.
+   */
+  synchronized void storeMembers(LogEntryProto entry) {
+    writeOrHalt(() -> DurableFiles.replace(directory.resolve(MEMBERS_FILE), entry.toByteArray()));
   }
 
   private void segmentChanged(boolean truncated) {
-    List<RatisSegment.Name> segments = truncated ? RatisSegment.list(directory) : List.of();
-    if (!segments.isEmpty()) {
-      sync(segments.getLast().file());
-    }
-    sync(directory);
+    writeOrHalt(
+        () -> {
+          List<RatisSegment.Name> segments = truncated ? RatisSegment.list(directory) : List.of();
+          if (!segments.isEmpty()) {
+            DurableFiles.syncAll(segments.getLast().file());
+          }
+          DurableFiles.syncDirectory(directory);
+        });
   }
 
-  private void sync(Path path) {
+  private interface Write {
+    void run() throws IOException;
+  }
+
+  private void writeOrHalt(Write write) {
     try {
-      if (path.equals(directory)) {
-        DurableFiles.syncDirectory(path);
-      } else {
-        DurableFiles.syncAll(path);
-      }
+      write.run();
     } catch (IOException e) {
       listener.fatal("the Raft log cannot be written", e);
       throw new UncheckedIOException(e);

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -46,10 +47,11 @@ final class RatisStateMachine extends BaseStateMachine {
   /** Ratis uses this position to check the entries that a leader sends. */
   private volatile @Nullable SnapshotInfo durable;
 
-  /** Null until Ratis has initialized this object, like {@link #cacheLimit}. */
+  /** Null until Ratis has initialized this object, like the next two fields. */
   private volatile @Nullable LogRetention retention;
 
   private volatile @Nullable EntryCacheLimit cacheLimit;
+  private volatile @Nullable DirectorySync writes;
 
   RatisStateMachine(LogSettings settings, ReplicatedState state, LogListener listener) {
     this.settings = settings;
@@ -65,7 +67,7 @@ final class RatisStateMachine extends BaseStateMachine {
         .startAndTransition(
             () -> {
               super.initialize(server, groupId, storage);
-              DirectorySync.install(division(), storage, listener);
+              writes = DirectorySync.install(division(), storage, listener);
               LogPosition recovered = state.recoveredPosition();
               continueFrom(recovered);
               RatisLogFiles files =
@@ -258,6 +260,17 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   // Events
+
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    Objects.requireNonNull(writes)
+        .storeMembers(
+            LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(members)
+                .build());
+  }
 
   @Override
   public void notifyLeaderReady() {

@@ -1,6 +1,7 @@
 package toystore.db.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,9 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.util.ProtoUtils;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -82,6 +85,51 @@ class RatisFollowerTest {
     assertThat(syncedDuring(() -> append(1, 1))).containsExactly("log_inprogress_0");
     assertThat(syncedDuring(() -> append(2, 1)))
         .containsSubsequence("log_0-0", "current", "log_inprogress_1");
+  }
+
+  @Test
+  @DisplayName("A vote that cannot be written halts the member, and the earlier vote stays")
+  void failedVoteKeepsTheEarlierOne() throws IOException {
+    append(1, 0);
+    Path file = current().resolve(Vote.FILE);
+    Vote before = Vote.read(file);
+    Files.createDirectories(current().resolve(Vote.FILE + ".tmp/occupied"));
+    Files.createDirectories(current().resolve(Vote.FILE + ".new/occupied"));
+    RequestVoteRequestProto vote =
+        RequestVoteRequestProto.newBuilder().setServerRequest(header()).setCandidateTerm(2).build();
+
+    assertThatThrownBy(() -> follower.requestVote(vote)).isNotNull();
+
+    assertThat(Vote.read(file)).isEqualTo(before);
+    assertThat(group.member(1).events().fatal()).isNotEmpty();
+    group.member(1).events().fatal().clear();
+  }
+
+  @Test
+  @DisplayName("The members are stored although Ratis ignores that its own write has failed")
+  void failedWriteOfMembersIsRepeated() throws IOException {
+    Files.createDirectories(current().resolve("raft-meta.conf.tmp/occupied"));
+    append(1, 0);
+    append(1, 1);
+    TestGroup.get(
+        follower.appendEntriesAsync(
+            AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setLeaderTerm(1)
+                .setPreviousLog(TermIndex.valueOf(1, 1).toProto())
+                .setLeaderCommit(1)
+                .build()));
+
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () ->
+                assertThat(((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration())
+                    .isEqualTo(division.getRaftConf()));
+  }
+
+  private Path current() {
+    return division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
   }
 
   /** The names of the files and directories of the log that are synced during an action. */
