@@ -38,6 +38,7 @@ public final class ApiHttpClient implements AutoCloseable {
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private final @Nullable StoreAccess access;
+  private final @Nullable SilentHostCheck silence;
 
   /** Creates a client that identifies itself with the default certificate of the JVM, if any. */
   public ApiHttpClient() {
@@ -48,7 +49,15 @@ public final class ApiHttpClient implements AutoCloseable {
    * @param access the certificate and the token for a store that needs them, or null
    */
   public ApiHttpClient(@Nullable StoreAccess access) {
+    this(access, null);
+  }
+
+  /**
+   * @param silence ends requests to a silent host before their limit, or null to wait
+   */
+  ApiHttpClient(@Nullable StoreAccess access, @Nullable SilentHostCheck silence) {
     this.access = access;
+    this.silence = silence;
   }
 
   /** An HTTP response with any status. */
@@ -137,19 +146,29 @@ public final class ApiHttpClient implements AutoCloseable {
    */
   public Response send(HttpRequest.Builder request, Duration limit)
       throws IOException, InterruptedException {
-    String authorization = access == null ? null : access.authorization();
-    if (authorization != null) {
-      request.setHeader("Authorization", authorization);
-    }
     // A time limit in the HttpRequest would end when the response headers arrive. A node that
     // pauses in the middle of a body would then block the caller. Therefore the limit applies to
     // the future, which completes when the whole response has arrived.
-    HttpRequest built = request.build();
+    HttpRequest built = authorized(request);
     boolean encrypt = "https".equalsIgnoreCase(built.uri().getScheme());
+    HttpClient client = client(encrypt);
+    Deadline deadline = Deadline.in(limit);
     CompletableFuture<HttpResponse<byte[]>> sent =
-        client(encrypt).sendAsync(built, HttpResponse.BodyHandlers.ofByteArray());
+        client.sendAsync(built, HttpResponse.BodyHandlers.ofByteArray());
     try {
-      HttpResponse<byte[]> response = sent.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      if (silence != null
+          && limit.compareTo(SilentHostCheck.PATIENCE) > 0
+          && !isDoneWithin(sent, SilentHostCheck.PATIENCE)) {
+        CompletableFuture<Boolean> silent =
+            silence.isSilent(built.uri(), page -> head(client, page));
+        if (isDoneWithin(CompletableFuture.anyOf(sent, silent), deadline.left())
+            && !sent.isDone()
+            && silent.get()) {
+          sent.cancel(true);
+          throw new HttpTimeoutException("the host is silent");
+        }
+      }
+      HttpResponse<byte[]> response = sent.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
       return new Response(response.statusCode(), response.headers(), response.body());
     } catch (TimeoutException e) {
       sent.cancel(true);
@@ -164,6 +183,30 @@ public final class ApiHttpClient implements AutoCloseable {
       throw e.getCause() instanceof IOException failure && !isLibraryMessage(failure)
           ? failure
           : new IOException("the connection was lost", e);
+    }
+  }
+
+  private HttpRequest authorized(HttpRequest.Builder request) {
+    String authorization = access == null ? null : access.authorization();
+    if (authorization != null) {
+      request.setHeader("Authorization", authorization);
+    }
+    return request.build();
+  }
+
+  private CompletableFuture<?> head(HttpClient client, URI page) {
+    return client.sendAsync(
+        authorized(HttpRequest.newBuilder(page).HEAD().timeout(SilentHostCheck.PROBE_LIMIT)),
+        HttpResponse.BodyHandlers.discarding());
+  }
+
+  private static boolean isDoneWithin(CompletableFuture<?> future, Duration time)
+      throws InterruptedException, ExecutionException {
+    try {
+      var _ = future.get(time.toNanos(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (TimeoutException _) {
+      return false;
     }
   }
 

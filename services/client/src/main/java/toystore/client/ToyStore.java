@@ -28,10 +28,10 @@ import toystore.protocol.api.Product;
  * }
  *
  * <p>Each method repeats its request until a front end answers or the time limit has passed. If a
- * front end fails or does not answer within 3 s, the request goes to the next one. All requests of
- * a purchase have the same {@code Idempotency-Key}, so the product is bought at most once. Every
- * method throws a {@link StoreException} if the store refuses the request, or if nobody answers in
- * time.
+ * front end fails or does not answer within 3 s, or if its host is silent for 0.8 s, the request
+ * goes to the next one. All requests of a purchase have the same {@code Idempotency-Key}, so the
+ * product is bought at most once. Every method throws a {@link StoreException} if the store refuses
+ * the request, or if nobody answers in time.
  *
  * <p>Any number of threads can use the same client. {@link #close} ends the requests in progress.
  */
@@ -71,7 +71,7 @@ public final class ToyStore implements AutoCloseable {
           "the addresses of front ends with certificates begin with https://; other connections are"
               + " not encrypted and would reveal the access token");
     }
-    this.http = new ApiHttpClient(access);
+    this.http = new ApiHttpClient(access, frontEnds.size() > 1 ? new SilentHostCheck() : null);
     this.client = new StoreClient(http, frontEnds.stream().map(ToyStore::address).toList(), 0);
     this.timeLimit = timeLimit;
   }

@@ -26,17 +26,22 @@ final class TestFrontEnds implements AutoCloseable {
   /** The Idempotency-Key of each request, or "null". */
   final List<String> keys = new CopyOnWriteArrayList<>();
 
-  /** Starts a front end and returns its address. */
+  /** Starts a front end and returns its address. It answers each probe of its host at once. */
   String start(Answer answer) throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
         exchange -> {
-          keys.add(String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key")));
-          answer.send(exchange);
+          if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.sendResponseHeaders(200, -1);
+          } else {
+            keys.add(String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key")));
+            answer.send(exchange);
+          }
           exchange.close();
         });
+    server.setExecutor(Thread::startVirtualThread);
     server.start();
     servers.add(server);
     return "http://127.0.0.1:" + server.getAddress().getPort();
