@@ -9,6 +9,9 @@ import java.nio.ByteBuffer;
  * byte. Everything else counts as damage of an acknowledged entry.
  */
 final class TornWrite {
+  /** The first byte of each entry's message. Looking for it spares most checksums. */
+  private static final byte TERM_TAG = 0x08;
+
   private TornWrite() {}
 
   /**
@@ -25,7 +28,22 @@ final class TornWrite {
     EntryFrame entry = EntryFrame.at(bytes, start);
     return entry.end() > written
         && !entry.contradictsItsChecksum(bytes, written)
-        && !isIntactButForItsLength(bytes, start, written);
+        && !isIntactButForItsLength(bytes, start, written)
+        && !hasLaterEntry(bytes, start, written);
+  }
+
+  /** A damaged length can make an entry seem to reach beyond all later ones. */
+  private static boolean hasLaterEntry(ByteBuffer bytes, int start, int written) {
+    for (int offset = start + 1; offset < written; offset++) {
+      EntryFrame later = EntryFrame.at(bytes, offset);
+      if (later.message() >= 0
+          && later.message() < written
+          && bytes.get(later.message()) == TERM_TAG
+          && later.isIntact(bytes)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** If the length of an intact entry is damaged, the entry can look like an interrupted write. */
