@@ -27,7 +27,7 @@ public final class RememberedSettings {
   /** The settings file of the store, or null if the store has none. The file may be missing. */
   public static @Nullable Path file(Path data) {
     try {
-      return Path.of(Files.readString(pointer(data)).replaceFirst("\n\\z", ""));
+      return data.resolve(Files.readString(pointer(data)).replaceFirst("\n\\z", ""));
     } catch (NoSuchFileException _) {
       return null;
     } catch (IOException | InvalidPathException e) {
@@ -42,6 +42,17 @@ public final class RememberedSettings {
     if (!Files.exists(pointer) || !Arrays.equals(line, Files.readAllBytes(pointer))) {
       DurableFiles.replaceShared(pointer, line);
     }
+  }
+
+  /** The file in a data directory to which a restore copies the settings of the backup. */
+  public static Path restored(Path data) {
+    return data.resolve("restored-settings.yaml");
+  }
+
+  /** Copies a settings file into a new data directory, which can be moved afterwards. */
+  public static void rememberCopy(Path data, Path file) throws IOException {
+    Files.write(restored(data), Files.readAllBytes(file));
+    Files.writeString(pointer(data), restored(data).getFileName() + "\n");
   }
 
   /**

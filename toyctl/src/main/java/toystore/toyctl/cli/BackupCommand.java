@@ -20,7 +20,9 @@ import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.backup.BackupCheck;
 import toystore.toyctl.cluster.backup.BackupCreator;
 import toystore.toyctl.cluster.backup.BackupDirectory;
+import toystore.toyctl.cluster.backup.BackupHistory;
 import toystore.toyctl.cluster.backup.BackupRestorer;
+import toystore.toyctl.cluster.backup.BackupSettings;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
@@ -48,9 +50,18 @@ final class BackupCommand {
     }
   }
 
+  private static final String WHICH =
+      "The name or path of the backup (default: the newest one, if it contains all others).";
+
   /** The JSON output for one backup. */
   record Backup(
-      String name, String directory, String created, String store, long orders, long products) {
+      String name,
+      String directory,
+      String created,
+      String store,
+      long orders,
+      long products,
+      @Nullable String storeId) {
     static Backup of(BackupFiles files) {
       BackupManifest manifest = files.manifest();
       return new Backup(
@@ -59,7 +70,8 @@ final class BackupCommand {
           manifest.created(),
           manifest.store(),
           manifest.orders().count(),
-          manifest.products().count());
+          manifest.products().count(),
+          BackupHistory.storeId(files));
     }
 
     String content() {
@@ -77,7 +89,7 @@ final class BackupCommand {
       description = {
         "Creates a backup of the running store.",
         "The store continues to sell. The backup contains all orders up to one moment, and the"
-            + " stock after exactly these orders. Orders that an earlier backup in the same"
+            + " stock after exactly these orders, and the settings, but no keys. Orders that an earlier backup in the same"
             + " directory contains are not copied again. Nevertheless, each backup is complete: you"
             + " can delete the others."
       })
@@ -118,6 +130,14 @@ final class BackupCommand {
                         + " in "
                         + secondsSince(begin));
       }
+      if (config.security().encrypted()) {
+        context
+            .output()
+            .progress(
+                "the backup has no keys; keep a copy of "
+                    + config.security().certificates()
+                    + " elsewhere, above all of ca-key.pem and ca.pem");
+      }
       return ExitCode.OK;
     }
   }
@@ -136,10 +156,15 @@ final class BackupCommand {
     @Override
     public Integer call() throws IOException {
       List<Backup> backups = directory.open(context).all().stream().map(Backup::of).toList();
-      TextTable table = new TextTable("NAME", "CREATED", "STORE", "ORDERS", "PRODUCTS");
+      TextTable table = new TextTable("NAME", "CREATED", "STORE", "ORDERS", "PRODUCTS", "STORE ID");
       for (Backup backup : backups) {
         table.row(
-            backup.name(), backup.created(), backup.store(), backup.orders(), backup.products());
+            backup.name(),
+            backup.created(),
+            backup.store(),
+            backup.orders(),
+            backup.products(),
+            backup.storeId());
       }
       context.output().data(backups, table::render);
       return ExitCode.OK;
@@ -157,10 +182,7 @@ final class BackupCommand {
   static final class CheckCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(
-        arity = "0..1",
-        paramLabel = "NAME",
-        description = "The name of the backup (default: the newest one).")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = WHICH)
     private @Nullable String name;
 
     @Mixin private final Directory directory = new Directory();
@@ -185,7 +207,7 @@ final class BackupCommand {
               new Checked(backup, report),
               () ->
                   "the backup "
-                      + backup.name()
+                      + BackupHistory.describe(files)
                       + " is correct: a store with "
                       + backup.content()
                       + " was restored and verified in "
@@ -199,15 +221,13 @@ final class BackupCommand {
       name = "restore",
       description = {
         "Creates the files of a store from a backup.",
-        "The data directory must be empty or not exist. The command starts no nodes."
+        "The data directory must be empty or not exist. The store gets the settings of the backup,"
+            + " unless --config names others. The command starts no nodes."
       })
   static final class RestoreCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(
-        arity = "0..1",
-        paramLabel = "NAME",
-        description = "The name of the backup (default: the newest one).")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = WHICH)
     private @Nullable String name;
 
     @Option(
@@ -230,12 +250,29 @@ final class BackupCommand {
     public Integer call() throws IOException, InterruptedException {
       long begin = System.nanoTime();
       Path data = context.dataDirectory();
-      BackupFiles files = directory.open(context).find(name);
       context.interruption().interruptThisThread();
-      BackupRestorer restorer =
-          new BackupRestorer(context.config(), context.configFile(), context.distribution());
-      List<String> replicas =
-          catalogOnly ? restoreCatalog(restorer, files) : restorer.restore(files, data);
+      BackupFiles files;
+      List<String> replicas;
+      if (catalogOnly) {
+        StoreConfig config = context.ownConfig();
+        BackupRestorer restorer =
+            new BackupRestorer(config, context.configFile(), context.distribution());
+        try (ApiHttpClient http = new ApiHttpClient()) {
+          NodeClient client = new NodeClient(http, config);
+          files =
+              directory.open(context).find(name, restorer.ownBackups(client, context.timeout()));
+          announce(files);
+          replicas = restorer.restoreCatalog(files, data, client, context.timeout());
+        }
+      } else {
+        files = directory.open(context).find(name);
+        announce(files);
+        Path settings =
+            BackupSettings.forRestore(files, context.configFile(), context.output()::warn);
+        replicas =
+            new BackupRestorer(context.newStore(settings), settings, context.distribution())
+                .restore(files, data);
+      }
       Backup backup = Backup.of(files);
       context
           .output()
@@ -245,7 +282,9 @@ final class BackupCommand {
                   "restored "
                       + (catalogOnly ? "the catalog with " : backup.orders() + " orders and ")
                       + backup.products()
-                      + " products to "
+                      + " products from "
+                      + backup.name()
+                      + " to "
                       + data
                       + " in "
                       + secondsSince(begin)
@@ -255,12 +294,12 @@ final class BackupCommand {
       return ExitCode.OK;
     }
 
-    private List<String> restoreCatalog(BackupRestorer restorer, BackupFiles files)
-        throws IOException, InterruptedException {
-      StoreConfig config = context.ownConfig();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        return restorer.restoreCatalog(
-            files, context.dataDirectory(), new NodeClient(http, config), context.timeout());
+    private void announce(BackupFiles files) {
+      context.output().progress("restoring " + BackupHistory.describe(files));
+      if (files.manifest().format() == 1) {
+        context
+            .output()
+            .warn("this backup lacks the keys of product changes, so a repeated one happens again");
       }
     }
   }

@@ -1,5 +1,6 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,12 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
+import toystore.client.cluster.NodeSettings;
+import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
@@ -28,6 +32,7 @@ import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
@@ -62,6 +67,8 @@ class BackupCreatorTest {
 
   /** A replica that answers no request for orders. */
   private String broken = "none";
+
+  private NodeDetails.@Nullable Storage storage;
 
   @BeforeEach
   void openStore() throws IOException {
@@ -135,6 +142,11 @@ class BackupCreatorTest {
   }
 
   private NodeStatus status(String node) {
+    return plainStatus(node)
+        .withDetails(new NodeDetails(null, null, null, null, storage, null, null, null));
+  }
+
+  private NodeStatus plainStatus(String node) {
     return new NodeStatus(
         node,
         node.equals("order-3") ? "leader" : "follower",
@@ -307,7 +319,8 @@ class BackupCreatorTest {
     fence = 4;
     assertThatThrownBy(this::create)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("lacks order 3");
+        .hasMessageContaining("lacks order 3")
+        .hasMessageContaining("no backup was created in " + directory.resolve("backups"));
     place((int) STOCKED, "a");
     fence = orders.size();
     assertThatThrownBy(this::create)
@@ -317,6 +330,64 @@ class BackupCreatorTest {
     CliHarness.Result listed =
         cli.run("backup", "list", "--dir", directory.resolve("backups").toString(), "-o", "json");
     assertThat(listed.json()).isEmpty();
+  }
+
+  @Test
+  @DisplayName(
+      "A backup has the settings with which the nodes run, each from the role that uses it")
+  void containsRunningSettings() throws IOException, InterruptedException {
+    Map<String, Map<String, String>> running =
+        Map.of(
+            "catalog", Map.of("catalog.restock-to", "0", "security.anonymous", "buy"),
+            "frontend", Map.of("catalog.restock-to", "7", "security.anonymous", "read"));
+    for (String node : running.keySet()) {
+      Reply settings = Reply.ok(new NodeSettings(requireNonNull(running.get(node)), null));
+      servers.put(
+          node + " observe",
+          new FakeServer(cli.config().observePort(cli.config().node(node)), _ -> settings));
+    }
+
+    CliHarness.Result result = cli.run("backup", "create", "-o", "json");
+
+    BackupFiles backup = BackupFiles.open(Path.of(result.json().get("directory").asText()));
+    assertThat(StoreConfig.loadOnly(requireNonNull(backup.settings())).sharedValues())
+        .containsEntry("catalog.restock-to", "0")
+        .containsEntry("security.anonymous", "read");
+    assertThat(result.err()).contains("the nodes differ in catalog.restock-to");
+  }
+
+  @Test
+  @DisplayName("Archiving writes and drops nothing if a disk is too full for all its replicas")
+  void archivingNeedsSpace() {
+    place(3, "a");
+    fence = 3;
+    storage = new NodeDetails.Storage(100 << 20, 0, 500 << 20);
+
+    CliHarness.Result result = cli.run("archive", "create", "--keep=1");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.err()).contains("needs 600 MiB", "order-2", "500 MiB are free");
+    assertThat(directory.resolve("data-archive")).doesNotExist();
+  }
+
+  @Test
+  @DisplayName("Commands on a running store take its own newest backup, whatever the others are")
+  void runningStoreChoosesItsOwnBackup() throws IOException, InterruptedException {
+    place(3, "a");
+    fence = 3;
+    Path own = create().directory();
+    Files.move(own, own.resolveSibling("0-own"));
+    orders.clear();
+    place(4, "b");
+    fence = 4;
+    var _ = create();
+    orders.clear();
+    place(5, "a");
+    String backups = directory.resolve("backups").toString();
+
+    assertThat(cli.run("archive", "check", "--archive", backups).err()).contains("0-own");
+    assertThat(cli.run("backup", "restore", "--catalog", "--dir", backups).out())
+        .contains("products from 0-own");
   }
 
   @Test

@@ -56,6 +56,9 @@ public final class FakeNode {
       Files.createDirectories(Path.of(data, name));
       Files.writeString(Path.of(data, name, "orders.mv.db"), "some");
     }
+    if (argument(args, "--restore") != null) {
+      return;
+    }
     HttpServer server =
         HttpServer.create(new InetSocketAddress(self.host(), config.httpPort(self)), 0);
     byte[] status = Json.toJson(status(config, self));

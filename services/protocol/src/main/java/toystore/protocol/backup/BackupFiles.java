@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -15,6 +16,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Stock;
 import toystore.protocol.sale.SaleChain;
@@ -24,6 +27,7 @@ public final class BackupFiles {
   private static final String MANIFEST = "manifest.json";
   private static final String PRODUCTS = "products.csv";
   private static final String CHANGES = "product-changes.csv";
+  private static final String SETTINGS = "settings.yaml";
   private static final String README = "README.txt";
 
   private final Path directory;
@@ -54,9 +58,10 @@ public final class BackupFiles {
     return new BackupFiles(directory, Json.fromJson(bytes, BackupManifest.class));
   }
 
-  /** Whether a directory contains a manifest, which is written last. */
+  /** Whether a directory contains a backup, or a part of one. */
   public static boolean exist(Path directory) {
-    return Files.exists(directory.resolve(MANIFEST));
+    return Stream.of(MANIFEST, CHANGES, OrderFileWriter.name(0))
+        .anyMatch(name -> Files.exists(directory.resolve(name)));
   }
 
   public Path directory() {
@@ -99,15 +104,33 @@ public final class BackupFiles {
     return read(file.name(), file.sha256(), BackupCsv.CHANGES);
   }
 
+  /**
+   * The settings file of the store, or null if the backup has none.
+   *
+   * @throws IOException if the file is missing or damaged
+   */
+  public @Nullable Path settings() throws IOException {
+    BackupManifest.Settings file = manifest.settings();
+    if (file == null) {
+      return null;
+    }
+    var _ = checked(file.name(), file.sha256());
+    return directory.resolve(file.name());
+  }
+
   private <T> List<T> read(String name, String sha256, BackupCsv<T> format) throws IOException {
+    try (MappingIterator<T> rows = format.read(new ByteArrayInputStream(checked(name, sha256)))) {
+      return rows.readAll();
+    }
+  }
+
+  private byte[] checked(String name, String sha256) throws IOException {
     Path file = directory.resolve(name);
     byte[] bytes = Files.readAllBytes(file);
     if (!hex(update(sha256(), bytes)).equals(sha256)) {
       throw new IOException(file + " does not have the SHA-256 hash that " + MANIFEST + " states");
     }
-    try (MappingIterator<T> rows = format.read(new ByteArrayInputStream(bytes))) {
-      return rows.readAll();
-    }
+    return bytes;
   }
 
   /** Whether a file with orders still has the content that the manifest states. */
@@ -152,6 +175,14 @@ public final class BackupFiles {
       throws IOException {
     String sha256 = write(directory.resolve(CHANGES), changes, BackupCsv.CHANGES);
     return new BackupManifest.Changes(CHANGES, changes.size(), sha256);
+  }
+
+  /** Writes the settings file, and returns its description. */
+  public static BackupManifest.Settings writeSettings(Path directory, String text)
+      throws IOException {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    Files.write(directory.resolve(SETTINGS), bytes);
+    return new BackupManifest.Settings(SETTINGS, hex(update(sha256(), bytes)));
   }
 
   /** Writes rows to a file, and returns the SHA-256 hash of the file. */

@@ -12,6 +12,7 @@ import toystore.protocol.codec.Added;
  * @param created when the backup began, in UTC, for example {@code 2026-12-23T04:10:05Z}
  * @param store the name of the store
  * @param journal null if the store had no journal
+ * @param settings null in a backup of format 1
  */
 public record BackupManifest(
     int format,
@@ -20,15 +21,24 @@ public record BackupManifest(
     Orders orders,
     Products products,
     Changes changes,
-    @Added @Nullable Journal journal) {
+    @Added @Nullable Journal journal,
+    @Added @Nullable Settings settings) {
   /** The version of the format that this program writes. */
   public static final int FORMAT = 2;
 
-  /** The manifest of a backup without a journal. */
+  /** The manifest of a backup without a journal and settings. */
   public BackupManifest(
       int format, String created, String store, Orders orders, Products products, Changes changes) {
-    this(format, created, store, orders, products, changes, null);
+    this(format, created, store, orders, products, changes, null, null);
   }
+
+  /** The number of records in the journal. */
+  public long records() {
+    return journal == null ? 0 : journal.count();
+  }
+
+  /** The settings file of the store. */
+  public record Settings(String name, String sha256) {}
 
   /**
    * The file with the first {@code count} records of the journal.

@@ -6,6 +6,7 @@ import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -43,9 +44,24 @@ public final class JournalFile implements Closeable {
     if (!BackupFiles.hasHash(file, stated.sha256())) {
       throw new IOException(file + " was changed or deleted");
     }
-    this.lines =
-        new BufferedReader(
-            new InputStreamReader(new GZIPInputStream(Files.newInputStream(file), 1 << 16), UTF_8));
+    this.lines = open(file);
+  }
+
+  private static BufferedReader open(Path file) throws IOException {
+    InputStream in = Files.newInputStream(file);
+    try {
+      return new BufferedReader(new InputStreamReader(new GZIPInputStream(in, 1 << 16), UTF_8));
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+  }
+
+  /** Reads only the first record. */
+  public static SaleRecord first(Path directory, BackupManifest.Journal stated) throws IOException {
+    try (BufferedReader lines = open(directory.resolve(stated.name()))) {
+      return Json.fromJson(String.valueOf(lines.readLine()).getBytes(UTF_8), SaleRecord.class);
+    }
   }
 
   /**

@@ -44,7 +44,7 @@ public final class OrderFileWriter implements Closeable {
   }
 
   /** The name ends with twelve digits, so that the names of the files have the order of numbers. */
-  private static String name(long first) {
+  static String name(long first) {
     String digits = Long.toString(first);
     return "orders-" + "0".repeat(Math.max(0, 12 - digits.length())) + digits + ".csv.gz";
   }

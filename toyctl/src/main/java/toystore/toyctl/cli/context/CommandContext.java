@@ -29,6 +29,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
+import toystore.toyctl.cluster.datadir.RestoreDirectory;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -151,6 +152,11 @@ public final class CommandContext {
         recorded, warnAbout(RememberedSettings.load(options.data, options.config, recorded)));
   }
 
+  /** The settings of a new store with this file, which the global options override. */
+  public StoreConfig newStore(@Nullable Path file) {
+    return adopted(null, warnAbout(StoreConfig.load(file)));
+  }
+
   private StoreConfig adopted(@Nullable RecordedSettings recorded, StoreConfig given) {
     StoreConfig adopted =
         recorded == null || !recorded.cluster().equals(given.cluster())
@@ -237,6 +243,7 @@ public final class CommandContext {
 
   private StoreConfig requireStartable(StoreConfig config) {
     ClusterFile.requireNoEngineChange(options.data);
+    RestoreDirectory.requireNone(options.data);
     ClusterFile.checkReplicas(options.data, config, options.config != null);
     return config;
   }

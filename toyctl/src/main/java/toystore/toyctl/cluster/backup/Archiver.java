@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
@@ -33,6 +34,7 @@ public record Archiver(
     StoreConfig config, NodeClient client, Duration timeout, Consumer<String> progress) {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration MAX_REST = Duration.ofSeconds(1);
+  private static final Duration PROBE_TIME = Duration.ofSeconds(3);
   private static final int ORDERS_BETWEEN_REPORTS = 100_000;
 
   /**
@@ -57,6 +59,7 @@ public record Archiver(
     if (end <= first) {
       return new Result(null, first, 0);
     }
+    requireSpace();
     BackupFiles archive =
         new BackupCreator(config, client, timeout, BackupCreator.ORDERS_PER_FILE, progress)
             .create(directory, directory);
@@ -72,6 +75,8 @@ public record Archiver(
                 steps.put(next, order.hash());
               }
             });
+    // The archive can be on the disk of a replica.
+    requireSpace();
     Node leader = fence.leader();
     for (Map.Entry<Long, String> step : steps.entrySet()) {
       long begunNanos = System.nanoTime();
@@ -85,13 +90,17 @@ public record Archiver(
     return new Result(archive.directory().toString(), end, end - first);
   }
 
-  /**
-   * Proves that the newest archive in a directory contains all orders that the store has dropped.
-   */
+  private void requireSpace() throws InterruptedException {
+    ArchiveSpace.require(client.probeAll(config.nodes(Role.ORDER), PROBE_TIME));
+  }
+
+  /** Proves that the store's newest archive in a directory contains all dropped orders. */
   public Result check(BackupDirectory directory) throws IOException, InterruptedException {
     List<BackupFiles> all = directory.all();
     if (!all.isEmpty()) {
-      return new Result(all.getLast().directory().toString(), prove(all.getLast(), _ -> {}), 0);
+      BackupFiles newest =
+          new StoreHistory(client, timeout).own(all, List.of(fence().leader())).getLast();
+      return new Result(newest.directory().toString(), prove(newest, _ -> {}), 0);
     }
     long archived = client.archived(fence().leader(), timeout).count();
     if (archived > 0) {

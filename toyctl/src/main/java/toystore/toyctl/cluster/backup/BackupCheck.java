@@ -59,11 +59,17 @@ public final class BackupCheck {
    *     the backup
    */
   public VerifyReport check(BackupFiles backup) throws IOException, InterruptedException {
+    Path settings = backup.settings();
+    if (settings != null) {
+      var _ = StoreConfig.loadOnly(settings);
+    }
     StoreConfig config = NodePorts.withFreePorts(smallest(StoreConfig.load(null)));
     Path directory = Files.createTempDirectory("toystore-backup-check");
     try (ApiHttpClient http = new ApiHttpClient()) {
       Path data = directory.resolve("data");
-      var _ = new BackupRestorer(config, null, distribution).restore(backup, data);
+      // A refilled product would differ from the backup.
+      Path file = Files.writeString(directory.resolve("check.yaml"), "catalog: {restock-to: 0}");
+      var _ = new BackupRestorer(config, file, distribution).restore(backup, data);
       return verify(backup, config, data, new NodeClient(http, config));
     } finally {
       DurableFiles.deleteTree(directory);

@@ -139,7 +139,8 @@ public final class BackupCreator {
               new BackupManifest.Orders(fence.orders(), copy.hash(), fence.index(), copy.files()),
               products,
               BackupFiles.writeChanges(target, changes),
-              journal));
+              journal,
+              BackupSettings.write(target, config, directory.warnings())));
     }
   }
 

@@ -12,12 +12,15 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -25,8 +28,8 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
- * A directory that contains backups. Each backup is a directory of its own, whose name is the time
- * of the backup in UTC.
+ * A directory that contains backups. Each backup is a directory of its own. It gets the time of the
+ * backup in UTC as its name, but people can rename it.
  *
  * @param warnings receives a sentence about each backup that cannot be read
  */
@@ -37,65 +40,131 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
   private static final String INCOMPLETE = ".incomplete";
   private static final String LOCK = ".lock";
 
+  /** The index of the fence tells backups of the same second apart. */
+  private static final Comparator<BackupFiles> OLDEST_FIRST =
+      Comparator.comparing((BackupFiles backup) -> backup.manifest().created())
+          .thenComparingLong(backup -> backup.manifest().orders().logIndex());
+
   /** All backups that can be read, the oldest first. */
   public List<BackupFiles> all() throws IOException {
-    if (!Files.isDirectory(path)) {
-      return List.of();
-    }
     List<BackupFiles> backups = new ArrayList<>();
-    for (Path backup : entries()) {
+    for (Path backup : BackupFiles.exist(path) ? List.of(path) : entries()) {
       if (BackupFiles.exist(backup) && !isIncomplete(backup)) {
         try {
           backups.add(BackupFiles.open(backup));
         } catch (IOException e) {
           warnings.accept(
-              "the backup " + backup.getFileName() + " cannot be read: " + ErrorText.reason(e));
+              "the backup "
+                  + backup.getFileName()
+                  + " cannot be read: "
+                  + FailureText.reasonWithPath(e));
         }
       }
     }
+    backups.sort(OLDEST_FIRST);
     return backups;
   }
 
   private List<Path> entries() throws IOException {
+    if (!Files.isDirectory(path)) {
+      return List.of();
+    }
     try (Stream<Path> entries = Files.list(path)) {
       return entries.sorted().toList();
     }
   }
 
   private static boolean isIncomplete(Path backup) {
-    return String.valueOf(backup.getFileName()).endsWith(INCOMPLETE);
+    return String.valueOf(backup.getFileName()).matches("[0-9-]{19}" + Pattern.quote(INCOMPLETE));
+  }
+
+  /** Narrows down the backups from which a command chooses. */
+  @FunctionalInterface
+  public interface Candidates {
+    List<BackupFiles> among(List<BackupFiles> all) throws InterruptedException;
+  }
+
+  /** Finds a backup of any store; see {@link #find(String, Candidates)}. */
+  public BackupFiles find(@Nullable String name) throws InterruptedException {
+    return find(name, all -> all);
   }
 
   /**
    * Finds a backup.
    *
-   * @param name the name of the backup, or null for the newest one
-   * @throws ToyctlException if the backup does not exist or cannot be read
+   * @param name the name or the path of the backup, or null for the newest candidate
+   * @throws ToyctlException if the backup does not exist or cannot be read, or if the newest one
+   *     lacks something that another one may have
    */
-  public BackupFiles find(@Nullable String name) {
+  public BackupFiles find(@Nullable String name, Candidates candidates)
+      throws InterruptedException {
     try {
-      List<BackupFiles> backups = all();
-      return backups.reversed().stream()
-          .filter(backup -> name == null || name(backup).equals(name))
-          .findFirst()
-          .orElseThrow(
-              () ->
-                  new ToyctlException(
-                      ExitCode.USAGE,
-                      name == null ? "no backup" : "backup " + name,
-                      path + " contains no " + (name == null ? "backup" : "backup with this name"),
-                      "toyctl backup "
-                          + (backups.isEmpty() ? "create" : "list")
-                          + " --dir "
-                          + ShellWord.quoted(path.toString())));
+      if (name != null) {
+        return named(name);
+      }
+      List<String> unreadable = new ArrayList<>();
+      List<BackupFiles> all = new BackupDirectory(path, unreadable::add).all();
+      if (!unreadable.isEmpty()) {
+        throw doubtful(String.join("; ", unreadable) + "; it may be the newest");
+      }
+      if (all.isEmpty()) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "no backup", path + " contains no backup", hint("create"));
+      }
+      return newest(candidates.among(all));
     } catch (IOException e) {
       throw new ToyctlException(
           ExitCode.FAILED,
           "backups in " + path,
-          ErrorText.reason(e),
+          FailureText.reasonWithPath(e),
           "toyctl backup list --dir OTHER_DIRECTORY",
           e);
     }
+  }
+
+  private BackupFiles named(String name) throws IOException {
+    Path inside = path.resolve(name);
+    Path backup = BackupFiles.exist(inside) || !name.contains("/") ? inside : Path.of(name);
+    if (!BackupFiles.exist(backup) || isIncomplete(backup)) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "backup " + name,
+          path + " contains no backup with this name",
+          hint(all().isEmpty() ? "create" : "list"));
+    }
+    return BackupFiles.open(backup);
+  }
+
+  private BackupFiles newest(List<BackupFiles> backups) {
+    BackupFiles newest = backups.getLast();
+    String named = "the newest backup, " + BackupHistory.describe(newest) + ", ";
+    List<BackupFiles> others;
+    try {
+      others = BackupHistory.notContainedIn(newest, backups.subList(0, backups.size() - 1));
+    } catch (IOException e) {
+      throw doubtful(named + "is damaged: " + ErrorText.reason(e));
+    }
+    if (!others.isEmpty()) {
+      throw doubtful(
+          named
+              + "lacks data of "
+              + BackupHistory.describe(others.getLast())
+              + "; they are from different stores, a restore came between them, or a clock was"
+              + " wrong");
+    }
+    return newest;
+  }
+
+  private ToyctlException doubtful(String why) {
+    return new ToyctlException(
+        ExitCode.USAGE,
+        "backups in " + path,
+        why + ". Name the backup that you mean, or move the others away",
+        hint("list"));
+  }
+
+  private String hint(String command) {
+    return "toyctl backup " + command + " --dir " + ShellWord.quoted(path.toString());
   }
 
   /** The name of a backup, with which a user selects it. */
@@ -115,6 +184,19 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
    * @throws ToyctlException if another process is creating a backup in this directory
    */
   BackupFiles create(Instant time, Writer writer) throws IOException, InterruptedException {
+    try {
+      return write(time, writer);
+    } catch (IOException e) {
+      // A failed write, for example on a full disk, names no file.
+      throw new IOException(
+          "no backup was created in " + path + ": " + FailureText.reasonWithPath(e), e);
+    }
+  }
+
+  private BackupFiles write(Instant time, Writer writer) throws IOException, InterruptedException {
+    if (BackupFiles.exist(path)) {
+      throw new IOException("this directory is a backup itself; name the directory above it");
+    }
     if (!Files.isDirectory(path)) {
       Files.createDirectories(path);
       DurableFiles.syncDirectory(path.resolve(".."));

@@ -2,13 +2,12 @@ package toystore.toyctl.cluster.backup;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -18,9 +17,11 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.FailureText;
 import toystore.protocol.backup.BackupFiles;
-import toystore.toyctl.cluster.ErrorText;
+import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.RestoreDirectory;
@@ -39,13 +40,15 @@ public final class BackupRestorer {
   /** The time limit only ends a process that hangs. */
   private static final Duration RESTORE_TIME = Duration.ofHours(6);
 
+  private static final Duration LOCK_TIME = Duration.ofMinutes(1);
+
   private final StoreConfig config;
   private final @Nullable Path configFile;
   private final Distribution distribution;
 
   /**
    * @param config the settings of the new store
-   * @param configFile the settings file of the user, or null if there is none
+   * @param configFile the settings file of the user or of the backup, or null if there is none
    */
   public BackupRestorer(StoreConfig config, @Nullable Path configFile, Distribution distribution) {
     this.config = config;
@@ -54,7 +57,7 @@ public final class BackupRestorer {
   }
 
   /**
-   * Restores a backup. The data directory appears only when it is complete.
+   * Restores a backup. No node starts in the data directory before it is complete.
    *
    * @param data the data directory of the new store, which must be empty or not exist
    * @return the names of the restored replicas
@@ -62,13 +65,66 @@ public final class BackupRestorer {
    */
   public List<String> restore(BackupFiles backup, Path data)
       throws IOException, InterruptedException {
-    Path target = removed(data);
+    requireEmpty(data);
     List<Node> replicas =
         NodePorts.local(config.nodes()).stream()
             .filter(node -> node.role() != Role.FRONTEND)
             .toList();
-    restore(backup, target, replicas, complete -> DurableFiles.rename(complete, target));
+    if (replicas.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "no replica belongs to this host",
+          "the settings name the hosts "
+              + String.join(", ", config.nodes().stream().map(Node::host).distinct().toList())
+              + "; restore there, or pass a copy of the settings with other nodes with --config",
+          "less " + ShellWord.quoted(String.valueOf(configFile)));
+    }
+    requireKeys(replicas);
+    boolean isNew = Files.notExists(data);
+    try {
+      Path work = prepare(backup, RestoreDirectory.wholeStore(data), replicas);
+      moveIn(work, data, () -> requireEmpty(data), () -> RestoreDirectory.moveEntries(work, data));
+      DurableFiles.syncDirectory(data.resolve(".."));
+    } finally {
+      if (isNew) {
+        // Only the empty directory of a failed restore can be deleted.
+        var _ = data.toFile().delete();
+      }
+    }
     return replicas.stream().map(Node::name).toList();
+  }
+
+  /** Each replica reads its key before it reads the backup. */
+  private void requireKeys(List<Node> replicas) {
+    if (!config.security().encrypted()) {
+      return;
+    }
+    CertificateFiles keys = new CertificateFiles(config.security().certificateDirectory());
+    List<String> missing =
+        Stream.concat(Stream.of(keys.authority()), replicas.stream().map(n -> keys.of(n.name())))
+            .filter(Files::notExists)
+            .map(file -> String.valueOf(file.getFileName()))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "the keys of the store",
+          keys.directory()
+              + " lacks "
+              + String.join(", ", missing)
+              + ". A backup has no keys: put your copy there, or create new ones",
+          "toyctl"
+              + (configFile == null ? "" : " --config " + ShellWord.quoted(configFile.toString()))
+              + (Files.exists(keys.authority())
+                  ? " certs issue operator "
+                      + String.join(" ", config.nodes().stream().map(Node::name).toList())
+                  : " certs init"));
+    }
+  }
+
+  /** The backups that the running store continues, or else all. */
+  public BackupDirectory.Candidates ownBackups(NodeClient client, Duration timeout) {
+    return all -> new StoreHistory(client, timeout).own(all, config.nodes(Role.ORDER));
   }
 
   /**
@@ -92,17 +148,15 @@ public final class BackupRestorer {
     }
     requireSameStore(backup, client, timeout);
     requireNoSurvivor(catalogs.getFirst(), client, timeout);
-    catalogs.forEach(catalog -> requireLost(catalog, data));
-    restore(
-        backup,
-        data.resolve(catalogs.getFirst().name()),
-        catalogs,
-        complete -> {
-          try (Closeable _ = new RunFiles(data).lock(Deadline.in(timeout))) {
-            catalogs.forEach(catalog -> requireLost(catalog, data));
-            for (Node catalog : catalogs) {
-              DurableFiles.rename(complete.resolve(catalog.name()), data.resolve(catalog.name()));
-            }
+    requireLost(catalogs, data);
+    Path work = prepare(backup, data.resolve(catalogs.getFirst().name()), catalogs);
+    moveIn(
+        work,
+        data,
+        () -> requireLost(catalogs, data),
+        () -> {
+          for (Node catalog : catalogs) {
+            RestoreDirectory.move(work.resolve(catalog.name()), data.resolve(catalog.name()));
           }
         });
     return catalogs.stream().map(Node::name).toList();
@@ -125,13 +179,19 @@ public final class BackupRestorer {
     }
   }
 
+  private static void requireLost(List<Node> catalogs, Path data) throws IOException {
+    for (Node catalog : catalogs) {
+      requireLost(catalog, data);
+    }
+  }
+
   /**
    * Requires that the catalog has no files and no process. A process whose files were deleted
    * continues to run without them.
    */
-  private static void requireLost(Node catalog, Path data) {
+  private static void requireLost(Node catalog, Path data) throws IOException {
     Path directory = data.resolve(catalog.name());
-    if (Files.exists(directory)) {
+    if (RestoreDirectory.content(directory, _ -> false).isPresent()) {
       throw new ToyctlException(
           ExitCode.IN_USE,
           "catalog",
@@ -183,91 +243,78 @@ public final class BackupRestorer {
             + String.join(" ", config.nodes(Role.ORDER).stream().map(Node::name).toList()));
   }
 
-  /** Moves restored files to their final place. */
-  @FunctionalInterface
-  private interface Completion {
-    void accept(Path complete) throws IOException, InterruptedException;
-  }
-
-  /** Restores replicas to a temporary directory beside the target, so that it can be renamed. */
-  private void restore(BackupFiles backup, Path target, List<Node> replicas, Completion completion)
+  /** Restores replicas to a temporary directory beside the target, and returns this directory. */
+  private Path prepare(BackupFiles backup, Path target, List<Node> replicas)
       throws IOException, InterruptedException {
-    Files.createDirectories(parent(target));
     RestoreDirectory.deleteAbandoned(target);
     Path work = RestoreDirectory.of(target);
+    boolean complete = false;
     try {
-      Files.createDirectory(work);
+      Files.createDirectories(work);
       ClusterFile.claim(work, config);
-      if (configFile != null) {
+      if (configFile != null && BackupSettings.isIn(backup, configFile)) {
+        RememberedSettings.rememberCopy(work, configFile);
+      } else if (configFile != null) {
         RememberedSettings.remember(work, configFile);
       }
       restoreReplicas(backup, work, replicas);
       DurableFiles.syncAll(work);
-      completion.accept(work);
+      complete = true;
+      return work;
+    } catch (IOException e) {
+      throw new IOException(
+          "nothing was restored to " + work.getParent() + ": " + FailureText.reasonWithPath(e), e);
     } finally {
-      DurableFiles.deleteTree(work);
-    }
-  }
-
-  private static Path parent(Path path) {
-    return Objects.requireNonNull(path.toAbsolutePath().getParent());
-  }
-
-  /**
-   * A directory whose store was deleted with {@code toyctl down --wipe} still contains the empty
-   * file that locks the directory. A symbolic link counts as content, because its target can
-   * contain a store.
-   *
-   * @param data the path of the directory, without symbolic links
-   */
-  private static void requireEmpty(Path data) throws IOException {
-    try (Stream<Path> files = Files.walk(data)) {
-      Path present =
-          files
-              .filter(
-                  file ->
-                      Files.isSymbolicLink(file)
-                          || (!Files.isDirectory(file) && file.toFile().length() > 0))
-              .findFirst()
-              .orElse(null);
-      if (present != null) {
-        throw new ToyctlException(
-            ExitCode.IN_USE,
-            "data directory " + data,
-            "the directory is not empty: it contains "
-                + data.relativize(present)
-                + ". A restore never replaces a store",
-            "toyctl --data OTHER_DIRECTORY backup restore");
+      if (!complete) {
+        DurableFiles.deleteTree(work);
       }
     }
   }
 
+  @FunctionalInterface
+  private interface Step {
+    void run() throws IOException;
+  }
+
   /**
-   * Removes the empty data directory, because the restored directory gets its name at the end. A
-   * mount point cannot be removed, and the user should learn this before a long restore.
-   *
-   * @return the path of the directory, without symbolic links
-   * @throws ToyctlException if the directory is not empty
+   * Moves restored files to their places, unless another command was faster. If the move fails, the
+   * temporary directory stays, and shows that the data directory is incomplete.
    */
-  private static Path removed(Path data) throws IOException {
-    if (!Files.exists(data)) {
-      return data.toAbsolutePath();
+  private static void moveIn(Path work, Path data, Step check, Step move)
+      throws IOException, InterruptedException {
+    boolean partlyMoved = false;
+    try (Closeable _ = new RunFiles(data).lock(Deadline.in(LOCK_TIME))) {
+      check.run();
+      partlyMoved = true;
+      move.run();
+      partlyMoved = false;
+    } finally {
+      if (!partlyMoved) {
+        DurableFiles.deleteTree(work);
+        DurableFiles.syncDirectory(data);
+      }
     }
-    Path target = data.toRealPath();
-    requireEmpty(target);
-    try {
-      DurableFiles.deleteTree(target);
-    } catch (FileSystemException e) {
+  }
+
+  /** The settings file and the keys may be in the directory, as on the volume of a container. */
+  private void requireEmpty(Path data) throws IOException {
+    var _ = ClusterFile.read(data);
+    List<Path> kept =
+        Stream.of(configFile == null ? "" : configFile.toString(), config.security().certificates())
+            .filter(name -> !name.isEmpty())
+            .map(name -> Path.of(name).toAbsolutePath().normalize())
+            .toList();
+    Optional<Path> present =
+        RestoreDirectory.content(data, path -> kept.contains(path.toAbsolutePath().normalize()));
+    if (present.isPresent()) {
       throw new ToyctlException(
           ExitCode.IN_USE,
           "data directory " + data,
-          "the restored directory cannot take its place: "
-              + ErrorText.reason(e)
-              + ". If it is a mount point, restore to a new directory in it",
-          "toyctl --data " + data.resolve("store") + " backup restore",
-          e);
+          "the directory is not empty: it contains "
+              + data.relativize(present.get())
+              + ". A restore never replaces a store",
+          "toyctl --data OTHER_DIRECTORY backup restore");
     }
-    return target;
   }
 
   private void restoreReplicas(BackupFiles backup, Path data, List<Node> replicas)
@@ -293,7 +340,7 @@ public final class BackupRestorer {
       throw new ToyctlException(
           ExitCode.FAILED,
           "backup " + BackupDirectory.name(backup),
-          "the backup was not restored: " + String.join("; ", failures),
+          "the backup was not restored to " + data.getParent() + ": " + String.join("; ", failures),
           "toyctl backup list");
     }
   }

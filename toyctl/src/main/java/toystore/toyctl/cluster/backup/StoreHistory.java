@@ -2,9 +2,11 @@ package toystore.toyctl.cluster.backup;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Topology.Node;
+import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
@@ -32,6 +34,29 @@ record StoreHistory(NodeClient client, Duration timeout) {
     }
     List<LoggedOrder> last = client.log(replica, backup.count() - 2, 1, timeout).orders();
     return !last.isEmpty() && last.getFirst().hash().equals(backup.hash());
+  }
+
+  /**
+   * The backups that the store continues, as far as the first replica that answers knows. If there
+   * are none, returns all, so that the caller can say what is wrong with the newest one.
+   */
+  List<BackupFiles> own(List<BackupFiles> backups, List<Node> replicas)
+      throws InterruptedException {
+    for (Node replica : replicas) {
+      try {
+        List<BackupFiles> own = new ArrayList<>();
+        for (BackupFiles backup : backups) {
+          if (beginsWith(backup.manifest().orders(), replica)
+              && journalBeginsWith(backup.manifest().journal(), replica)) {
+            own.add(backup);
+          }
+        }
+        return own.isEmpty() ? backups : own;
+      } catch (IOException _) {
+        // Another replica may answer.
+      }
+    }
+    return backups;
   }
 
   /** Whether the journal of a backup is the beginning of the store's journal. */

@@ -68,6 +68,8 @@ public final class DataWipe {
     Files.deleteIfExists(EngineChange.file(data));
     Files.deleteIfExists(NodeChanges.file(data));
     Files.deleteIfExists(RememberedSettings.pointer(data));
+    Files.deleteIfExists(RememberedSettings.restored(data));
+    RestoreDirectory.deleteAbandoned(RestoreDirectory.wholeStore(data));
     // The cluster file is deleted after the data. If the deletion is interrupted, this file still
     // shows to which cluster the remaining files belong.
     Files.deleteIfExists(RecordedSettings.file(data));

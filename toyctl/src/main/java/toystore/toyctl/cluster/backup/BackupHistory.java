@@ -1,0 +1,130 @@
+package toystore.toyctl.cluster.backup;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.JournalFile;
+import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.SaleRecord;
+
+/**
+ * Tells by their running hashes how backups are related. Names of directories and of stores prove
+ * nothing, and clocks can be wrong.
+ */
+public final class BackupHistory {
+  private static final int ID_DIGITS = 8;
+
+  private BackupHistory() {}
+
+  /**
+   * Identifies the store by the hash of the first order or record that it has made, so the id
+   * survives upgrades and restores. Null if the backup has neither, or if it is damaged.
+   */
+  public static @Nullable String storeId(BackupFiles backup) {
+    BackupManifest.Journal journal = backup.manifest().journal();
+    try (OrderFileReader orders = backup.orders()) {
+      SaleRecord record = journal == null ? null : JournalFile.first(backup.directory(), journal);
+      if (record != null && record.orders() == 0) {
+        return id(record.hash());
+      }
+      LoggedOrder order = orders.next();
+      return order == null ? null : id(order.hash());
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  private static String id(String hash) {
+    return hash.substring(0, Math.min(ID_DIGITS, hash.length()));
+  }
+
+  /**
+   * The other backups that have something which one backup lacks.
+   *
+   * @throws IOException if this backup is damaged
+   */
+  static List<BackupFiles> notContainedIn(BackupFiles backup, List<BackupFiles> others)
+      throws IOException {
+    List<BackupManifest> manifests = others.stream().map(BackupFiles::manifest).toList();
+    Set<String> orders = orderHashes(backup, manifests);
+    Set<String> records = recordHashes(backup, manifests);
+    return others.stream()
+        .filter(
+            other -> {
+              BackupManifest.Journal journal = other.manifest().journal();
+              return !orders.contains(other.manifest().orders().hash())
+                  || (journal != null && !records.contains(journal.hash()))
+                  || hasOnlyMoreChanges(other.manifest(), backup.manifest());
+            })
+        .toList();
+  }
+
+  /** Changes of products have no running hash, so they decide only if nothing else does. */
+  private static boolean hasOnlyMoreChanges(BackupManifest one, BackupManifest other) {
+    return one.orders().count() == other.orders().count()
+        && one.records() == other.records()
+        && one.changes().count() > other.changes().count();
+  }
+
+  /** The running hashes of the orders with which the others should end. */
+  private static Set<String> orderHashes(BackupFiles backup, List<BackupManifest> others)
+      throws IOException {
+    BackupManifest.Orders own = backup.manifest().orders();
+    Set<String> hashes = new HashSet<>(List.of(RunningHash.START, own.hash()));
+    TreeSet<Long> numbers = new TreeSet<>();
+    others.forEach(other -> numbers.add(other.orders().count() - 1));
+    numbers.remove(own.count() - 1);
+    for (BackupManifest.OrderFile file : own.files()) {
+      Long last = numbers.lower(file.first() + file.count());
+      if (last != null && last >= file.first()) {
+        try (OrderFileReader rows = backup.ordersFrom(file.first())) {
+          for (LoggedOrder row = rows.next();
+              row != null && row.number() <= last;
+              row = rows.next()) {
+            if (numbers.contains(row.number())) {
+              hashes.add(row.hash());
+            }
+          }
+        }
+      }
+    }
+    return hashes;
+  }
+
+  /** Like {@link #orderHashes}, for the journal. */
+  private static Set<String> recordHashes(BackupFiles backup, List<BackupManifest> others)
+      throws IOException {
+    Set<String> hashes = new HashSet<>();
+    Set<Long> counts = new HashSet<>(others.stream().map(BackupManifest::records).toList());
+    BackupManifest.Journal own = backup.manifest().journal();
+    if (own != null && !others.isEmpty()) {
+      try (JournalFile file = new JournalFile(backup.directory(), own)) {
+        for (List<SaleRecord> page = file.nextPage(); !page.isEmpty(); page = file.nextPage()) {
+          page.stream()
+              .filter(record -> counts.contains(record.number() + 1))
+              .forEach(record -> hashes.add(record.hash()));
+        }
+      }
+    }
+    return hashes;
+  }
+
+  /** Names a backup with its store and its moment. */
+  public static String describe(BackupFiles backup) {
+    String id = storeId(backup);
+    return BackupDirectory.name(backup)
+        + " (store "
+        + backup.manifest().store()
+        + (id == null ? "" : " " + id)
+        + ", "
+        + backup.manifest().created()
+        + ")";
+  }
+}

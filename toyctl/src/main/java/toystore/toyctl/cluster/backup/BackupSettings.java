@@ -1,0 +1,134 @@
+package toystore.toyctl.cluster.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.client.cluster.NodeSettings;
+import toystore.client.cluster.StatusClient;
+import toystore.config.Role;
+import toystore.config.SavedSettings;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** Puts the settings of a store into a backup, and chooses those of a restored store. */
+public final class BackupSettings {
+  private static final Duration ANSWER_TIME = Duration.ofSeconds(5);
+
+  /** The settings that decide what is sold and to whom. */
+  private static final String VITAL = "catalog[.]restock-to|security[.].*";
+
+  private BackupSettings() {}
+
+  /**
+   * Writes the settings with which the nodes run. They can differ from those of this process, for
+   * example through environment variables.
+   */
+  static BackupManifest.Settings write(Path backup, StoreConfig config, Consumer<String> warnings)
+      throws IOException, InterruptedException {
+    StatusClient client = new StatusClient(config);
+    Map<Node, Optional<NodeSettings>> answers =
+        ParallelTasks.forEach(config.nodes(), node -> client.settings(node, ANSWER_TIME));
+    if (answers.values().stream().allMatch(Optional::isEmpty)) {
+      warnings.accept("no node reports its settings, so the backup has those of this host");
+    }
+    Map<String, String> running = new TreeMap<>();
+    for (String key : config.sharedValues().keySet()) {
+      List<String> values =
+          answers.entrySet().stream()
+              .sorted(Comparator.comparing(answer -> answer.getKey().role() != user(key)))
+              .flatMap(answer -> answer.getValue().map(all -> all.values().get(key)).stream())
+              .distinct()
+              .toList();
+      if (!values.isEmpty()) {
+        running.put(key, values.getFirst());
+      }
+      if (values.size() > 1) {
+        warnings.accept(
+            "the nodes differ in " + key + "; the backup has '" + values.getFirst() + "'");
+      }
+    }
+    return BackupFiles.writeSettings(backup, SavedSettings.text(config, running));
+  }
+
+  /** The role whose value of a setting counts most. */
+  private static Role user(String key) {
+    if (key.startsWith("catalog.")) {
+      return Role.CATALOG;
+    }
+    return key.matches("(security|http|cache|tracing)[.].*") ? Role.FRONTEND : Role.ORDER;
+  }
+
+  /**
+   * The settings file of the store that is restored from a backup, or null for the defaults.
+   *
+   * @param given the file of the option {@code --config}, or null
+   * @throws ToyctlException if the backup's file is needed and damaged, or if the given file would
+   *     silently change what is sold or to whom
+   */
+  public static @Nullable Path forRestore(
+      BackupFiles backup, @Nullable Path given, Consumer<String> warnings) {
+    Path saved;
+    try {
+      saved = backup.settings();
+    } catch (IOException e) {
+      String why = "its settings cannot be used: " + ErrorText.reason(e);
+      if (given == null) {
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            "backup " + BackupDirectory.name(backup),
+            why + "; name a settings file with --config",
+            "toyctl backup restore --help",
+            e);
+      }
+      warnings.accept("the backup is damaged; " + why);
+      return given;
+    }
+    if (saved == null && given == null) {
+      warnings.accept(
+          "this backup has no settings, so the store gets the defaults, and refills sold-out"
+              + " products; if it had a settings file, start it with --config");
+    }
+    if (saved != null && given != null) {
+      requireComplete(given, saved, warnings);
+    }
+    return given == null ? saved : given;
+  }
+
+  private static void requireComplete(Path given, Path saved, Consumer<String> warnings) {
+    Map<String, String> omitted = SavedSettings.omittedBy(given, saved);
+    String lacks =
+        omitted.entrySet().stream()
+            .map(setting -> setting.getKey() + ": " + setting.getValue())
+            .collect(Collectors.joining(", ", given + " lacks settings of the backup (", ")"));
+    if (omitted.keySet().stream().anyMatch(key -> key.matches(VITAL))) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--config",
+          lacks + "; give them these or other values there, or restore without --config",
+          "less " + ShellWord.quoted(saved.toString()));
+    }
+    if (!omitted.isEmpty()) {
+      warnings.accept(lacks + ", so they get their defaults");
+    }
+  }
+
+  /** Whether a file is a part of a backup, which may be deleted while the store needs the file. */
+  static boolean isIn(BackupFiles backup, Path file) throws IOException {
+    return file.toRealPath().startsWith(backup.directory().toRealPath());
+  }
+}

@@ -1,0 +1,206 @@
+package toystore.toyctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.config.RecordedSettings;
+import toystore.config.RememberedSettings;
+import toystore.config.StoreConfig;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.JournalFile;
+import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.SaleChain;
+import toystore.protocol.sale.SaleRecord;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.backup.BackupDirectory;
+
+/** Which backup and which settings a restore takes, and where it puts the store. */
+class BackupRestoreTest {
+  private static final String ONE_OF_EACH =
+      """
+      nodes:
+        - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
+        - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
+        - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
+      """;
+
+  @TempDir private Path directory = Path.of("");
+  private CliHarness cli = new CliHarness(directory, 1);
+  private Path backups = directory;
+  private String settings = ONE_OF_EACH;
+
+  /** The time of the first record of the journal, in which stores differ. */
+  private long begunMs = 1;
+
+  @BeforeEach
+  void choosePaths() {
+    cli = CliHarness.onFreePorts(directory);
+    backups = directory.resolve("data-backups");
+  }
+
+  /** Writes a backup with one order for each letter, whose hash stands for the letters so far. */
+  private Path backup(String name, int hour, String orders) throws Exception {
+    Path target = Files.createDirectories(backups.resolve(name));
+    List<BackupManifest.OrderFile> files = new ArrayList<>();
+    for (int first = 0; first < orders.length(); first += 2) {
+      try (OrderFileWriter file = new OrderFileWriter(target, first)) {
+        for (int n = first; n < Math.min(first + 2, orders.length()); n++) {
+          UUID id = new UUID(1, n);
+          file.write(new LoggedOrder(n, id, id, "Tux", 1, 1, 1, 1, 1, orders.substring(0, n + 1)));
+        }
+        files.add(file.finish());
+      }
+    }
+    SaleRecord begun =
+        new SaleRecord(
+                0,
+                new SaleRecord.Stamp(1, 1, begunMs),
+                0,
+                SaleRecord.Kind.BEGUN,
+                null,
+                null,
+                null,
+                "")
+            .after(new RunningHash(), RunningHash.START);
+    BackupFiles.writeManifest(
+        target,
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            "2026-12-23T0" + hour + ":00:00Z",
+            "toy-store",
+            new BackupManifest.Orders(
+                orders.length(), orders.isEmpty() ? RunningHash.START : orders, 1, files),
+            BackupFiles.writeProducts(target, List.of(), 0),
+            BackupFiles.writeChanges(target, List.of()),
+            JournalFile.write(target, 1, _ -> List.of(begun), new SaleChain()),
+            BackupFiles.writeSettings(target, settings)));
+    return target;
+  }
+
+  private Path chosen() throws InterruptedException {
+    return new BackupDirectory(backups, _ -> {}).find(null).directory();
+  }
+
+  private void assertRefused(int exitCode, String reason, String... command) {
+    CliHarness.Result result = cli.run(command);
+    assertThat(result.err()).contains(reason);
+    assertThat(result.exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  @DisplayName("Backups are sorted by their moments, not by their names")
+  void namesDoNotCount() throws Exception {
+    backup("z-empty", 1, "");
+    backup("before-upgrade", 2, "abc");
+    Path newest = backup("2026.incomplete", 3, "abcde");
+
+    assertThat(chosen()).isEqualTo(newest);
+    var listed = cli.run("backup", "list", "-o", "json").json();
+    assertThat(listed.findValuesAsText("orders")).containsExactly("0", "3", "5");
+    assertThat(listed.findValuesAsText("store_id"))
+        .hasSize(3)
+        .containsOnly(listed.at("/0/store_id").asText());
+    assertThat(new BackupDirectory(newest, _ -> {}).find(null).directory()).isEqualTo(newest);
+    assertThat(new BackupDirectory(directory, _ -> {}).find(newest + "/").directory())
+        .isEqualTo(newest);
+  }
+
+  @Test
+  @DisplayName("Without a name, no command takes a backup that may lack data of another one")
+  void stopsWhereTheChoiceIsDoubtful() throws Exception {
+    Path newest = backup("newest", 5, "abcd");
+    // The first is from before a restore, and the second from a host whose clock is slow.
+    for (String orders : List.of("abx", "abcde")) {
+      Path other = backup("other", 4, orders);
+      assertRefused(ExitCode.USAGE, "lacks data of other", "backup", "restore");
+      assertRefused(ExitCode.USAGE, "lacks data of other", "backup", "check");
+      DurableFiles.deleteTree(other);
+    }
+    begunMs = 2;
+    Path other = backup("other", 4, "");
+    assertThatThrownBy(this::chosen).hasMessageContaining("different stores");
+    assertThat(cli.run("backup", "list", "-o", "json").json().findValuesAsText("store_id"))
+        .doesNotHaveDuplicates();
+    Files.writeString(other.resolve("manifest.json"), "{");
+    assertThatThrownBy(this::chosen).hasMessageContaining("other cannot be read");
+    Files.delete(other.resolve("manifest.json"));
+    assertThatThrownBy(this::chosen).hasMessageContaining("other cannot be read");
+
+    assertThat(cli.data).doesNotExist();
+    assertThat(new BackupDirectory(backups, _ -> {}).find("newest").directory()).isEqualTo(newest);
+  }
+
+  @Test
+  @DisplayName("A restore fills the directory that is there, and gives the store its settings")
+  void restoresInPlaceWithSettings() throws Exception {
+    settings += "cluster: shop\ncatalog: {restock-to: 0}\nsecurity: {anonymous: read}\n";
+    backup("only", 1, "a");
+    Path found = Files.createDirectories(cli.data.resolve("lost+found")).resolve("#12");
+    Files.writeString(found, "some");
+    Path otherDisk = Files.createDirectory(directory.resolve("disk"));
+    Files.createSymbolicLink(cli.data.resolve("order-1"), otherDisk);
+
+    CliHarness.Result result = cli.run("backup", "restore");
+
+    assertThat(result.out())
+        .as(result.err())
+        .contains("only (store toy-store ", "2026-12-23T01:00:00Z");
+    assertThat(found).hasContent("some");
+    assertThat(otherDisk.resolve("orders.mv.db")).exists();
+    DurableFiles.deleteTree(backups);
+    Path moved = Files.move(cli.data, directory.resolve("moved"));
+    StoreConfig config = RememberedSettings.load(moved, null, RecordedSettings.read(moved));
+    assertThat(config.sharedValues())
+        .containsEntry("cluster", "shop")
+        .containsEntry("catalog.restock-to", "0")
+        .containsEntry("security.anonymous", "read");
+    new CliHarness(moved, cli.portBase).succeeds("down", "--wipe", "--yes");
+    assertThat(RememberedSettings.restored(moved)).doesNotExist();
+  }
+
+  @Test
+  @DisplayName("A restore stops if vital settings, the keys or the hosts of the store are missing")
+  void needsWhatTheStoreHad() throws Exception {
+    settings += "catalog: {restock-to: 0}\n";
+    Path finite = backup("finite", 1, "");
+    String file = Files.writeString(directory.resolve("own.yaml"), ONE_OF_EACH).toString();
+    assertRefused(
+        ExitCode.USAGE, "catalog.restock-to: 0", "backup", "restore", "finite", "--config", file);
+    Files.writeString(finite.resolve("settings.yaml"), "");
+    assertRefused(ExitCode.FAILED, "its settings cannot be used", "backup", "restore", "finite");
+
+    settings = ONE_OF_EACH + "security: {certificates: '" + directory.resolve("keys") + "'}\n";
+    backup("secure", 2, "");
+    assertRefused(ExitCode.USAGE, "keys lacks ca.pem, catalog.pem", "backup", "restore", "secure");
+
+    settings = settings.replace("127.0.0.1", "192.0.2.1");
+    backup("far", 3, "");
+    assertRefused(ExitCode.USAGE, "name the hosts 192.0.2.1", "backup", "restore", "far");
+    assertThat(cli.data).doesNotExist();
+  }
+
+  @Test
+  @DisplayName("No node starts in a directory whose restore was interrupted")
+  void interruptedRestoreIsNoStore() throws IOException {
+    Files.createDirectories(cli.data.resolve("all.restoring-999999999/catalog"));
+
+    assertRefused(ExitCode.IN_USE, "a restore is running or was interrupted", "up");
+
+    cli.succeeds("down", "--wipe", "--yes");
+    assertThat(cli.data.resolve("all.restoring-999999999")).doesNotExist();
+  }
+}
