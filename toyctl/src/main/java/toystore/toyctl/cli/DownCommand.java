@@ -46,7 +46,7 @@ final class DownCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = context.ownConfig();
+    StoreConfig config = context.processConfig();
     if (wipe
         && !yes
         && !context

@@ -30,7 +30,7 @@ final class StatusCommand implements Callable<Integer> {
   }
 
   private int show() throws InterruptedException {
-    StoreConfig config = context.ownConfig();
+    StoreConfig config = context.processConfig();
     StatusReport report = new StatusReader(config, context.dataDirectory()).inspect().report();
     context
         .output()

@@ -50,7 +50,7 @@ final class StopCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.USAGE, "--kill", "the names of the nodes are missing", "toyctl status");
     }
-    StoreConfig config = context.ownConfig();
+    StoreConfig config = context.processConfig();
     List<String> names = host.nodes(context, config, nodes).stream().map(Node::name).toList();
     try (ApiHttpClient http = new ApiHttpClient()) {
       StopResult stopped =

@@ -45,7 +45,7 @@ final class SuperviseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    LogFileSettings logs = context.config().logs();
+    LogFileSettings logs = context.uncheckedConfig().logs();
     OutputRotation.start(logs);
     try (ApiHttpClient http = new ApiHttpClient()) {
       if (start) {

@@ -111,13 +111,20 @@ public final class StatusClient {
     }
   }
 
+  /** The status of whichever node listens at the address of this one, also of another store. */
+  public Optional<NodeStatus> anyStatus(Node node, Duration limit) {
+    return get(config.url(node), ApiPaths.STATUS, NodeStatus.class, limit);
+  }
+
   /** Requests the settings of a node. Empty if it does not answer, or runs an earlier release. */
   public Optional<NodeSettings> settings(Node node, Duration limit) {
+    return get(config.observeUrl(node), NodeSettings.PATH, NodeSettings.class, limit);
+  }
+
+  private static <T> Optional<T> get(String url, String path, Class<T> type, Duration limit) {
     try {
-      NodeReply answer = overNewConnection(config.observeUrl(node), NodeSettings.PATH, limit);
-      return answer.ok()
-          ? Optional.of(Json.fromJson(answer.body(), NodeSettings.class))
-          : Optional.empty();
+      NodeReply answer = overNewConnection(url, path, limit);
+      return answer.ok() ? Optional.of(Json.fromJson(answer.body(), type)) : Optional.empty();
     } catch (IOException _) {
       return Optional.empty();
     }

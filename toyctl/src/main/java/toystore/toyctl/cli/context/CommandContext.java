@@ -35,12 +35,16 @@ import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.Distribution;
+import toystore.toyctl.cluster.process.ForeignNodes;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /** Gives a command access to the global options, the settings, the store and the output. */
 public final class CommandContext {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The first encrypted connection of a process takes long on a busy machine. */
+  private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(3);
 
   private final GlobalOptions options;
   private final CommandOutput output;
@@ -115,9 +119,23 @@ public final class CommandContext {
 
   /**
    * The settings for sending requests to the store. If the data directory already contains a store,
-   * the settings that cannot change after its first start come from this directory.
+   * the settings that cannot change after its first start come from this directory. Fails if the
+   * requests would reach the nodes of another directory.
    */
   public StoreConfig config() {
+    return requireOwnPorts(uncheckedConfig());
+  }
+
+  private StoreConfig requireOwnPorts(StoreConfig config) {
+    Optional<ToyctlException> foreign = new ForeignNodes(config, options.data).find(OWNER_TIMEOUT);
+    if (foreign.isPresent()) {
+      throw foreign.get();
+    }
+    return config;
+  }
+
+  /** Like {@link #config}, for commands that also work while another store uses the ports. */
+  public StoreConfig uncheckedConfig() {
     StoreConfig config = settings();
     ProcessCertificate certificate = OwnCertificate.use(config, CertificateFiles.OPERATOR);
     if (certificate != null && certificate.expiry().isBefore(Instant.now())) {
@@ -193,12 +211,17 @@ public final class CommandContext {
         .toList();
   }
 
+  /** Like {@link #processConfig}, but also fails if another store uses the ports. */
+  public StoreConfig ownConfig() {
+    return requireOwnPorts(processConfig());
+  }
+
   /**
-   * The settings for starting and stopping nodes. Fails if the data directory belongs to another
+   * The settings for showing and stopping processes. Fails if the data directory belongs to another
    * store.
    */
-  public StoreConfig ownConfig() {
-    StoreConfig config = config();
+  public StoreConfig processConfig() {
+    StoreConfig config = uncheckedConfig();
     ClusterFile.check(options.data, config);
     return config;
   }

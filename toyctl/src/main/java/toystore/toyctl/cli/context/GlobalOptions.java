@@ -11,7 +11,7 @@ import toystore.toyctl.cluster.process.Distribution;
 
 /** The options that every command accepts, before or after the name of the command. */
 public final class GlobalOptions {
-  private static final Path DEFAULT_DATA = defaultData();
+  private static final Path DEFAULT_DATA = Distribution.defaultData();
 
   @Option(
       names = "--data",
@@ -71,17 +71,5 @@ public final class GlobalOptions {
       given.put("--config", config.toString());
     }
     return given;
-  }
-
-  /**
-   * The directory {@code data} next to the directory {@code bin}, so that commands find the same
-   * store from any working directory.
-   */
-  private static Path defaultData() {
-    Path here = Path.of("data");
-    String home = System.getProperty(Distribution.HOME);
-    return home == null || Path.of(home, "data").equals(here.toAbsolutePath())
-        ? here
-        : Path.of(home, "data");
   }
 }

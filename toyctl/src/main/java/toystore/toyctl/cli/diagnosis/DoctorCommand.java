@@ -32,7 +32,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.config();
+    StoreConfig config = context.uncheckedConfig();
     List<Finding> findings = new ArrayList<>(new HostChecks(config, context.dataDirectory()).run());
     StatusReader.Inspection inspection =
         new StatusReader(config, context.dataDirectory()).inspect();

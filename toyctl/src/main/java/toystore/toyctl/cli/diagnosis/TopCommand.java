@@ -15,6 +15,7 @@ import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.status.StatusReader;
 import toystore.toyctl.cluster.status.StatusReport;
 
@@ -54,7 +55,7 @@ public final class TopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.config();
+    StoreConfig config = context.uncheckedConfig();
     StatusReader reader = new StatusReader(config, context.dataDirectory());
     Map<String, Sample> before = new HashMap<>();
     var _ = measure(reader.read(), before);
@@ -69,12 +70,13 @@ public final class TopCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static List<Load> measure(StatusReport report, Map<String, Sample> samples) {
+  private List<Load> measure(StatusReport report, Map<String, Sample> samples) {
     return report.nodes().stream().map(view -> load(view, samples)).toList();
   }
 
-  private static Load load(StatusReport.NodeView view, Map<String, Sample> samples) {
-    ProcessHandle process = view.pid() == null ? null : ProcessHandle.of(view.pid()).orElse(null);
+  private Load load(StatusReport.NodeView view, Map<String, Sample> samples) {
+    // The pid of a node of another host can belong to any process of this one.
+    ProcessHandle process = new RunFiles(context.dataDirectory()).process(view.node()).orElse(null);
     Sample now =
         new Sample(
             System.nanoTime(),

@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.ToyctlException;
 
 /**
  * The run files of a data directory. Each run file describes the process of a node that a user has
- * started and not stopped.
+ * started and not stopped. A file whose process serves another directory counts as missing.
  */
 public final class RunFiles {
   /** The name of the supervisor, from which the names of its run file and log file are derived. */
@@ -39,9 +39,11 @@ public final class RunFiles {
 
   private static final Duration POLL = Duration.ofMillis(20);
 
+  private final Path data;
   private final Path directory;
 
   public RunFiles(Path data) {
+    this.data = data;
     this.directory = data.resolve("run");
   }
 
@@ -142,14 +144,14 @@ public final class RunFiles {
                     .map(run -> run.withDesired(RunFile.DesiredState.STOP)));
   }
 
-  private static Optional<RunFile> readFile(Path file) {
+  private Optional<RunFile> readFile(Path file) {
     try {
       byte[] json = Files.readAllBytes(file);
       // After a power loss, a file that an early version wrote can be empty or full of zero bytes.
       // No process survives a power loss.
       return new String(json, StandardCharsets.ISO_8859_1).trim().isEmpty()
           ? Optional.empty()
-          : Optional.of(RunFile.read(json));
+          : Optional.of(RunFile.read(json)).filter(run -> !isCopied(run));
     } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
@@ -160,6 +162,12 @@ public final class RunFiles {
           "toyctl status",
           e);
     }
+  }
+
+  /** If the other directory is gone, it was renamed to this one. */
+  private boolean isCopied(RunFile run) {
+    return ServedDirectory.otherThan(data, run.pid()).filter(Files::isDirectory).isPresent()
+        && run.process().isPresent();
   }
 
   /** The process of a node, or empty if no such process is alive. */

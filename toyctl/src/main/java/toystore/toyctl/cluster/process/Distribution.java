@@ -216,4 +216,16 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   Path loggingConfig() {
     return home.resolve("config").resolve("logging.properties");
   }
+
+  /**
+   * The directory {@code data} next to the directory {@code bin}, so that commands find the same
+   * store from any working directory.
+   */
+  public static Path defaultData() {
+    Path here = Path.of("data");
+    String home = System.getProperty(HOME);
+    return home == null || Path.of(home, "data").equals(here.toAbsolutePath())
+        ? here
+        : Path.of(home, "data");
+  }
 }

@@ -22,6 +22,7 @@ import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.monitoring.Monitoring;
+import toystore.toyctl.cluster.process.ForeignNodes;
 import toystore.toyctl.cluster.process.NodePorts;
 
 /** Reads the run files, the processes and the statuses of all nodes in parallel. */
@@ -35,6 +36,7 @@ public final class StatusReader {
   private final Path data;
   private final RunFiles runs;
   private final StatusClient client;
+  private final ForeignNodes foreign;
   private final Duration timeout;
 
   public StatusReader(StoreConfig config, Path data) {
@@ -42,6 +44,7 @@ public final class StatusReader {
     this.data = data;
     this.runs = new RunFiles(data);
     this.client = new StatusClient(config);
+    this.foreign = new ForeignNodes(config, data);
     this.timeout = config.security().encrypted() ? ENCRYPTED_PROBE_TIMEOUT : PROBE_TIMEOUT;
   }
 
@@ -80,6 +83,7 @@ public final class StatusReader {
     List<Finding> certificates = CertificateChecks.run(config, probes, running);
     List<String> warnings = new ArrayList<>(SettingsChecks.differences(config, running));
     certificates.forEach(finding -> warnings.add(finding.details()));
+    foreign.find(timeout).ifPresent(problem -> warnings.add(problem.why()));
     return new Inspection(report.withWarnings(warnings), running, certificates);
   }
 
@@ -87,6 +91,10 @@ public final class StatusReader {
     RunFile run = runs.read(node.name()).orElse(null);
     boolean alive = run != null && run.process().isPresent();
     NodeAnswer answer = client.ask(node, timeout);
+    if (answer.result() instanceof ProbeResult.Answered answered
+        && foreign.answered(node, answered.status())) {
+      answer = new NodeAnswer(node, new ProbeResult.Refused(), answer.answerMs(), null);
+    }
     // A node that refuses the certificate of toyctl can close the connection without a reason.
     if (answer.result() instanceof ProbeResult.Silent silent
         && !silent.untrusted()

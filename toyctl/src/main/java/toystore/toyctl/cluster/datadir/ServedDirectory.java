@@ -1,0 +1,71 @@
+package toystore.toyctl.cluster.datadir;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks the operating system which data directory a process serves. No file in a directory can tell
+ * this, because a copy of the directory has the same files.
+ */
+public final class ServedDirectory {
+  private ServedDirectory() {}
+
+  /** The directory that a process serves, if that is known and is another one than {@code data}. */
+  public static Optional<Path> otherThan(Path data, long pid) {
+    return ofOutput(pid).or(() -> ofArguments(pid)).filter(served -> !isSame(served, data));
+  }
+
+  /**
+   * The directory that contains the open log of the process. Linux follows a renaming, but tells
+   * only the owner of the process and root.
+   */
+  private static Optional<Path> ofOutput(long pid) {
+    try {
+      Path log = Files.readSymbolicLink(proc(pid).resolve("fd/1"));
+      return Optional.ofNullable(log.getParent())
+          .map(Path::getParent)
+          .filter(data -> log.startsWith(NodeLog.directory(data)))
+          .filter(data -> Files.exists(new RunFiles(data).lockPath()));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Path> ofArguments(long pid) {
+    List<String> arguments = arguments(pid);
+    int option = arguments.indexOf("--data");
+    return option < 0 || option + 1 == arguments.size()
+        ? Optional.empty()
+        : Optional.of(Path.of(arguments.get(option + 1))).filter(Path::isAbsolute);
+  }
+
+  private static List<String> arguments(long pid) {
+    try {
+      // On Linux, ProcessHandle knows only command lines of up to 4 KiB.
+      byte[] line = Files.readAllBytes(proc(pid).resolve("cmdline"));
+      return List.of(new String(line, UTF_8).split("\0", -1));
+    } catch (IOException _) {
+      return ProcessHandle.of(pid)
+          .flatMap(process -> process.info().arguments())
+          .map(words -> List.of(words))
+          .orElse(List.of());
+    }
+  }
+
+  private static Path proc(long pid) {
+    return Path.of("/proc", Long.toString(pid));
+  }
+
+  private static boolean isSame(Path one, Path other) {
+    try {
+      return Files.isSameFile(one, other.toAbsolutePath());
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}
