@@ -11,6 +11,7 @@ import toystore.cache.CacheSessions;
 import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogBackup;
 import toystore.catalog.state.CatalogCatchUp;
+import toystore.catalog.state.CatalogRecovery;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.OtherCatalogs;
@@ -55,7 +56,8 @@ public final class CatalogMain {
             new LogEngines(new BuiltinLogEngine()),
             "catalog",
             CatalogTables.MIGRATIONS,
-            (database, flushPolicy) -> new CatalogState(database, flushPolicy, missedState));
+            (database, flushPolicy) -> new CatalogState(database, flushPolicy, missedState),
+            (state, term, _, files) -> CatalogRecovery.reconcile(state, term, files));
     // An invalid file ends the process here, before it accepts requests.
     List<ProductCsv.Item> firstProducts =
         replica.state().isEmpty() ? readFirstProducts(node) : List.of();

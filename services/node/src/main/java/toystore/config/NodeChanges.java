@@ -1,5 +1,8 @@
 package toystore.config;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,34 +24,56 @@ import toystore.protocol.codec.Json;
  * say where nodes run; the log of a group decides which replicas count for a majority.
  *
  * @param added the added nodes, also those that were removed later
+ * @param lost the names of the removed nodes that {@code toyctl recover} has left behind. Their
+ *     groups never agreed to this, so they may still take themselves for the store
  */
-public record NodeChanges(List<Node> added, List<Node> removed) {
-  public static final NodeChanges NONE = new NodeChanges(List.of(), List.of());
+public record NodeChanges(
+    List<Node> added,
+    List<Node> removed,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lost) {
+  public static final NodeChanges NONE = new NodeChanges(List.of(), List.of(), List.of());
+
+  /** What the operator of a host with {@link #lost} nodes must know. */
+  public static final String LEFT_BEHIND =
+      "the store was recovered from another host, without this one. Orders that only this host has are not in the store; 'toyctl backup create --stopped' saves them. Then run 'toyctl down --wipe', and add the host again with 'toyctl member replace'";
 
   public NodeChanges {
     added = List.copyOf(added);
     removed = List.copyOf(removed);
+    lost = lost.stream().distinct().sorted().toList();
   }
 
   public static NodeChanges adding(Node node) {
-    return new NodeChanges(List.of(node), List.of());
+    return new NodeChanges(List.of(node), List.of(), List.of());
   }
 
   public static NodeChanges removing(Node node) {
-    return new NodeChanges(List.of(), List.of(node));
+    return new NodeChanges(List.of(), List.of(node), List.of());
+  }
+
+  public static NodeChanges losing(List<Node> nodes) {
+    return new NodeChanges(List.of(), nodes, nodes.stream().map(Node::name).toList());
+  }
+
+  /** The nodes that {@link #lost} names. */
+  public List<Node> lostNodes() {
+    return removed.stream().filter(node -> lost.contains(node.name())).toList();
   }
 
   /** These changes together with others. */
   public NodeChanges and(NodeChanges other) {
-    return new NodeChanges(union(added, other.added), union(removed, other.removed));
+    return new NodeChanges(
+        union(added, other.added), union(removed, other.removed), union(lost, other.lost));
   }
 
-  private static List<Node> union(List<Node> one, List<Node> other) {
+  private static <T> List<T> union(List<T> one, List<T> other) {
     return Stream.concat(one.stream(), other.stream()).distinct().toList();
   }
 
   public boolean includes(NodeChanges other) {
-    return added.containsAll(other.added) && removed.containsAll(other.removed);
+    return added.containsAll(other.added)
+        && removed.containsAll(other.removed)
+        && lost.containsAll(other.lost);
   }
 
   public boolean removes(String name) {
@@ -102,7 +127,11 @@ public record NodeChanges(List<Node> added, List<Node> removed) {
 
   /** Reads changes from JSON. Throws {@link IOException} if they are invalid. */
   public static NodeChanges parse(byte[] json) throws IOException {
-    return Json.fromJson(json, NodeChanges.class);
+    JsonNode tree = Json.tree(json);
+    if (tree instanceof ObjectNode fields) {
+      fields.putIfAbsent("lost", fields.arrayNode());
+    }
+    return Json.fromJson(Json.toJson(tree), NodeChanges.class);
   }
 
   /**

@@ -59,7 +59,7 @@ public record RecordedSettings(
           "changed-members",
           "false",
           "changes",
-          Map.of("added", List.of(), "removed", List.of()));
+          Map.of("added", List.of(), "removed", List.of(), "lost", List.of()));
 
   public RecordedSettings {
     nodes = List.copyOf(nodes.isEmpty() ? nodes : changes.applyTo(nodes));

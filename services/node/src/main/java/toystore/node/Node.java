@@ -50,6 +50,7 @@ public final class Node {
   private volatile StoreConfig config;
   private boolean changedMembers;
   private final NodeListMonitor nodeList;
+  private final NodeChangesPoller poller;
   private final List<Runnable> nodeListeners = new CopyOnWriteArrayList<>();
   private final Topology.Node self;
   private final Path directory;
@@ -79,6 +80,7 @@ public final class Node {
     this.metrics = ProcessMetrics.registry();
     this.nodeList =
         new NodeListMonitor(arguments.data(), lastChange, arguments.config(), config, this::adopt);
+    this.poller = new NodeChangesPoller(self.host(), this::config, nodeList);
   }
 
   /**
@@ -148,7 +150,7 @@ public final class Node {
     Node node = new Node(arguments, config, self, directory, certificate, lastChange);
     node.changedMembers = recorded != null && recorded.changedMembers();
     node.onStop("node list", node.nodeList);
-    node.onStop("node changes", new NodeChangesPoller(self.host(), node::config, node.nodeList));
+    node.onStop("node changes", node.poller.start());
     if (role != Role.FRONTEND) {
       // Other users of this computer must not read the orders.
       Files.createDirectories(
@@ -170,6 +172,11 @@ public final class Node {
   }
 
   private void adopt(StoreConfig changed) {
+    if (changed.topology().changes().lost().contains(name())) {
+      // An orderly stop would still sell to the clients that wait.
+      ProcessExit.print(NodeChanges.LEFT_BEHIND);
+      Runtime.getRuntime().halt(ProcessExit.USAGE);
+    }
     config = changed;
     nodeListeners.forEach(Runnable::run);
     if (changed.topology().changes().removes(name())) {
@@ -256,6 +263,10 @@ public final class Node {
    * @throws StartRefusedException if a port is in use
    */
   public void serve(NodeRoutes routes, Supplier<NodeStatus> status) {
+    if (self.role() == Role.FRONTEND) {
+      // Hosts that a recovery has left behind must not sell, not even for a moment.
+      poller.awaitFirstRound();
+    }
     NodeServer server = NodeServer.start(config, self, routes, metrics, status);
     onStop("server", server);
     onStop(

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,8 +21,8 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.NodeReply;
 
 /**
- * Asks the replicas of other hosts in turn for their {@link NodeChanges}. In this way a host learns
- * of changes that happened while it was down or cut off, including its own replacement.
+ * Asks the replicas of other hosts for their {@link NodeChanges}. In this way a host learns of
+ * changes that happened while it was down or cut off, including its own replacement.
  */
 final class NodeChangesPoller implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(NodeChangesPoller.class.getName());
@@ -30,13 +33,19 @@ final class NodeChangesPoller implements AutoCloseable {
   private final Supplier<StoreConfig> settings;
   private final NodeListMonitor list;
   private final Thread thread;
-  private String refusal = "";
+  private final Map<String, String> refusals = new ConcurrentHashMap<>();
+  private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
   NodeChangesPoller(String host, Supplier<StoreConfig> settings, NodeListMonitor list) {
     this.host = host;
     this.settings = settings;
     this.list = list;
-    this.thread = Thread.ofVirtual().name("node-changes").start(this::run);
+    this.thread = Thread.ofVirtual().name("node-changes").unstarted(this::run);
+  }
+
+  NodeChangesPoller start() {
+    thread.start();
+    return this;
   }
 
   private List<String> sources() {
@@ -47,34 +56,45 @@ final class NodeChangesPoller implements AutoCloseable {
         .toList();
   }
 
+  /** Waits until each replica of the other hosts has answered once, or had time to do so. */
+  void awaitFirstRound() {
+    firstRound.join();
+  }
+
   private void run() {
     try {
       // A store on one host needs no caller, which has a thread of its own.
-      do {
+      while (sources().isEmpty()) {
+        firstRound.complete(null);
         Thread.sleep(INTERVAL);
-      } while (sources().isEmpty());
+      }
       try (SocketNodeCaller caller = new SocketNodeCaller(TIMEOUT)) {
-        int next = 0;
         while (true) {
-          List<String> urls = sources();
-          for (int tried = 0; tried < urls.size(); tried++) {
-            next = (next + 1) % urls.size();
-            if (ask(caller, urls.get(next))) {
-              break;
-            }
-          }
+          askAll(caller);
+          firstRound.complete(null);
           Thread.sleep(INTERVAL);
         }
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    } finally {
+      firstRound.complete(null);
     }
   }
 
-  /**
-   * Returns whether the replica has answered. One of an earlier version answers with status 404.
-   */
-  private boolean ask(NodeCaller caller, String url) throws InterruptedException {
+  /** Asks at the same time, so that a silent host does not delay the answer of another one. */
+  private void askAll(NodeCaller caller) throws InterruptedException {
+    List<Thread> calls =
+        sources().stream()
+            .map(url -> Thread.ofVirtual().name("node-changes").start(() -> ask(caller, url)))
+            .toList();
+    for (Thread call : calls) {
+      call.join();
+    }
+  }
+
+  /** A replica of an earlier version answers with status 404. */
+  private void ask(NodeCaller caller, String url) {
     try {
       NodeReply reply =
           caller
@@ -84,14 +104,14 @@ final class NodeChangesPoller implements AutoCloseable {
         list.learn(NodeChanges.parse(reply.body()));
       }
     } catch (ExecutionException | TimeoutException _) {
-      return false;
+      // The next round asks again.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     } catch (IOException | ConfigException e) {
-      if (!e.toString().equals(refusal)) {
-        refusal = e.toString();
+      if (!e.toString().equals(refusals.put(url, e.toString()))) {
         LOG.log(Level.WARNING, "cannot adopt the changes of nodes from " + url, e);
       }
     }
-    return true;
   }
 
   @Override

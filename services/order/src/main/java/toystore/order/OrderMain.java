@@ -26,6 +26,7 @@ import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogScrub;
 import toystore.order.log.OrderPage;
 import toystore.order.log.OrderProposer;
+import toystore.order.log.OrderRecovery;
 import toystore.order.log.OrderTables;
 import toystore.order.log.TombstonePruning;
 
@@ -55,7 +56,8 @@ public final class OrderMain {
             new LogEngines(new BuiltinLogEngine()),
             "orders",
             OrderTables.MIGRATIONS,
-            (database, flushPolicy) -> new OrderLog(database, flushPolicy, missedOrders));
+            (database, flushPolicy) -> new OrderLog(database, flushPolicy, missedOrders),
+            OrderRecovery::reconcile);
     OrderLog log = replica.state();
     replica.onLeadership(log.leaderObserver());
     replica.onLeadership(log);

@@ -24,6 +24,7 @@ import toystore.toyctl.cluster.backup.BackupHistory;
 import toystore.toyctl.cluster.backup.BackupRestorer;
 import toystore.toyctl.cluster.backup.BackupSettings;
 import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.recovery.ReplicaCopies;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 /** {@code toyctl backup …} */
@@ -100,8 +101,25 @@ final class BackupCommand {
 
     @Mixin private final ArchiveCommand.Directory archive = new ArchiveCommand.Directory();
 
+    @Option(
+        names = "--stopped",
+        description =
+            "Use the stopped replicas of this host instead of a running store. They are copied to the directory of the backups meanwhile, and stay unchanged.")
+    private boolean stopped;
+
     CreateCommand(CommandContext context) {
       this.context = context;
+    }
+
+    private BackupFiles create(StoreConfig source, StoreConfig original, ApiHttpClient http)
+        throws IOException, InterruptedException {
+      return new BackupCreator(
+              source,
+              new NodeClient(http, source),
+              context.timeout(),
+              BackupCreator.ORDERS_PER_FILE,
+              context.output()::progress)
+          .create(directory.open(context), archive.open(context), original);
     }
 
     @Override
@@ -110,14 +128,20 @@ final class BackupCommand {
       StoreConfig config = context.config();
       context.interruption().interruptThisThread();
       try (ApiHttpClient http = new ApiHttpClient()) {
-        BackupCreator creator =
-            new BackupCreator(
-                config,
-                new NodeClient(http, config),
-                context.timeout(),
-                BackupCreator.ORDERS_PER_FILE,
-                context.output()::progress);
-        Backup backup = Backup.of(creator.create(directory.open(context), archive.open(context)));
+        Backup backup =
+            Backup.of(
+                stopped
+                    ? new ReplicaCopies(
+                            config,
+                            context.dataDirectory(),
+                            context.distribution(),
+                            context.output()::progress,
+                            context.output()::warn)
+                        .use(
+                            directory.open(context).path(),
+                            context.timeout(),
+                            copies -> create(copies, config, http))
+                    : create(config, config, http));
         context
             .output()
             .outcome(

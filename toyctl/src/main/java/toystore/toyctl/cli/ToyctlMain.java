@@ -34,6 +34,7 @@ import toystore.toyctl.cli.experiment.SimulateCommand;
 import toystore.toyctl.cli.hosts.ConfigInitCommand;
 import toystore.toyctl.cli.hosts.ServiceCommand;
 import toystore.toyctl.cli.membership.MemberCommand;
+import toystore.toyctl.cli.membership.RecoverCommand;
 import toystore.toyctl.cli.membership.ReplaceHostCommand;
 import toystore.toyctl.cli.usage.CommandSetup;
 import toystore.toyctl.cli.usage.CompletionCommand;
@@ -163,6 +164,7 @@ public final class ToyctlMain {
     commands.put("stop", () -> new StopCommand(context));
     commands.put("restart", () -> new RestartCommand(context));
     commands.put("heal", () -> new HealCommand(context));
+    commands.put("recover", () -> new RecoverCommand(context));
     commands.put(
         "leader",
         () ->

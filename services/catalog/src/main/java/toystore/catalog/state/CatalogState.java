@@ -202,6 +202,25 @@ public final class CatalogState implements ReplicatedState {
   }
 
   /**
+   * Replaces the stock of a stopped catalog, drops its open holds, and moves it to the next index.
+   *
+   * @param orders the number of orders that the products reflect
+   * @param records the number of records of the journal that they reflect
+   */
+  synchronized void replaceStock(long term, List<ProductRow> products, long orders, long records) {
+    LogPosition position = new LogPosition(term, state.applied().index() + 1);
+    CatalogRowChange.Replaced whole = new CatalogRowChange.Replaced(products, List.of());
+    CatalogRowChange.Time time =
+        new CatalogRowChange.Time(
+            state.logTimeMs(),
+            database.read(CatalogTables::time).prunedBeforeMs(),
+            orders,
+            records == 0 ? null : records);
+    state.replace(position, whole, time);
+    var _ = writer.install(position, List.of(whole, time)).join();
+  }
+
+  /**
    * Returns the next page for another catalog, which already has the ended holds up to this key.
    */
   CatalogPage missedAfter(EndedHoldKey key, int limit) {

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import toystore.config.EngineChange;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.LogContent;
 import toystore.db.log.LogConversion;
+import toystore.db.log.LogEngine;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.StartChecks;
@@ -81,16 +83,30 @@ public final class LogMove {
       LogEngines engines,
       Engine target)
       throws IOException {
-    DurableFiles.deleteTree(copy);
-    DurableFiles.deleteTree(old);
-    LogConversion.copy(files, state, engines.get(target), group, copy);
-    DurableFiles.rename(log, old);
-    DurableFiles.rename(copy, log);
+    swap(() -> LogConversion.copy(files, state, engines.get(target), group, copy));
     LOG.log(
         Level.INFO,
         "the log of {0} now belongs to the engine {1}; its last entry is {2}",
         group.self().name(),
         EngineChange.name(target),
         Long.toString(files.lastIndex()));
+  }
+
+  /** Replaces the log by one with this content. */
+  public void replace(LogEngine engine, LogGroup group, LogContent content) throws IOException {
+    swap(() -> engine.createCopy(group, copy, content));
+  }
+
+  @FunctionalInterface
+  private interface CopyWriter {
+    void write() throws IOException;
+  }
+
+  private void swap(CopyWriter writer) throws IOException {
+    DurableFiles.deleteTree(copy);
+    DurableFiles.deleteTree(old);
+    writer.write();
+    DurableFiles.rename(log, old);
+    DurableFiles.rename(copy, log);
   }
 }

@@ -89,6 +89,7 @@ public final class NodeServer implements AutoCloseable {
         (request, response) -> ApiResponses.sendJson(request, response, status.get()));
     SecuritySettings security = config.security();
     AccessControl access = new AccessControl(security);
+    routes.messages().refuse(config.topology().changes().lost());
     boolean openToClients = node.role() == Role.FRONTEND;
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());
     WebServer server =

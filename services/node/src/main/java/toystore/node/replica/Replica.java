@@ -15,10 +15,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.config.EngineChange;
+import toystore.config.RecoveryFiles;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StorageSettings;
 import toystore.config.Topology;
+import toystore.db.log.LogGroup;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.Database;
@@ -93,7 +95,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
    * rebuild is safe. With {@code --heal yes} the node rejoins its group as a member that has lost
    * its log. With {@code --convert-to ENGINE} this method moves the log to another engine, and ends
    * the process. With {@code --restore DIR} it creates the files from a backup, and ends the
-   * process.
+   * process. With {@code --recover TASK} it does its part of a recovery, and ends the process.
    *
    * @param engines the engines, of which the settings select one
    * @param name the name of the H2 file in the node's directory
@@ -105,7 +107,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
       LogEngines engines,
       String name,
       Migrations migrations,
-      BiFunction<Database, WriteBehind.FlushPolicy, S> state) {
+      BiFunction<Database, WriteBehind.FlushPolicy, S> state,
+      ReplicaRecovery.Reconciliation<S> reconciliation) {
     Path file = node.directory().resolve(name);
     boolean changed = node.hasChangedMembers();
     ReplicaGroup group = ReplicaGroup.of(node.config(), node.self(), changed, node.certificate());
@@ -121,14 +124,24 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
             storageFailure);
     ReplicaStartup.Ready<S> ready;
     String target = node.argument("--convert-to");
+    String task = node.argument("--recover");
+    RecoveryFiles recoveryFiles = new RecoveryFiles(dataDirectory(node));
+    if (task == null && recoveryFiles.hasPlan()) {
+      throw new StorageException(RecoveryFiles.UNFINISHED + ": toyctl recover");
+    }
+
     Path raft = node.directory().resolve(LOG_DIRECTORY);
     try (SocketNodeCaller caller = new SocketNodeCaller(CONNECT_TIMEOUT)) {
+      LogGroup members =
+          task == null
+              ? group.log()
+              : ReplicaRecovery.groupOf(raft, ReplicaGroup.alone(node.config(), node.self()));
       LogMove move = new LogMove(raft);
       Engine engine = target == null ? selected(node) : move.present();
       ReplicaStartup<S> startup =
           new ReplicaStartup<>(
               engines.get(engine),
-              group.log(),
+              members,
               raft,
               MembershipMarker.of(node.directory()),
               data,
@@ -138,6 +151,18 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
               ReplicaStartup.Timeouts.DEFAULT);
       if (target != null) {
         startup.moveLog(move, engines, EngineChange.engine(target));
+        throw node.end();
+      }
+      if (task != null) {
+        ReplicaRecovery<S> recovery =
+            new ReplicaRecovery<>(engines.get(engine), members, raft, data, recoveryFiles);
+        if (RecoveryFiles.Task.valueOf(task) == RecoveryFiles.Task.INSPECT) {
+          recovery.inspect();
+        } else {
+          LogGroup next =
+              ReplicaGroup.alone(node.config().withChanges(recoveryFiles.plan()), node.self());
+          recovery.recover(startup, next, RecoveryFiles.Task.valueOf(task), reconciliation);
+        }
         throw node.end();
       }
       if (node.backup() != null) {
@@ -166,10 +191,13 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
         System.currentTimeMillis());
   }
 
+  private static Path dataDirectory(Node node) {
+    return Objects.requireNonNull(node.directory().toAbsolutePath().getParent());
+  }
+
   /** The engine that the settings select. Fails if the store is being moved to another engine. */
   private static Engine selected(Node node) throws IOException {
-    Path data = Objects.requireNonNull(node.directory().toAbsolutePath().getParent());
-    Engine unfinished = EngineChange.read(data);
+    Engine unfinished = EngineChange.read(dataDirectory(node));
     if (unfinished != null) {
       throw new StorageException(
           "the change of this store to the engine "

@@ -37,13 +37,24 @@ record ReplicaGroup(LogGroup log, LogSettings settings) {
     List<Member> members =
         config.nodes(self.role()).stream().map(node -> member(config, node)).toList();
     return new ReplicaGroup(
-        new LogGroup(id(config.cluster(), self.role()), member(config, self), members, changed),
+        new LogGroup(id(config, self.role()), member(config, self), members, changed),
         settings(config.raft(), self, members, certificate));
   }
 
-  private static UUID id(String cluster, Role role) {
-    String name = cluster + "/" + role.name().toLowerCase(Locale.ROOT);
-    return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
+  /** The group of a node without the other members, whichever its log names. */
+  static LogGroup alone(StoreConfig config, Topology.Node self) {
+    Member member = member(config, self);
+    return new LogGroup(id(config, self.role()), member, List.of(member), true);
+  }
+
+  /** Each recovery changes the id, so that both engines ignore the members that it left behind. */
+  private static UUID id(StoreConfig config, Role role) {
+    StringBuilder name =
+        new StringBuilder(config.cluster())
+            .append('/')
+            .append(role.name().toLowerCase(Locale.ROOT));
+    config.topology().changes().lost().forEach(lost -> name.append('/').append(lost));
+    return UUID.nameUUIDFromBytes(name.toString().getBytes(UTF_8));
   }
 
   static Member member(StoreConfig config, Topology.Node node) {

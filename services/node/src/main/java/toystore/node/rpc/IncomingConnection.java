@@ -131,6 +131,9 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
     if (peer == null || !peer.role().isNode()) {
       throw new CloseConnectionException("only nodes may send messages");
     }
+    if (messages.refuses(peer.name())) {
+      throw new CloseConnectionException("the store was recovered without " + peer.name());
+    }
     return peer.role();
   }
 

@@ -3,6 +3,7 @@ package toystore.node.rpc;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,16 @@ public final class MessageDispatcher {
   }
 
   private final Map<String, Route<?>> byPath = new LinkedHashMap<>();
+  private volatile List<String> lost = List.of();
+
+  /** Refuses all messages of the nodes that a recovery has left behind. */
+  public void refuse(List<String> lostNodes) {
+    lost = List.copyOf(lostNodes);
+  }
+
+  boolean refuses(String node) {
+    return lost.contains(node);
+  }
 
   /** Adds a handler for the messages that every node may send to a path. */
   public <T> void add(String path, Class<T> type, MessageHandler<T> handler) {

@@ -144,11 +144,18 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   public LogPosition install(String member) throws IOException {
     OrderPage.Key known = new OrderPage.Key(archived(), state.prefix().orders(), journal().count());
     LogPosition reached = fetcher.installAll(member, known, page -> installPage(member, page));
-    SaleRecord last = journal().last();
-    if (restoring && last != null) {
-      closeCheckouts(reached, last.stamp());
+    if (restoring) {
+      markRestored(reached);
     }
     return reached;
+  }
+
+  /** Records that changes after this position may have been lost. */
+  void markRestored(LogPosition position) {
+    SaleRecord last = journal().last();
+    if (last != null) {
+      closeCheckouts(position, last.stamp());
+    }
   }
 
   /**

@@ -16,6 +16,7 @@ import toystore.client.cluster.ProbeResult;
 import toystore.client.http.OwnCertificate;
 import toystore.config.ConfigException;
 import toystore.config.RecordedSettings;
+import toystore.config.RecoveryFiles;
 import toystore.config.RememberedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -265,6 +266,13 @@ public final class CommandContext {
   }
 
   private StoreConfig requireStartable(StoreConfig config) {
+    if (new RecoveryFiles(options.data).hasPlan()) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "data directory " + options.data,
+          RecoveryFiles.UNFINISHED,
+          "toyctl recover");
+    }
     ClusterFile.requireNoEngineChange(options.data);
     RestoreDirectory.requireNone(options.data);
     ClusterFile.checkReplicas(options.data, config, options.config != null);

@@ -98,6 +98,11 @@ public final class CommandOutput {
     return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
   }
 
+  /** Whether {@link #confirm} reaches a person. */
+  public boolean canAsk() {
+    return ProgressLine.terminal() != null;
+  }
+
   /**
    * Asks the shell, because Java cannot test the input alone: it tests input and output together.
    */

@@ -3,6 +3,7 @@ package toystore.toyctl.cli.context;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import toystore.config.NodeChanges;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
@@ -30,6 +31,14 @@ public final class HostOption {
             ? NodePorts.local(config.nodes())
             : config.nodes().stream().filter(node -> node.host().equals(host)).toList();
     if (nodes.isEmpty()) {
+      if (config.topology().changes().lostNodes().stream()
+          .anyMatch(node -> host == null ? NodePorts.isLocal(node) : node.host().equals(host))) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            host == null ? "this host" : host,
+            NodeChanges.LEFT_BEHIND,
+            "toyctl backup create --stopped");
+      }
       List<String> hosts = config.nodes().stream().map(Node::host).distinct().toList();
       throw new ToyctlException(
           ExitCode.USAGE,

@@ -83,11 +83,24 @@ public final class BackupCreator {
    */
   public BackupFiles create(BackupDirectory directory, BackupDirectory archive)
       throws IOException, InterruptedException {
-    Instant time = Instant.now();
-    return directory.create(time, incomplete -> write(incomplete, directory, archive, time));
+    return create(directory, archive, config);
   }
 
-  private void write(Path target, BackupDirectory directory, BackupDirectory archive, Instant time)
+  /** Creates a backup with the settings of another store, of which the running one is a copy. */
+  public BackupFiles create(
+      BackupDirectory directory, BackupDirectory archive, StoreConfig original)
+      throws IOException, InterruptedException {
+    Instant time = Instant.now();
+    return directory.create(
+        time, incomplete -> write(incomplete, directory, archive, time, original));
+  }
+
+  private void write(
+      Path target,
+      BackupDirectory directory,
+      BackupDirectory archive,
+      Instant time,
+      StoreConfig original)
       throws IOException, InterruptedException {
     OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
     StockReader catalog = new StockReader(config, client);
@@ -140,7 +153,7 @@ public final class BackupCreator {
               products,
               BackupFiles.writeChanges(target, changes),
               journal,
-              BackupSettings.write(target, config, directory.warnings())));
+              BackupSettings.write(target, original, directory.warnings())));
     }
   }
 

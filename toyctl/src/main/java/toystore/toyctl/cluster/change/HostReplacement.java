@@ -105,7 +105,10 @@ public final class HostReplacement {
   private void replace(Node old, Node successor, Deadline deadline)
       throws IOException, InterruptedException {
     boolean isReplica = old.role() != Role.FRONTEND;
-    if (isReplica && !change().notReady(List.of(old)).isEmpty()) {
+    if (config.topology().changes().removes(old.name())) {
+      // A recovery has left the node behind.
+      start(successor, deadline);
+    } else if (isReplica && !change().notReady(List.of(old)).isEmpty()) {
       change().leaveGroup(old, deadline);
       // The store learns both changes at once, so that a repeated call finds the successor.
       config = config.withChanges(NodeChanges.removing(old));

@@ -25,7 +25,10 @@ public final class ReplacementPlan {
   public ReplacementPlan(StoreConfig config, String from, String to) {
     String oldHost = withoutBrackets(from);
     this.newHost = withoutBrackets(to);
-    if (oldHost.equals(newHost)) {
+    List<Node> lost = on(oldHost, config.topology().changes().lostNodes());
+    boolean afterRecovery =
+        !lost.isEmpty() && (oldHost.equals(newHost) || on(oldHost, config.nodes()).isEmpty());
+    if (oldHost.equals(newHost) && !afterRecovery) {
       throw new ToyctlException(
           ExitCode.USAGE,
           newHost,
@@ -34,7 +37,10 @@ public final class ReplacementPlan {
     }
     StoreConfig planned = config;
     for (Role role : List.of(Role.ORDER, Role.CATALOG, Role.FRONTEND)) {
-      for (Node old : on(oldHost, config.nodes(role).reversed())) {
+      for (Node old :
+          afterRecovery
+              ? lost.stream().filter(node -> node.role() == role).toList()
+              : on(oldHost, config.nodes(role).reversed())) {
         Node successor = planned.topology().successor(old, newHost);
         successors.put(old, successor);
         planned = planned.withChanges(NodeChanges.adding(successor).and(NodeChanges.removing(old)));
@@ -68,7 +74,10 @@ public final class ReplacementPlan {
     return host.replaceFirst("^\\[(.*)]$", "$1");
   }
 
-  /** The successor of each node that the old host still has. Front ends come last. */
+  /**
+   * The successor of each node that the old host still has, or had before a recovery. Front ends
+   * come last.
+   */
   public Map<Node, Node> successors() {
     return Collections.unmodifiableMap(successors);
   }

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import toystore.config.EngineChange;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
+import toystore.config.RecoveryFiles;
 import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.logs.RotatedLog;
@@ -50,6 +51,7 @@ public final class DataWipe {
     // of its nodes.
     Set<String> nodes = new LinkedHashSet<>(MembershipMarkers.names(data));
     config.nodes().forEach(node -> nodes.add(node.name()));
+    config.topology().changes().removed().forEach(node -> nodes.add(node.name()));
     for (String node : nodes) {
       node(data, node);
     }
@@ -66,6 +68,7 @@ public final class DataWipe {
     deleteIfEmpty(logs);
     RestoreDirectory.deleteAbandoned(data);
     Files.deleteIfExists(EngineChange.file(data));
+    new RecoveryFiles(data).delete();
     Files.deleteIfExists(NodeChanges.file(data));
     Files.deleteIfExists(RememberedSettings.pointer(data));
     Files.deleteIfExists(RememberedSettings.restored(data));

@@ -68,7 +68,7 @@ public final class LogFiles {
   }
 
   /** Deletes the log that a node had before its last change of the engine. */
-  static void deletePrevious(Path nodeDirectory) throws IOException {
+  public static void deletePrevious(Path nodeDirectory) throws IOException {
     Path log = log(nodeDirectory);
     if (Files.exists(log)) {
       // The directory can be a symbolic link. The previous log is beside its target.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.config.EngineChange;
+import toystore.config.RecoveryFiles;
 import toystore.config.RememberedSettings;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
@@ -91,6 +92,11 @@ public final class NodeLauncher {
   /** Starts a process that creates the files of a node from a backup and then ends. */
   public NodeProcess launchRestore(Node node, Path backup) throws IOException {
     return launch(node, null, List.of("--restore", backup.toAbsolutePath().toString()));
+  }
+
+  /** Starts a process that does the part of a stopped replica in a recovery and then ends. */
+  public NodeProcess launchRecovery(Node node, RecoveryFiles.Task task) throws IOException {
+    return launch(node, null, List.of("--recover", task.name()));
   }
 
   private NodeProcess launch(Node node, @Nullable Path catalog, List<String> arguments)

@@ -1,0 +1,92 @@
+package toystore.catalog.state;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import toystore.config.RecoveryFiles;
+import toystore.config.RecoveryFiles.Units;
+import toystore.db.storage.StorageException;
+import toystore.protocol.api.RestockPolicy;
+
+/**
+ * The part of a catalog in a recovery from the last host. Its log and the order log may have ended
+ * at different moments, so the catalog keeps only what was stocked, and takes the rest from the
+ * orders.
+ */
+public final class CatalogRecovery {
+  private static final System.Logger LOG = System.getLogger(CatalogRecovery.class.getName());
+
+  private CatalogRecovery() {}
+
+  /** See {@link ReplicaRecovery.Reconciliation}. */
+  public static void reconcile(CatalogState state, long term, RecoveryFiles files)
+      throws IOException {
+    if (state.isEmpty()) {
+      throw new StorageException("it has no products. Restore a backup");
+    }
+    RecoveryFiles.Sales sales = files.sales();
+    List<String> warnings = new ArrayList<>();
+    List<ProductRow> products = recounted(state.products(), sales, warnings::add);
+    warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
+    files.warn(warnings);
+    state.replaceStock(term, products, sales.orders(), sales.records());
+  }
+
+  /** The products after exactly these sales, without open holds. */
+  static List<ProductRow> recounted(
+      List<ProductRow> known, RecoveryFiles.Sales sales, Consumer<String> warnings) {
+    List<ProductRow> products = new ArrayList<>(known);
+    Map<String, Units> unknown = new TreeMap<>(sales.products());
+    known.forEach(product -> unknown.remove(product.name()));
+    unknown.forEach(
+        (name, units) ->
+            products.add(
+                ProductRow.unknown(name, products.size(), units.priceCents())
+                    .withRules(RestockPolicy.NEVER, null)));
+    products.replaceAll(
+        product ->
+            recounted(
+                product, sales.products().getOrDefault(product.name(), Units.NONE), warnings));
+    return products;
+  }
+
+  private static ProductRow recounted(ProductRow product, Units units, Consumer<String> warnings) {
+    long stocked = product.stocked() - requireNonNullElse(product.shortfall(), 0L);
+    long taken = units.sold() + units.reserved();
+    if (taken > stocked) {
+      warnings.accept(
+          "shortfall of "
+              + product.name()
+              + ": buyers have "
+              + (taken - stocked)
+              + " units more than the catalog has stocked; count the product");
+    }
+    if (product.sold() > units.sold()) {
+      warnings.accept(
+          "the catalog had counted "
+              + (product.sold() - units.sold())
+              + " more units of "
+              + product.name()
+              + " as sold than the orders have. Orders may be lost, and their units are on hand again");
+    }
+    return new ProductRow(
+        product.name(),
+        product.position(),
+        product.priceCents(),
+        Math.max(stocked, taken),
+        Math.max(0, stocked - taken),
+        0,
+        units.sold(),
+        product.version() + CatalogBackup.VERSIONS_AFTER_BACKUP,
+        units.reserved(),
+        Math.max(0, taken - stocked),
+        product.restock(),
+        product.customerLimit());
+  }
+}

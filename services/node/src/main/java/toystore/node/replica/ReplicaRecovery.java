@@ -1,0 +1,149 @@
+package toystore.node.replica;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import toystore.config.RecoveryFiles;
+import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.LogContent;
+import toystore.db.log.LogEngine;
+import toystore.db.log.LogGroup;
+import toystore.db.log.LogPosition;
+import toystore.db.log.ReplicatedState;
+import toystore.db.log.StoredFiles;
+import toystore.db.storage.Database;
+import toystore.db.storage.StorageException;
+import toystore.node.engine.LogMove;
+
+/**
+ * Makes a stopped replica the only member of a new group (docs/design/node.md). After an
+ * interruption, each step can be repeated: the old log stays until the H2 file has all its entries.
+ *
+ * @param <S> the type of the state to which the log applies its entries
+ */
+public final class ReplicaRecovery<S extends ReplicatedState> {
+  private static final System.Logger LOG = System.getLogger(ReplicaRecovery.class.getName());
+
+  /** Makes the state of one group agree with that of the other group. */
+  @FunctionalInterface
+  public interface Reconciliation<S> {
+    /**
+     * Changes a state that has applied the whole log, and moves it to a later position.
+     *
+     * @param term the term of that position
+     */
+    void apply(S state, long term, RecoveryFiles.Task task, RecoveryFiles files) throws IOException;
+  }
+
+  private final LogEngine engine;
+  private final LogGroup old;
+  private final Path raft;
+  private final DataFile<S> data;
+  private final RecoveryFiles files;
+
+  /**
+   * @param old the group to which the log belongs, without its other members
+   */
+  ReplicaRecovery(
+      LogEngine engine, LogGroup old, Path raft, DataFile<S> data, RecoveryFiles files) {
+    this.engine = engine;
+    this.old = old;
+    this.raft = raft;
+    this.data = data;
+    this.files = files;
+  }
+
+  /**
+   * The group to which the log in a directory belongs, without the other members. The settings may
+   * give another id: the files can be a copy, or be left behind, or have their new log already.
+   *
+   * @param alone the group of this member according to the settings
+   */
+  static LogGroup groupOf(Path raft, LogGroup alone) throws IOException {
+    // This completes a renaming that a crash has interrupted.
+    var _ = new LogMove(raft).present();
+    UUID id =
+        StoredFiles.list(raft).stream()
+            .map(path -> String.valueOf(path.getFileName()))
+            .filter(name -> name.matches("\\p{XDigit}{8}(-\\p{XDigit}{4,12}){4}"))
+            .map(UUID::fromString)
+            .findFirst()
+            .orElse(alone.id());
+    return new LogGroup(id, alone.self(), alone.members(), true);
+  }
+
+  /** Reports where the files end. Fails if they are not intact. */
+  void inspect() throws IOException {
+    String node = old.self().name();
+    if (!(engine.open(old, raft) instanceof CheckedLogFiles.Intact log) || !data.exists()) {
+      throw new StorageException("its Raft log or its H2 file is damaged or missing");
+    }
+    DataFile.Opened<S> opened = data.open();
+    try (Database _ = opened.database()) {
+      LogPosition[] end = {opened.state().recoveredPosition()};
+      if (end[0].index() < log.firstIndex() - 1) {
+        throw new StorageException("its H2 file ends before its Raft log begins");
+      }
+      log.readTo(
+          (position, _) -> {
+            end[0] = position.compareTo(end[0]) > 0 ? position : end[0];
+            return true;
+          });
+      files.writeEnd(node, new RecoveryFiles.End(end[0].term(), end[0].index()));
+    }
+  }
+
+  /**
+   * Applies all entries, committed or not, and begins the log of the new group after them.
+   *
+   * @param startup opens what is left of the files, as for the only member of the old group
+   */
+  void recover(
+      ReplicaStartup<S> startup,
+      LogGroup next,
+      RecoveryFiles.Task task,
+      Reconciliation<S> reconciliation)
+      throws IOException {
+
+    if (!(engine.open(old, raft) instanceof CheckedLogFiles.Intact)) {
+      files.warn(
+          List.of(
+              "the Raft log of "
+                  + old.self().name()
+                  + " was damaged or missing, so its last changes may be lost"));
+    }
+    ReplicaStartup.Ready<S> ready = startup.heal();
+    try (Database _ = ready.opened().database()) {
+      S state = ready.opened().state();
+      replay(ready.log(), state);
+      long term = Math.max(ready.log().currentTerm(), state.persist().join().term()) + 1;
+      reconciliation.apply(state, term, task, files);
+      LogPosition base = state.persist().join();
+      new LogMove(raft).replace(engine, next, new LogContent(term, null, base, _ -> {}));
+      LOG.log(
+          Level.WARNING,
+          "{0} is now the only member of a new group, which begins after {1}",
+          old.self().name(),
+          base);
+    }
+  }
+
+  private static void replay(LogContent.EntrySource log, ReplicatedState state) throws IOException {
+    LogPosition applied = state.recoveredPosition();
+    log.readTo(
+        (position, command) -> {
+          if (position.index() <= applied.index()) {
+            // A state that was fetched from another member can contradict the rest of the log.
+            return position.index() < applied.index() || position.equals(applied);
+          }
+          if (command.length == 0) {
+            state.skip(position);
+          } else {
+            var _ = state.apply(position, command);
+          }
+          return true;
+        });
+  }
+}

@@ -1,0 +1,92 @@
+package toystore.order.log;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import toystore.config.RecoveryFiles;
+import toystore.config.RecoveryFiles.Units;
+import toystore.db.log.LogPosition;
+import toystore.db.storage.StorageException;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.SaleChain;
+import toystore.protocol.sale.SaleRecord;
+
+/** The part of an order replica in a recovery from the last host. */
+public final class OrderRecovery {
+  private OrderRecovery() {}
+
+  /** See {@link ReplicaRecovery.Reconciliation}. Counts the units that the catalog must reflect. */
+  public static void reconcile(
+      OrderLog log, long term, RecoveryFiles.Task task, RecoveryFiles files) throws IOException {
+    long orders = log.head().orders();
+    SaleRecord record = log.journal().last();
+    if (record != null && record.ordersAfter() > orders) {
+      throw new StorageException(
+          "it was still copying missed orders from another replica, and has checkouts without their orders. Restore a backup");
+    }
+    LoggedOrder order = orders == 0 ? null : log.lookup().byNumber(orders - 1);
+    // An interrupted catch-up leaves rows from entries after the position.
+    long index =
+        Math.max(
+            log.applied().index(),
+            Math.max(
+                order == null ? 0 : order.logIndex(),
+                record == null ? 0 : record.stamp().logIndex()));
+    LogPosition position = new LogPosition(term, index + 1);
+    log.skip(position);
+    if (task == RecoveryFiles.Task.STORE) {
+      log.markRestored(position);
+    }
+    var _ = log.persist().join();
+    files.writeSales(
+        new RecoveryFiles.Sales(
+            orders, log.journal().count(), order == null ? 0 : order.placedAtMs(), units(log)));
+  }
+
+  /** Reads all orders and records page by page, and checks their running hashes. */
+  private static Map<String, Units> units(OrderLog log) throws IOException {
+    Map<String, Units> units = new HashMap<>();
+    log.archiveSummary()
+        .quantities()
+        .forEach((name, sold) -> units.put(name, new Units(sold, 0, 0)));
+    RunningHash hasher = new RunningHash();
+    LogPrefix read = log.archivedPrefix();
+    while (read.orders() < log.head().orders()) {
+      List<LoggedOrder> page = log.lookup().after(read.orders() - 1, MissedStateFetcher.PAGE_ROWS);
+      if (page.isEmpty()) {
+        throw damaged(read);
+      }
+      for (LoggedOrder order : page) {
+        if (!read.isContinuedBy(hasher, order)) {
+          throw damaged(read);
+        }
+        read = LogPrefix.upTo(order);
+        units.merge(
+            ProductName.canonical(order.name()),
+            new Units(order.quantity(), 0, order.unitPriceCents()),
+            Units::then);
+      }
+    }
+    SaleChain chain = new SaleChain();
+    while (chain.next() < log.journal().count()) {
+      for (SaleRecord record : log.journal().page(chain.next(), log.journal().count())) {
+        chain.add(record);
+      }
+    }
+    chain
+        .units()
+        .forEach(
+            (name, moved) ->
+                units.merge(name, new Units(-moved.returned(), moved.reserved(), 0), Units::then));
+    return units;
+  }
+
+  private static StorageException damaged(LogPrefix intact) {
+    return new StorageException(
+        "order " + intact.orders() + " is damaged or missing in the H2 file. Restore a backup");
+  }
+}

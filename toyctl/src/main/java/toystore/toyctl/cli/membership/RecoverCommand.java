@@ -1,0 +1,180 @@
+package toystore.toyctl.cli.membership;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.config.NodeChanges;
+import toystore.config.RecordedSettings;
+import toystore.config.RecoveryFiles;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.ClusterFile;
+import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.NodeLauncher;
+import toystore.toyctl.cluster.process.NodePorts;
+import toystore.toyctl.cluster.recovery.LastHost;
+
+/** {@code toyctl recover} */
+@Command(
+    name = "recover",
+    description = {
+      "Makes this host the whole store, after the other hosts are lost for good.",
+      "It keeps all orders, checkouts and cancellations that this host has, corrects the stock, and starts the nodes. What only the other hosts had is lost, and they can never return with their data. If the command is interrupted, run it again.",
+      "Afterwards, 'toyctl member replace' adds hosts."
+    })
+public final class RecoverCommand implements Callable<Integer> {
+  private static final Duration START_TIME = Duration.ofMinutes(10);
+  private static final String WITHOUT_QUESTION = "toyctl recover --yes";
+
+  private final CommandContext context;
+
+  @Option(names = "--yes", description = "Do not ask first.")
+  private boolean yes;
+
+  public RecoverCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /**
+   * The JSON output.
+   *
+   * @param orders null if an earlier call has recovered the store
+   * @param lastOrder when the newest order was placed
+   */
+  record Recovered(
+      List<String> nodes,
+      List<String> lost,
+      @Nullable Long orders,
+      @Nullable String lastOrder,
+      List<String> warnings) {
+    String text() {
+      return (orders == null ? "the store was recovered before" : "recovered " + orders + " orders")
+          + (lastOrder == null ? "" : ", the last one from " + lastOrder)
+          + "; the store now consists of "
+          + String.join(", ", nodes);
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Path data = context.dataDirectory();
+    var _ = context.completeSettings();
+    StoreConfig given = context.ownConfig();
+    RecordedSettings recorded = ClusterFile.read(data);
+    StoreConfig config = recorded == null ? given : recorded.withRecordedReplicas(given);
+    ClusterFile.requireNoEngineChange(data);
+    if (LastHost.isLeftBehind(config, data)) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "this host", NodeChanges.LEFT_BEHIND, "toyctl backup create --stopped");
+    }
+    LastHost host = new LastHost(config, data);
+    var _ = context.localNodes(config, host.replicas().stream().map(Node::name).toList());
+    try (ApiHttpClient http = new ApiHttpClient()) {
+      boolean interrupted = new RecoveryFiles(data).hasPlan();
+      if (!interrupted && host.hasMajorities()) {
+        if (config.topology().changes().lost().isEmpty() || !host.elsewhere().isEmpty()) {
+          throw new ToyctlException(
+              ExitCode.USAGE,
+              "nothing to recover",
+              "this host has a majority of the order replicas and of the catalog replicas",
+              "toyctl up");
+        }
+        start(config, null, http);
+      } else {
+        LastHost.Result result = recover(config, host, http);
+        start(result.config(), result, http);
+      }
+    } catch (InterruptedException e) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "interrupted",
+          "the recovery may be incomplete; run the same command again",
+          "toyctl recover",
+          e);
+    }
+    return ExitCode.OK;
+  }
+
+  private LastHost.Result recover(StoreConfig config, LastHost host, ApiHttpClient http)
+      throws IOException, InterruptedException {
+    Path data = context.dataDirectory();
+    NodeClient client = new NodeClient(http, config);
+    host.requireAlone(client);
+    if (!yes) {
+      confirm(host);
+      host.requireAlone(client);
+    }
+    context.interruption().interruptThisThread();
+    RunFiles runs = new RunFiles(data);
+    // Without a majority the nodes finish no request, and a kill loses nothing.
+    context
+        .cluster(config, http)
+        .stop(runs.nodes(), true, Deadline.in(context.timeout()))
+        .requireGone(true);
+    try (Closeable _ = runs.lock(Deadline.in(context.timeout()))) {
+      NodePorts.requireFree(config, host.replicas());
+      NodeLauncher launcher =
+          new NodeLauncher(context.distribution(), config, context.configFile(), data);
+      LastHost.Result result =
+          host.recover(launcher, RecoveryFiles.Task.STORE, context.output()::progress);
+      result.warnings().forEach(context.output()::warn);
+      return result;
+    }
+  }
+
+  /** Unlike other questions, this one is never skipped for lack of a terminal. */
+  private void confirm(LastHost host) throws IOException, InterruptedException {
+    List<String> hosts = host.elsewhere().stream().map(Node::host).distinct().toList();
+    String loss =
+        "Orders, payments, cancellations, changes of products and revocations of tokens that this host has not received are lost, even if they were acknowledged; if it was down or cut off, that is everything since then. Their order numbers are given again, and reserved checkouts are closed. "
+            + (hosts.isEmpty() ? "The other replicas" : String.join(" and ", hosts))
+            + " can never return with their data";
+    if (!context.output().canAsk()) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "no confirmation",
+          "there is no terminal to ask, and nothing was changed. " + loss,
+          WITHOUT_QUESTION);
+    }
+    if (!context.output().confirm(loss + ".\nMake this host the whole store?", WITHOUT_QUESTION)) {
+      throw new ToyctlException(
+          ExitCode.FAILED, "recover", "nothing was stopped or changed", "toyctl status");
+    }
+  }
+
+  private void start(StoreConfig config, LastHost.@Nullable Result result, ApiHttpClient http)
+      throws InterruptedException {
+    var _ = context.cluster(config, http).start(config.nodes(), Deadline.in(START_TIME));
+    NodeChanges changes = config.topology().changes();
+    Recovered recovered =
+        new Recovered(
+            config.nodes().stream().map(Node::name).toList(),
+            changes.lost(),
+            result == null ? null : result.sales().orders(),
+            result == null || result.sales().orders() == 0
+                ? null
+                : Instant.ofEpochMilli(result.sales().lastOrderMs()).toString(),
+            result == null ? List.of() : result.warnings());
+    context.output().outcome(recovered, recovered::text);
+    context
+        .output()
+        .hint(
+            "toyctl config pack NEW --replaces "
+                + ShellWord.quoted(changes.lostNodes().getLast().host())
+                + "   # one host tolerates no failure");
+  }
+}

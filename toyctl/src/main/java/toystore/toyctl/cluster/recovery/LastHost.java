@@ -1,0 +1,227 @@
+package toystore.toyctl.cluster.recovery;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.client.cluster.ProbeResult;
+import toystore.config.NodeChanges;
+import toystore.config.RecoveryFiles;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.engine.LogFiles;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.NodeLauncher;
+import toystore.toyctl.cluster.process.NodeProcess;
+
+/**
+ * Turns the stopped replicas in one data directory into a store with one replica in each group
+ * (docs/design/node.md). The replicas do the work in processes of their own.
+ */
+public final class LastHost {
+  /** The time limit only ends a process that hangs. */
+  private static final Duration TASK_TIME = Duration.ofHours(6);
+
+  private static final Duration PROBE_TIME = Duration.ofSeconds(5);
+
+  /** The order replica comes first, because the catalog needs its result. */
+  private static final List<Role> GROUPS = List.of(Role.ORDER, Role.CATALOG);
+
+  private final StoreConfig config;
+  private final Path data;
+  private final RecoveryFiles files;
+  private final List<Node> replicas;
+
+  /**
+   * @throws ToyctlException if the directory lacks a replica of one group
+   */
+  public LastHost(StoreConfig config, Path data) {
+    this.config = config;
+    this.data = data;
+    this.files = new RecoveryFiles(data);
+    this.replicas = withFiles(config.nodes(), data);
+    requireBothGroups(replicas, data);
+  }
+
+  static List<Node> withFiles(List<Node> nodes, Path data) {
+    return nodes.stream()
+        .filter(
+            node -> node.role() != Role.FRONTEND && Files.isDirectory(data.resolve(node.name())))
+        .toList();
+  }
+
+  /**
+   * Whether the only replicas in a directory are those that another host's recovery has left
+   * behind.
+   */
+  public static boolean isLeftBehind(StoreConfig config, Path data) {
+    return withFiles(config.nodes(), data).isEmpty()
+        && !withFiles(config.topology().changes().lostNodes(), data).isEmpty();
+  }
+
+  static void requireBothGroups(List<Node> replicas, Path data) {
+    for (Role role : GROUPS) {
+      if (of(role, replicas).isEmpty()) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "data directory " + data,
+            "it has the files of no "
+                + NodeLauncher.roleName(role)
+                + " replica; use another host of the store, or a backup",
+            "toyctl backup restore --help");
+      }
+    }
+  }
+
+  private static List<Node> of(Role role, List<Node> nodes) {
+    return nodes.stream().filter(node -> node.role() == role).toList();
+  }
+
+  /** The replicas that have files here. */
+  public List<Node> replicas() {
+    return replicas;
+  }
+
+  /** The nodes of all other hosts. */
+  public List<Node> elsewhere() {
+    return config.nodes().stream()
+        .filter(node -> replicas.stream().noneMatch(own -> own.host().equals(node.host())))
+        .toList();
+  }
+
+  /** Whether the replicas of this host can elect both leaders by themselves. */
+  public boolean hasMajorities() {
+    return GROUPS.stream()
+        .allMatch(role -> 2 * of(role, replicas).size() > config.nodes(role).size());
+  }
+
+  /** Fails if a node of another host answers, because there would then be two stores. */
+  public void requireAlone(NodeClient client) throws InterruptedException {
+    List<Node> running = new ArrayList<>();
+    client
+        .probeAll(elsewhere(), PROBE_TIME)
+        .forEach(
+            (node, probe) -> {
+              if (probe instanceof ProbeResult.Answered
+                  || (probe instanceof ProbeResult.Silent silent && silent.untrusted())) {
+                running.add(node);
+              }
+            });
+    if (!running.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.IN_USE,
+          "this is not the last host",
+          "these nodes still answer: "
+              + String.join(
+                  ", ", running.stream().map(node -> node.name() + " on " + node.host()).toList())
+              + ". With two hosts, replace the third one, which loses nothing; otherwise run 'toyctl down' there first",
+          "toyctl member replace --help");
+    }
+  }
+
+  /**
+   * What a recovery has done.
+   *
+   * @param config the settings of the new store
+   */
+  public record Result(StoreConfig config, RecoveryFiles.Sales sales, List<String> warnings) {}
+
+  /**
+   * Makes the new store, or completes an interrupted call. No node may run or start meanwhile.
+   *
+   * @param progress receives a sentence about each step
+   */
+  public Result recover(NodeLauncher launcher, RecoveryFiles.Task task, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    NodeChanges plan = files.hasPlan() ? files.plan() : plan(launcher);
+    if (plan.removed().containsAll(config.nodes(Role.FRONTEND))) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "this host has no front end",
+          "list one for it in the settings, issue its certificate, and start it first",
+          "toyctl --config FILE start NODE");
+    }
+    StoreConfig recovered = config.withChanges(plan);
+    files.writePlan(plan);
+    List<Node> kept = GROUPS.stream().map(role -> recovered.nodes(role).getFirst()).toList();
+    for (Node replica : kept) {
+      progress.accept(
+          replica.name()
+              + " applies its whole log and counts the "
+              + (replica.role() == Role.ORDER ? "orders" : "stock"));
+      String failure = run(launcher, replica, task);
+      if (failure != null) {
+        throw new ToyctlException(
+            ExitCode.FAILED,
+            "the replica cannot go on alone",
+            failure + "; run the same command again when the cause is gone",
+            "toyctl backup restore --help");
+      }
+    }
+    for (Node replica : kept) {
+      LogFiles.deletePrevious(data.resolve(replica.name()));
+    }
+    Result result = new Result(recovered, files.sales(), files.warnings());
+    recovered.topology().changes().recordIn(data);
+    files.delete();
+    return result;
+  }
+
+  /** Leaves behind all nodes except one replica of each group and the front ends of this host. */
+  private NodeChanges plan(NodeLauncher launcher) throws IOException, InterruptedException {
+    List<Node> lost = new ArrayList<>(elsewhere());
+    for (Role role : GROUPS) {
+      Node kept = latest(of(role, replicas), launcher);
+      config.nodes(role).stream()
+          .filter(node -> !node.equals(kept) && !lost.contains(node))
+          .forEach(lost::add);
+    }
+    return NodeChanges.losing(lost);
+  }
+
+  private Node latest(List<Node> candidates, NodeLauncher launcher)
+      throws IOException, InterruptedException {
+    if (candidates.size() == 1) {
+      return candidates.getFirst();
+    }
+    Map<Node, RecoveryFiles.End> ends = new LinkedHashMap<>();
+    for (Node replica : candidates) {
+      String failure = run(launcher, replica, RecoveryFiles.Task.INSPECT);
+      if (failure == null) {
+        ends.put(replica, files.end(replica.name()));
+      } else {
+        files.warn(List.of("not used: " + failure));
+      }
+    }
+    return ends.entrySet().stream()
+        .max(
+            Map.Entry.comparingByValue(
+                Comparator.comparingLong(RecoveryFiles.End::term)
+                    .thenComparingLong(RecoveryFiles.End::index)))
+        .map(Map.Entry::getKey)
+        .orElse(candidates.getFirst());
+  }
+
+  /** Returns why the task failed, or null. */
+  private static @Nullable String run(NodeLauncher launcher, Node replica, RecoveryFiles.Task task)
+      throws IOException, InterruptedException {
+    NodeProcess process = launcher.launchRecovery(replica, task);
+    try {
+      return process.awaitTask(Deadline.in(TASK_TIME));
+    } finally {
+      // Ending a process in the middle is safe, like a crash.
+      process.process().destroyForcibly().onExit().join();
+    }
+  }
+}
