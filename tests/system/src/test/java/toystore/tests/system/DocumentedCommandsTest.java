@@ -72,7 +72,7 @@ class DocumentedCommandsTest {
           "toyctl load( --duration \\S+)?$",
           "toyctl load --duration 1s --clients 2",
           "toyctl evaluate",
-          "toyctl evaluate --clients 2 --duration 1s --probabilities 0.8",
+          "toyctl evaluate --clients 2 --duration 1s --warm-up 0s --probabilities 0.8",
           "toyctl bench(?!.*--rate)(.*)",
           "toyctl bench$1 --rate 100 --duration 1s --warm-up 0s");
 

@@ -1,5 +1,6 @@
 package toystore.toyctl.chaos.evaluation;
 
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import toystore.toyctl.chaos.load.LoadReport;
@@ -9,11 +10,19 @@ import toystore.toyctl.chaos.load.LoadReport;
  *
  * @param probability the probability that a client buys a product that it found in stock
  * @param crashes the replicas that were killed during the measurement, in this order
+ * @param hitRate the share of the product queries that the cache answered, from 0 to 1
+ * @param roundsMs the latencies of each round; {@code load} has those of all rounds together
  */
 public record EvaluationPoint(
-    Scenario scenario, double probability, List<String> crashes, LoadReport load) {
+    Scenario scenario,
+    double probability,
+    List<String> crashes,
+    LoadReport load,
+    double hitRate,
+    List<LoadReport.Latencies> roundsMs) {
   public EvaluationPoint {
     crashes = List.copyOf(crashes);
+    roundsMs = List.copyOf(roundsMs);
   }
 
   /** The kinds of request that clients send. */
@@ -34,11 +43,24 @@ public record EvaluationPoint(
   }
 
   LoadReport.Latency latency(Kind kind) {
+    return latency(load.latencyMs(), kind);
+  }
+
+  private static LoadReport.Latency latency(LoadReport.Latencies all, Kind kind) {
     return switch (kind) {
-      case QUERY -> load.latencyMs().query();
-      case PURCHASE -> load.latencyMs().buy();
-      case ORDER -> load.latencyMs().order();
+      case QUERY -> all.query();
+      case PURCHASE -> all.buy();
+      case ORDER -> all.order();
     };
+  }
+
+  /** The medians of the rounds that had such requests. */
+  DoubleSummaryStatistics medians(Kind kind) {
+    return roundsMs.stream()
+        .map(round -> latency(round, kind))
+        .filter(latency -> latency.count() > 0)
+        .mapToDouble(LoadReport.Latency::p50)
+        .summaryStatistics();
   }
 
   String inWords() {

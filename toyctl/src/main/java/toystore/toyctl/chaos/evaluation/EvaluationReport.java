@@ -2,9 +2,14 @@ package toystore.toyctl.chaos.evaluation;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.toyctl.chaos.evaluation.EvaluationPoint.Kind;
 import toystore.toyctl.chaos.load.LoadReport;
@@ -28,7 +33,8 @@ public record EvaluationReport(
     List<EvaluationPoint> points,
     List<String> findings) {
   private static final String CSV_HEADER =
-      "scenario,probability,request,count,p50_ms,p90_ms,p99_ms,max_ms,crashes\n";
+      "scenario,probability,request,count,p50_ms,p90_ms,p99_ms,max_ms,crashes,hit_rate,lowest_p50_ms,"
+          + "highest_p50_ms\n";
 
   public EvaluationReport {
     points = List.copyOf(points);
@@ -52,9 +58,11 @@ public record EvaluationReport(
               kind.words(),
               latency.count(),
               millis(latency.p50()),
-              millis(latency.p90()),
-              millis(latency.p99()),
-              millis(latency.max()));
+              spread(point.medians(kind)),
+              millis(latency.reliableP90()),
+              millis(latency.reliableP99()),
+              millis(latency.max()),
+              kind == Kind.QUERY ? Long.valueOf(Math.round(point.hitRate() * 100)) : null);
         }
       }
     }
@@ -62,8 +70,18 @@ public record EvaluationReport(
   }
 
   /** A latency with two decimal places, as a number, so that its column is aligned to the right. */
-  private static Number millis(double value) {
-    return BigDecimal.valueOf(Math.round(value * 100), 2);
+  private static @Nullable Number millis(@Nullable Double value) {
+    return value == null ? null : BigDecimal.valueOf(Math.round(value * 100), 2);
+  }
+
+  private static @Nullable String spread(DoubleSummaryStatistics medians) {
+    return medians.getCount() < 2
+        ? null
+        : millis(medians.getMin()) + " to " + millis(medians.getMax());
+  }
+
+  private static String cell(@Nullable Double ms) {
+    return ms == null || ms.isInfinite() ? "" : String.format(Locale.ROOT, "%.3f", ms);
   }
 
   /** The measurements as comma-separated values, one line for each kind of request. */
@@ -75,23 +93,36 @@ public record EvaluationReport(
         csv.append(
             String.format(
                 Locale.ROOT,
-                "\"%s\",%s,%s,%d,%.3f,%.3f,%.3f,%.3f,%d\n",
+                "\"%s\",%s,%s,%d,%.3f,%s,%s,%.3f,%d,%.3f,%s,%s\n",
                 point.scenario(),
                 point.probability(),
                 kind.name().toLowerCase(Locale.ROOT),
                 latency.count(),
                 latency.p50(),
-                latency.p90(),
-                latency.p99(),
+                cell(latency.reliableP90()),
+                cell(latency.reliableP99()),
                 latency.max(),
-                point.crashes().size()));
+                point.crashes().size(),
+                point.hitRate(),
+                cell(point.medians(kind).getMin()),
+                cell(point.medians(kind).getMax())));
       }
     }
     return csv.toString();
   }
 
   public String text() {
-    return table("SCENARIO", "P", "REQUEST", "COUNT", "P50 MS", "P90 MS", "P99 MS", "MAX MS")
+    return table(
+                "SCENARIO",
+                "P",
+                "REQUEST",
+                "COUNT",
+                "P50 MS",
+                "P50 OF ROUNDS",
+                "P90 MS",
+                "P99 MS",
+                "MAX MS",
+                "HITS %")
             .render()
         + "\n\n"
         + String.join("\n", conclusions());
@@ -110,6 +141,7 @@ public record EvaluationReport(
             seconds,
             seed,
             machine.inWords()),
+        effectOfTheCache(),
         String.format(
             Locale.ROOT,
             "Did clients notice the %d crashes in a request or in the final check? %s: %d requests"
@@ -121,33 +153,67 @@ public record EvaluationReport(
             orders));
   }
 
+  /** A difference counts only if the medians of all rounds agree on it. */
+  private String effectOfTheCache() {
+    Map<String, List<String>> effects = new LinkedHashMap<>();
+    for (EvaluationPoint cached : points) {
+      if (cached.scenario() == Scenario.CACHE) {
+        DoubleSummaryStatistics with = cached.medians(Kind.QUERY);
+        DoubleSummaryStatistics without =
+            point(Scenario.NO_CACHE, cached.probability()).orElseThrow().medians(Kind.QUERY);
+        String effect =
+            with.getMax() < without.getMin()
+                ? "faster in every round"
+                : with.getMin() > without.getMax()
+                    ? "slower in every round"
+                    : "not clearly different";
+        effects
+            .computeIfAbsent(effect, _ -> new ArrayList<>())
+            .add(String.valueOf(cached.probability()));
+      }
+    }
+    return effects.entrySet().stream()
+        .map(effect -> effect.getKey() + " at p = " + String.join(", ", effect.getValue()))
+        .collect(Collectors.joining("; ", "With the cache, the median product query was ", "."));
+  }
+
+  private Optional<EvaluationPoint> point(Scenario scenario, double probability) {
+    return points.stream()
+        .filter(point -> point.scenario() == scenario && point.probability() == probability)
+        .findFirst();
+  }
+
   /** The report as an HTML page. */
   public ReportPage page() {
     List<Section> sections = new ArrayList<>();
     for (Kind kind : Kind.values()) {
       if (points.stream().anyMatch(point -> point.latency(kind).count() > 0)) {
-        sections.add(
-            Section.lines(
-                kind.words(),
-                List.of(
-                    chart(kind, "Median latency", LoadReport.Latency::p50),
-                    chart(kind, "99th percentile of the latency", LoadReport.Latency::p99))));
+        List<LineChart> charts = new ArrayList<>();
+        charts.add(chart(kind, "Median latency", LoadReport.Latency::p50));
+        if (points.stream().anyMatch(point -> point.latency(kind).reliableP99() != null)) {
+          charts.add(
+              chart(kind, "99th percentile of the latency", LoadReport.Latency::reliableP99));
+        }
+        sections.add(Section.lines(kind.words(), charts));
       }
     }
     sections.add(
         Section.table(
             "All measurements",
             "p is the probability that a client buys a product that it found in stock. A latency"
-                + " includes all retries of the client.",
+                + " includes all retries of the client. A 90th percentile needs 100 requests, and a"
+                + " 99th 1,000.",
             table(
                 "Scenario",
                 "p",
                 "Request",
                 "Count",
                 "Median (ms)",
+                "Medians of the rounds (ms)",
                 "90th percentile (ms)",
                 "99th percentile (ms)",
-                "Maximum (ms)")));
+                "Maximum (ms)",
+                "Cache hits (%)")));
     TextTable crashes = new TextTable("p", "Killed replicas, in this order");
     points.stream()
         .filter(point -> !point.crashes().isEmpty())
@@ -157,7 +223,8 @@ public record EvaluationReport(
         "Evaluation of the toy store", holds(), conclusions(), findings, sections);
   }
 
-  private LineChart chart(Kind kind, String name, ToDoubleFunction<LoadReport.Latency> value) {
+  private LineChart chart(
+      Kind kind, String name, Function<LoadReport.Latency, @Nullable Double> value) {
     List<Double> probabilities =
         points.stream().map(EvaluationPoint::probability).distinct().sorted().toList();
     List<LineChart.Line> lines = new ArrayList<>();
@@ -165,12 +232,10 @@ public record EvaluationReport(
       List<@Nullable Double> heights = new ArrayList<>();
       for (double probability : probabilities) {
         heights.add(
-            points.stream()
-                .filter(p -> p.scenario() == scenario && p.probability() == probability)
+            point(scenario, probability)
                 .map(point -> point.latency(kind))
                 .filter(latency -> latency.count() > 0)
-                .map(value::applyAsDouble)
-                .findFirst()
+                .map(value)
                 .orElse(null));
       }
       lines.add(new LineChart.Line(scenario.toString(), heights));

@@ -1,6 +1,7 @@
 package toystore.toyctl.chaos.load;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of {@code toyctl load}.
@@ -38,9 +39,31 @@ public record LoadReport(
 
   /** The latencies, in milliseconds, that clients observe. The time of retries is included. */
   public record Latency(long count, double p50, double p90, double p99, double max) {
+    /** A percentile is mostly chance unless this many requests were slower. */
+    private static final int SLOWER = 10;
+
+    /** The 90th percentile, or null if there were too few requests for it. */
+    public @Nullable Double reliableP90() {
+      return count >= SLOWER * 10 ? p90 : null;
+    }
+
+    /** The 99th percentile, or null if there were too few requests for it. */
+    public @Nullable Double reliableP99() {
+      return count >= SLOWER * 100 ? p99 : null;
+    }
+
     private String text() {
-      return String.format(
-          Locale.ROOT, "p50 %.2f ms, p90 %.2f ms, p99 %.2f ms, max %.2f ms", p50, p90, p99, max);
+      return text("p50", p50)
+          + ", "
+          + text("p90", reliableP90())
+          + ", "
+          + text("p99", reliableP99())
+          + ", "
+          + text("max", max);
+    }
+
+    private static String text(String name, @Nullable Double ms) {
+      return ms == null ? name + " -" : String.format(Locale.ROOT, "%s %.2f ms", name, ms);
     }
   }
 

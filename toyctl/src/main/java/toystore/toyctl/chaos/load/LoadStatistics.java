@@ -41,6 +41,20 @@ public final class LoadStatistics {
     histogram.recordValue(Math.min(LONGEST, TimeUnit.NANOSECONDS.toMicros(time.toNanos())));
   }
 
+  /** Adds the counters and latencies of a run that has ended. */
+  public void add(LoadStatistics other) {
+    queries.add(other.queries.sum());
+    orders.add(other.orders.sum());
+    outOfStock.add(other.outOfStock.sum());
+    errors.add(other.errors.sum());
+    retries.add(other.retries.sum());
+    verified.add(other.verified.sum());
+    mismatches.add(other.mismatches.sum());
+    query.add(other.query);
+    buy.add(other.buy);
+    order.add(other.order);
+  }
+
   /** The counts so far, in one line. */
   public String text() {
     return queries.sum()

@@ -27,7 +27,7 @@ import toystore.toyctl.cluster.ToyctlException;
     description = {
       "Measures the latency of each kind of request on throwaway stores, and writes a report.",
       "Clients query random products, and buy them with a probability p. The command measures each"
-          + " p with a cache, without a cache, and while random order replicas crash."
+          + " p with and without a cache in turns, and then while random order replicas crash."
     })
 public final class EvaluateCommand implements Callable<Integer> {
   private static final int MAX_CLIENTS = 1_000;
@@ -53,6 +53,13 @@ public final class EvaluateCommand implements Callable<Integer> {
           "Length of each measurement, such as 10s, 1m (default: 10s). A measurement with crashes"
               + " also waits until the killed replica runs again.")
   private Duration duration = Duration.ofSeconds(10);
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "How long the clients use each store before the measurements (default: 20s).")
+  private Duration warmUp = Duration.ofSeconds(20);
 
   @Option(
       names = "--seed",
@@ -81,6 +88,7 @@ public final class EvaluateCommand implements Callable<Integer> {
             clients,
             probabilities.stream().map(EvaluateCommand::probability).distinct().sorted().toList(),
             duration,
+            warmUp,
             seed);
     check();
     FaultReportPrinter.requireWritable("evaluate", report);
@@ -114,6 +122,9 @@ public final class EvaluateCommand implements Callable<Integer> {
     }
     if (duration.compareTo(Duration.ofSeconds(1)) < 0 || duration.compareTo(MAX_DURATION) > 0) {
       throw usage("--duration", "must be from 1s to 1h");
+    }
+    if (warmUp.compareTo(MAX_DURATION) > 0) {
+      throw usage("--warm-up", "must be at most 1h");
     }
   }
 

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +26,9 @@ class EvaluationReportTest {
 
   private static EvaluationPoint point(
       Scenario scenario, double p, long errors, String... crashes) {
-    Latency purchases = p == 0 ? NONE : new Latency(40, 4.5, 6, 9, 12);
+    Latency purchases = p == 0 ? NONE : new Latency(4_000, 4.5, 6, 9, 12);
+    // At p = 0.8, the rounds with a cache overlap those without.
+    double slowest = scenario == Scenario.NO_CACHE ? 0.9 : 0.3 + p;
     return new EvaluationPoint(
         scenario,
         p,
@@ -39,7 +44,13 @@ class EvaluationReportTest {
             5,
             7,
             10,
-            new LoadReport.Latencies(new Latency(50, 0.25, 0.5, 1, 2), purchases, purchases)));
+            new LoadReport.Latencies(new Latency(50, 0.25, 0.5, 1, 2), purchases, purchases)),
+        scenario == Scenario.NO_CACHE ? 0 : 1 - p,
+        List.of(round(scenario == Scenario.NO_CACHE ? 0.6 : 0.2), round(slowest)));
+  }
+
+  private static LoadReport.Latencies round(double median) {
+    return new LoadReport.Latencies(new Latency(25, median, 1, 1, 1), NONE, NONE);
   }
 
   private static EvaluationReport report(long errors) {
@@ -86,8 +97,32 @@ class EvaluationReportTest {
   void csvHasALineForEachKind() {
     assertThat(report(0).csv().lines())
         .hasSize(1 + 6 * 3)
-        .contains("scenario,probability,request,count,p50_ms,p90_ms,p99_ms,max_ms,crashes")
-        .contains("\"cache on, crashes\",0.8,purchase,40,4.500,6.000,9.000,12.000,2");
+        .contains(
+            "scenario,probability,request,count,p50_ms,p90_ms,p99_ms,max_ms,crashes,hit_rate,"
+                + "lowest_p50_ms,highest_p50_ms")
+        .contains("\"cache on, crashes\",0.8,purchase,4000,4.500,6.000,9.000,12.000,2,0.200,,")
+        .contains("\"cache on\",0.0,query,50,0.250,,,2.000,0,1.000,0.200,0.300");
+  }
+
+  @Test
+  @DisplayName("The report shows the spread and the hit rate, and no percentile of few requests")
+  void reportShowsHowCertainItIs() {
+    assertThat(report(0).text())
+        .containsPattern("cache on +0.0 +Product queries +50 +0.25 +0.20 to 0.30 +- +- +2.00 +100")
+        .contains("faster in every round at p = 0.0; not clearly different at p = 0.8.");
+  }
+
+  @Test
+  @DisplayName("A store that gets steadily faster favours none of the measurements")
+  void turnsCancelADrift() {
+    List<String> turns = Evaluation.inTurns(List.of("a", "b", "c", "d"));
+
+    Map<String, Double> meanPosition =
+        IntStream.range(0, turns.size())
+            .boxed()
+            .collect(Collectors.groupingBy(turns::get, Collectors.averagingInt(i -> i)));
+
+    assertThat(meanPosition.values()).hasSize(4).containsOnly((turns.size() - 1) / 2.0);
   }
 
   @Test
