@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
@@ -27,6 +28,16 @@ final class SettingsReader {
   /** Settings of earlier releases that have no effect, and what the user can do instead. */
   private static final Map<String, String> OBSOLETE =
       Map.of("jvm.linux", "move the options that you need to jvm.common");
+
+  /**
+   * The variables, as NAME=VALUE, with which Kubernetes and the links of Docker describe a service
+   * whose name is toystore or begins with it. A port that is a plain number is a user's mistake.
+   */
+  private static final Pattern OF_PLATFORM =
+      Pattern.compile(
+          "\\w+_(SERVICE_(HOST|PORT(_\\w+)?)=|PORT=(tcp|udp|sctp)://|PORT_\\d+_(TCP|UDP|SCTP)\\w*="
+              + "|NAME=/|ENV_\\w+=).*",
+          Pattern.DOTALL);
 
   private final Map<String, @Nullable Object> tree;
   private final List<String> warnings = new ArrayList<>();
@@ -123,7 +134,8 @@ final class SettingsReader {
   SettingsReader overriddenBy(Map<String, String> environment) {
     environment.forEach(
         (name, value) -> {
-          if (name.startsWith(StoreConfig.ENVIRONMENT_PREFIX)) {
+          if (name.startsWith(StoreConfig.ENVIRONMENT_PREFIX)
+              && !OF_PLATFORM.matcher(name + "=" + value).matches()) {
             String suffix =
                 name.substring(StoreConfig.ENVIRONMENT_PREFIX.length()).toLowerCase(Locale.ROOT);
             String key =

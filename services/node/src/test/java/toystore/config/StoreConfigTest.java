@@ -143,8 +143,35 @@ class StoreConfigTest {
   }
 
   @ParameterizedTest
+  @DisplayName("The variables with which a platform describes a service are not settings")
+  @CsvSource({
+    "TOYSTORE_SERVICE_HOST,           192.0.2.7",
+    "TOYSTORE_SERVICE_PORT,           12503",
+    "TOYSTORE_SERVICE_PORT_HTTP,      12503",
+    "TOYSTORE_PORT,                   tcp://192.0.2.7:12503",
+    "TOYSTORE_PORT_12503_TCP,         tcp://192.0.2.7:12503",
+    "TOYSTORE_PORT_12503_TCP_ADDR,    192.0.2.7",
+    "TOYSTORE_CATALOG_SERVICE_HOST,   192.0.2.7",
+    "TOYSTORE_CATALOG_PORT,           tcp://192.0.2.7:12501",
+    "TOYSTORE_NAME,                   /shop/toystore",
+    "TOYSTORE_ENV_TOYSTORE_PORT_BASE, 14000"
+  })
+  void variablesOfPlatformsAreIgnored(String name, String value) {
+    assertThat(StoreConfig.load(null, NO_PROPERTIES, Map.of(name, value)))
+        .isEqualTo(StoreConfig.load(null, NO_PROPERTIES, Map.of()));
+  }
+
+  @ParameterizedTest
   @DisplayName("The error for an unknown environment variable mentions the variable")
-  @ValueSource(strings = {"TOYSTORE_COLOUR", "TOYSTORE_CACHE", "TOYSTORE_CACHE_COLOUR"})
+  @ValueSource(
+      strings = {
+        "TOYSTORE_PORT",
+        "TOYSTORE_PORT_BAES",
+        "TOYSTORE_NAME",
+        "TOYSTORE_COLOUR",
+        "TOYSTORE_CACHE",
+        "TOYSTORE_CACHE_COLOUR"
+      })
   void unknownEnvironmentVariableIsNamed(String name) {
     assertThatThrownBy(() -> StoreConfig.load(null, NO_PROPERTIES, Map.of(name, "red")))
         .isInstanceOf(ConfigException.class)
