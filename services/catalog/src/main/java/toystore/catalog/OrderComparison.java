@@ -257,7 +257,7 @@ final class OrderComparison implements LeadershipListener {
           "the stock does not account for order "
               + from
               + ", which is archived, so the catalog sells nothing. Restore the catalog from the"
-              + " archive: toyctl backup restore --catalog --dir ARCHIVE_DIRECTORY");
+              + " archive: 'toyctl backup restore --catalog --dir ARCHIVE_DIRECTORY'");
     }
   }
 

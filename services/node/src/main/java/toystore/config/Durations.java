@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parses durations such as 250ms, 10s, 5m, 12h and 1d. */
-final class Durations {
+public final class Durations {
   private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
 
   private Durations() {}
@@ -16,10 +17,19 @@ final class Durations {
    * ConfigException} begins with the key of the setting.
    */
   static Duration parse(String text, String key) {
-    Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches()) {
+    Duration duration = parse(text);
+    if (duration == null) {
       throw new ConfigException(
           key + ": '" + text + "' is not a duration such as 100ms, 10s, 5m or 1d");
+    }
+    return duration;
+  }
+
+  /** Returns null if the text is not a duration. */
+  public static @Nullable Duration parse(String text) {
+    Matcher matcher = FORM.matcher(text);
+    if (!matcher.matches()) {
+      return null;
     }
     long amount = Long.parseLong(matcher.group(1));
     return switch (matcher.group(2)) {

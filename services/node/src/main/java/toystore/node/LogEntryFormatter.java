@@ -2,25 +2,19 @@ package toystore.node;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
+import toystore.config.logs.LogTime;
 
 /**
- * Formats a log entry as its local time, level, logger and message, for example {@code 2026-12-24
- * 10:00:00.000 INFO toystore.node.Node order-1 started}. The stack trace of an exception follows.
+ * Formats a log entry as its time, level, logger and message, for example {@code 2026-12-24
+ * 10:00:00.000+01:00 INFO toystore.node.Node order-1 started}. The stack trace of an exception
+ * follows.
  *
  * <p>No text in a message looks like an entry of its own: only the first line of an entry begins at
  * the left margin. Characters that control a terminal are replaced.
  */
 public final class LogEntryFormatter extends Formatter {
-  /** {@code toyctl logs} reads the time in this form. */
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
-
   private static final String CONTINUATION = "  ";
 
   @Override
@@ -29,7 +23,7 @@ public final class LogEntryFormatter extends Formatter {
     text.write(
         String.join(
             " ",
-            TIME.format(LocalDateTime.ofInstant(entry.getInstant(), ZoneId.systemDefault())),
+            LogTime.text(entry.getInstant()),
             entry.getLevel().getName(),
             entry.getLoggerName(),
             formatMessage(entry)));

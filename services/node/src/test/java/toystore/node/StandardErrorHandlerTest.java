@@ -44,7 +44,8 @@ class StandardErrorHandlerTest {
     handler.publish(entry);
 
     assertThat(written.toString(UTF_8))
-        .contains("2026-12-24 15:04:05.006 INFO toystore.Shop Bär is sold out\n");
+        .containsPattern(
+            "2026-12-24 15:04:05.006[-+]\\d\\d:\\d\\d INFO toystore.Shop Bär is sold out\n");
   }
 
   @Test

@@ -103,7 +103,7 @@ record ChaosReport(
         ? "All promises held during " + count + " faults."
         : "A promise was broken after "
             + count
-            + " faults. To repeat the random choices, run toyctl chaos --seed "
+            + " faults. To repeat the random choices, use --seed "
             + seed;
   }
 

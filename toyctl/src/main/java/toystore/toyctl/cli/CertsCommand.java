@@ -21,6 +21,7 @@ import toystore.tls.CertificateFiles;
 import toystore.tls.PeerRole;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -74,7 +75,10 @@ final class CertsCommand {
             ExitCode.USAGE,
             "security.certificates",
             "this setting must contain the absolute path of the directory for the certificates",
-            "TOYSTORE_SECURITY_CERTIFICATES=" + Path.of("certs").toAbsolutePath() + " " + INIT);
+            "TOYSTORE_SECURITY_CERTIFICATES="
+                + ShellWord.quoted(Path.of("certs").toAbsolutePath())
+                + " "
+                + INIT);
       }
       requireNoReservedName(config);
       this.files = new CertificateFiles(config.security().certificateDirectory());
@@ -137,7 +141,7 @@ final class CertsCommand {
           .data(
               issued,
               () -> {
-                TextTable table = new TextTable("NAME", "ROLE", "EXPIRES", "FILE");
+                TextTable table = new TextTable("NAME", "ROLE", "EXPIRES (UTC)", "FILE");
                 issued.forEach(row -> table.row(row.name(), row.role(), row.expires(), row.file()));
                 return table.render();
               });

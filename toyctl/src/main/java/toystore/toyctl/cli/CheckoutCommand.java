@@ -16,6 +16,7 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.InputLimits;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.SecondsConverter;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
@@ -102,6 +103,7 @@ final class CheckoutCommand {
     @Option(
         names = "--expires-in",
         paramLabel = "SECONDS",
+        converter = SecondsConverter.Whole.class,
         description = "How long the units are reserved (default: 600).")
     private @Nullable Integer seconds;
 
@@ -204,7 +206,11 @@ final class CheckoutCommand {
   /** {@code toyctl checkout extend ID SECONDS} */
   @Command(name = "extend", description = "Keeps a reservation for longer, up to 24 hours in all.")
   static final class ExtendCommand extends WithId {
-    @Parameters(index = "1", paramLabel = "SECONDS", description = "The time from now.")
+    @Parameters(
+        index = "1",
+        paramLabel = "SECONDS",
+        converter = SecondsConverter.Whole.class,
+        description = "The time from now.")
     private int seconds;
 
     @Mixin private final KeyOption key = new KeyOption();

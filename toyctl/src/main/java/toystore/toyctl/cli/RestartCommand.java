@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -85,7 +86,9 @@ final class RestartCommand implements Callable<Integer> {
         throw context.interrupted(cluster, wanted, e);
       }
       StartCommand.Nodes started = new StartCommand.Nodes(ready);
-      context.output().outcome(started, started::text);
+      // A rolling restart has already printed a line for each node.
+      String names = ready.stream().map(ReadyNode::node).collect(Collectors.joining(", "));
+      context.output().outcome(started, () -> rolling ? "restarted " + names : started.text());
     }
     return ExitCode.OK;
   }

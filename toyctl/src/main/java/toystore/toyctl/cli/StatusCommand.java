@@ -34,7 +34,7 @@ final class StatusCommand implements Callable<Integer> {
     StatusReport report = new StatusReader(config, context.dataDirectory()).inspect().report();
     context
         .output()
-        .data(
+        .diagnosis(
             report,
             () ->
                 report.table(context.output().isWide()).render()

@@ -2,8 +2,7 @@ package toystore.toyctl.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -13,11 +12,11 @@ import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.logs.LogFileSettings;
+import toystore.config.logs.LogTime;
 import toystore.config.logs.OutputRotation;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
 import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.logs.LogLine;
 import toystore.toyctl.cluster.process.Supervisor;
 
 /**
@@ -60,12 +59,7 @@ final class SuperviseCommand implements Callable<Integer> {
               catalog,
               logs,
               line ->
-                  context
-                      .output()
-                      .say(
-                          LogLine.TIME.format(LocalDateTime.now(ZoneId.systemDefault()))
-                              + " INFO supervisor "
-                              + line))
+                  context.output().say(LogTime.text(Instant.now()) + " INFO supervisor " + line))
           .run(ProcessHandle.current().pid());
     }
     return ExitCode.OK;

@@ -142,7 +142,7 @@ final class TokenCommand {
                   .map(token -> new Row(token.name(), token.role().word(), token.created()))
                   .toList(),
               () -> {
-                TextTable table = new TextTable("NAME", "ROLE", "CREATED");
+                TextTable table = new TextTable("NAME", "ROLE", "CREATED (UTC)");
                 tokens.forEach(
                     token -> table.row(token.name(), token.role().word(), token.created()));
                 return table.render();

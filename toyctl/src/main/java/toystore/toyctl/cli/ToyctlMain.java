@@ -36,6 +36,7 @@ import toystore.toyctl.cli.hosts.ServiceCommand;
 import toystore.toyctl.cli.membership.MemberCommand;
 import toystore.toyctl.cli.membership.RecoverCommand;
 import toystore.toyctl.cli.membership.ReplaceHostCommand;
+import toystore.toyctl.cli.usage.BuildCommand;
 import toystore.toyctl.cli.usage.CommandSetup;
 import toystore.toyctl.cli.usage.CompletionCommand;
 import toystore.toyctl.cli.usage.HelpCommand;
@@ -274,6 +275,7 @@ public final class ToyctlMain {
     commands.put("chaos", () -> new ChaosCommand(context));
     commands.put("simulate", () -> new SimulateCommand(context));
     commands.put("check", () -> new CheckCommand(context));
+    commands.put("build", () -> new BuildCommand());
     commands.put("train", () -> new TrainCommand(context));
     commands.put("supervise", () -> new SuperviseCommand(context));
     commands.put(COMPLETION, () -> new CompletionCommand());

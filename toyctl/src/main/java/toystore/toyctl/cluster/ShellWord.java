@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster;
 
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /** Writes words so that a shell reads them unchanged. */
@@ -11,6 +12,15 @@ public final class ShellWord {
   /** Puts a word in quotation marks if a shell would otherwise change it. */
   public static String quoted(String word) {
     return PLAIN.matcher(word).matches() ? word : alwaysQuoted(word);
+  }
+
+  public static String quoted(Path path) {
+    return quoted(path.toString());
+  }
+
+  /** Like {@link #quoted(String)}, for the first operand, which must not look like an option. */
+  public static String operand(String word) {
+    return (word.startsWith("-") ? "-- " : "") + quoted(word);
   }
 
   /**

@@ -79,7 +79,7 @@ public final class ThrowingStoreClient {
         ExitCode.FAILED,
         "product " + name,
         refused.message() + (similar == null ? "" : "; did you mean " + similar + "?"),
-        similar == null ? "toyctl product list" : before + ShellWord.quoted(similar) + after);
+        similar == null ? "toyctl product list" : before + ShellWord.operand(similar) + after);
   }
 
   /**
@@ -173,9 +173,17 @@ public final class ThrowingStoreClient {
    */
   public StoreClient.Purchase buy(
       String name, long quantity, String key, Deadline deadline, BooleanSupplier worthWaiting) {
-    String command = "toyctl buy " + ShellWord.quoted(name) + " " + quantity;
-    String repeat =
-        command + " --key " + ShellWord.quoted(key) + "   # the same key never buys twice";
+    String command = "toyctl buy " + ShellWord.operand(name) + " " + quantity;
+    String withKey =
+        name.startsWith("-")
+            ? "toyctl buy --key "
+                + ShellWord.quoted(key)
+                + " "
+                + ShellWord.operand(name)
+                + " "
+                + quantity
+            : command + " --key " + ShellWord.quoted(key);
+    String repeat = withKey + "   # the same key never buys twice";
     try {
       return switch (client.buyUntilDecided(name, quantity, key, deadline, worthWaiting)) {
         case PurchaseOutcome.Placed placed -> placed.purchase();

@@ -6,17 +6,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.LocalDateTime;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.toyctl.cluster.logs.LogLine;
 import toystore.toyctl.cluster.logs.StoreEvent;
 
 /** Tests the commands that read logs and settings, and the scripts and pages that toyctl writes. */
@@ -59,10 +62,41 @@ class DiagnosisCommandsTest {
   @Test
   @DisplayName("logs --since prints only lines from this time on")
   void oldLinesAreLeftOut() throws IOException {
-    LocalDateTime now = LocalDateTime.now(ZoneId.systemDefault());
-    log("order-2.log", LogLine.TIME.format(now.minusMinutes(5)) + " INFO toystore.X recent");
+    log(
+        "order-2.log",
+        local(Instant.now().minusSeconds(300), ZoneId.systemDefault()) + " INFO toystore.X recent");
     assertThat(cli.run("logs", "order-2", "--since", "10m").out())
         .endsWith("recent\n")
+        .hasLineCount(1);
+  }
+
+  /** A time as earlier releases logged it. */
+  private static String local(Instant time, ZoneId zone) {
+    return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").format(time.atZone(zone));
+  }
+
+  @ParameterizedTest
+  @DisplayName("--since and merging work in any zone, also if the log does not name it")
+  @CsvSource({"-11:00, true", "+12:45, true", "-11:00, false", "+12:45, false"})
+  void zoneOfTheNodeDoesNotMatter(ZoneOffset zone, boolean named) throws IOException {
+    Instant now = Instant.now();
+    String last = (named ? zone.getId() : "") + " WARNING toystore.X ";
+    log("order-3.log", local(now.minusSeconds(7_200), zone) + " WARNING toystore.X old");
+    log("order-3.log", local(now.minusSeconds(600), zone) + " WARNING toystore.X first");
+    log("catalog.log", local(now.minusSeconds(500), ZoneOffset.UTC) + "+00:00 SEVERE X second");
+    log("order-3.log", local(now.minusSeconds(400), zone) + last + "third");
+    if (!named) {
+      Path log = cli.data.resolve("logs/order-3.log");
+      Files.setLastModifiedTime(log, FileTime.from(now.minusSeconds(400)));
+    }
+
+    assertThat(cli.run("logs", "order-3", "catalog", "--since", "1h").out().lines())
+        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+        .containsExactly("first", "second", "third");
+    String events = cli.run("events", "--since", "1d").out();
+    String shown = events.lines().filter(line -> line.endsWith("second")).findAny().orElseThrow();
+    assertThat(cli.run("logs", "order-3", "--since", shown.split("  ", -1)[0]).out())
+        .endsWith("third\n")
         .hasLineCount(1);
   }
 
@@ -70,6 +104,8 @@ class DiagnosisCommandsTest {
   @DisplayName("events shows starts, stops and problems of all nodes")
   void eventsAreSelected() {
     assertThat(cli.run("events").out().lines())
+        .allMatch(line -> line.matches(".{23}[-+]\\d\\d:\\d\\d .*"))
+        .map(line -> line.substring(0, 23) + line.substring(29))
         .containsExactly(
             "2026-12-01 10:00:00.000  order-1     order-1 started, pid 7",
             "2026-12-01 10:00:03.000  order-1     WARNING: the disk is slow",

@@ -296,7 +296,8 @@ class ProcessesTest {
   void rollingRestartStopsAtABrokenNode() throws IOException {
     cli.succeeds("start", "order-1", "order-2", "order-3");
     assertThat(cli.run("restart", "--rolling", "order-1", "order-2").out())
-        .containsSubsequence("order-2 is ready", "order-1 is ready");
+        .containsSubsequence("order-2 is ready", "order-1 is ready")
+        .containsOnlyOnce("order-2 is ready");
     Path broken = config("jvm:\n  order: -Dfake.exit=1\n");
 
     CliHarness.Result restart =

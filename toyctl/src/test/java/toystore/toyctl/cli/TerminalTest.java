@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.config.RecordedSettings;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -97,6 +98,17 @@ class TerminalTest {
     assertThat(RecordedSettings.file(cli.data)).exists();
     assertThat(start(cli, "", "down --wipe --yes", " >/dev/null").result().exitCode()).isZero();
     assertThat(cli.data).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @DisplayName("The key q ends a repeating display, and the terminal gets its settings back")
+  @ValueSource(strings = {"top", "status --watch"})
+  void keyEndsTheDisplay(String line) throws Exception {
+    CliHarness cli = CliHarness.onFreePorts(directory);
+
+    try (ToyctlChild child = start(cli, "xq", line, "; stty -a")) {
+      assertThat(child.result().out()).contains(" icanon", " echo ");
+    }
   }
 
   @Test

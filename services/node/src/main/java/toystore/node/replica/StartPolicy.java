@@ -148,7 +148,7 @@ final class StartPolicy {
             ? "This node is the only member of its group, so no other member has its data."
                 + " "
                 + remedyForOnlyMember()
-            : "Start all other members, then run: toyctl heal " + node;
+            : "Start all other members, then run 'toyctl heal " + node + "'";
     return new StartDecision.Refuse(
         node
             + " must not take part in its group: "
@@ -161,7 +161,8 @@ final class StartPolicy {
 
   private String remedyForOnlyMember() {
     return "Restore its directory from a backup. Or continue with the data that are left, which may"
-        + " lack the last changes: toyctl heal "
-        + node;
+        + " lack the last changes: 'toyctl heal "
+        + node
+        + "'";
   }
 }

@@ -57,7 +57,7 @@ class ReplicaStartupTest {
 
   private static final String ONLY_MEMBER_REMEDY =
       " Restore its directory from a backup. Or continue with the data that are left, which may"
-          + " lack the last changes: toyctl heal order-2";
+          + " lack the last changes: 'toyctl heal order-2'";
 
   /** The files of one member, and simulated other members. */
   private final class Fixture {
@@ -722,7 +722,7 @@ class ReplicaStartupTest {
         + (fixture.group.hasOneMember()
             ? "This node is the only member of its group, so no other member has its data."
                 + ONLY_MEMBER_REMEDY
-            : "Start all other members, then run: toyctl heal order-2");
+            : "Start all other members, then run 'toyctl heal order-2'");
   }
 
   private static String noSource(String why) {

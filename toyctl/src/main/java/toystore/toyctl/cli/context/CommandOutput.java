@@ -113,7 +113,7 @@ public final class CommandOutput {
   /** Prints a line of text, unless the user requested a format for programs or quiet output. */
   public void say(String text) {
     if (isVerbose()) {
-      print(text);
+      print(withCommands(text));
     }
   }
 
@@ -130,11 +130,16 @@ public final class CommandOutput {
   public void progress(String text) {
     if (!options.quiet) {
       if (options.output.isForPeople()) {
-        print(text);
+        say(text);
       } else {
-        message("progress", text);
+        message("progress", withCommands(text));
       }
     }
+  }
+
+  /** Like {@link #data}, for a text that suggests commands and shows no data of clients. */
+  public void diagnosis(Object data, Supplier<String> text) {
+    data(data, () -> withCommands(text.get()));
   }
 
   /** Prints the data that the user requested, even if the user requested quiet output. */
@@ -202,12 +207,17 @@ public final class CommandOutput {
 
   /** Prints a warning to the standard error stream. */
   public void warn(String text) {
-    message("warning", text);
+    message("warning", withCommands(text));
   }
 
   /** Prints a command that the user can type next. */
   public void hint(String command) {
     message("hint", Hints.complete(command, options));
+  }
+
+  /** Makes each {@code 'toyctl COMMAND'} in a text select the store of the user. */
+  private String withCommands(String text) {
+    return Hints.completeInText(text, options);
   }
 
   private void message(String kind, String text) {
@@ -229,11 +239,12 @@ public final class CommandOutput {
     progressLine.end();
     String remedy = e.remedy();
     String hint = remedy == null ? null : Hints.complete(remedy, options);
+    String why = withCommands(e.why());
     if (isJson()) {
       err.println(
-          DataText.json(new ErrorMessage(new ErrorDetails(e.exitCode(), e.what(), e.why(), hint))));
+          DataText.json(new ErrorMessage(new ErrorDetails(e.exitCode(), e.what(), why, hint))));
     } else {
-      err.println("toyctl: " + e.what() + ": " + e.why());
+      err.println("toyctl: " + e.what() + ": " + why);
       if (hint != null) {
         err.println("  try: " + hint);
       }

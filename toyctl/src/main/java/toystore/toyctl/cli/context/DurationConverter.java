@@ -1,27 +1,24 @@
 package toystore.toyctl.cli.context;
 
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
+import toystore.config.Durations;
 
-/** Parses durations that have a unit, such as 500ms, 30s, 5m and 1h. */
+/** Parses durations that have a unit, such as 500ms, 30s, 5m, 1h and 7d. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-  private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
+  /** Deadlines count nanoseconds in a long. */
+  private static final Duration LONGEST = Duration.ofDays(36_525);
 
   @Override
   public Duration convert(String text) {
-    Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches()) {
+    Duration duration = Durations.parse(text);
+    if (duration == null) {
       throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 30s, 5m");
     }
-    long amount = Long.parseLong(matcher.group(1));
-    return switch (matcher.group(2)) {
-      case "ms" -> Duration.ofMillis(amount);
-      case "s" -> Duration.ofSeconds(amount);
-      case "m" -> Duration.ofMinutes(amount);
-      default -> Duration.ofHours(amount);
-    };
+    if (duration.compareTo(LONGEST) > 0) {
+      throw new TypeConversionException("'" + text + "' is longer than 100 years");
+    }
+    return duration;
   }
 }

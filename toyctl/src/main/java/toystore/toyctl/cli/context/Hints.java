@@ -3,7 +3,10 @@ package toystore.toyctl.cli.context;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import toystore.toyctl.cluster.ShellWord;
@@ -14,6 +17,16 @@ public final class Hints {
   private static final String PROGRAM = "toyctl.program";
 
   private static final String NAME = "toyctl";
+
+  private static final List<String> BUILD = List.of(NAME, "build");
+
+  /** A word as {@link ShellWord} writes it. */
+  private static final Pattern WORD = Pattern.compile("(?:'[^']*+'|\\\\.|[^\\s'\\\\&|;#])++");
+
+  /** A comment, or the words between two operators such as {@code &&}. */
+  private static final Pattern COMMAND = Pattern.compile("#.*|" + WORD + "(?: " + WORD + ")*+");
+
+  private static final Pattern IN_TEXT = Pattern.compile("(?<=')toyctl [^'\\n]*[^'\\s](?=')");
 
   private Hints() {}
 
@@ -35,27 +48,45 @@ public final class Hints {
   }
 
   /**
-   * Replaces the word {@code toyctl} at the beginning of a command by the name of the program, and
-   * adds the options that select the store of the user. Other commands stay as they are.
+   * Completes each call of toyctl in a line for a shell: it gets the name of the program, and the
+   * options that select the store of the user. Other programs and comments stay as they are.
    */
-  static String complete(String command, GlobalOptions options) {
-    if (!command.startsWith(NAME + " ")) {
+  static String complete(String line, GlobalOptions options) {
+    return COMMAND
+        .matcher(line)
+        .replaceAll(command -> Matcher.quoteReplacement(completeOne(command.group(), options)));
+  }
+
+  /** Completes the calls in a text that have the form {@code 'toyctl COMMAND'}. */
+  static String completeInText(String text, GlobalOptions options) {
+    return IN_TEXT
+        .matcher(text)
+        .replaceAll(call -> Matcher.quoteReplacement(complete(call.group(), options)));
+  }
+
+  private static String completeOne(String command, GlobalOptions options) {
+    List<String> words =
+        new ArrayList<>(WORD.matcher(command).results().map(MatchResult::group).toList());
+    int name = words.indexOf(NAME);
+    if (command.startsWith("#")
+        || name < 0
+        || !words.subList(0, name).stream().allMatch(w -> w.matches("sudo|\\w+=.*"))) {
       return command;
     }
-    int comment = command.indexOf("   #");
-    String typed = comment < 0 ? command : command.substring(0, comment);
-    StringBuilder complete = new StringBuilder(program()).append(typed.substring(NAME.length()));
-    if (!typed.endsWith(" --help")) {
-      options
-          .storeOptions()
-          .forEach(
-              (name, value) -> {
-                if (!typed.contains(name)) {
-                  complete.append(' ').append(name).append(' ').append(ShellWord.quoted(value));
-                }
-              });
-    }
-    return comment < 0 ? complete.toString() : complete + command.substring(comment);
+    boolean needsStore =
+        !words.contains("--help") && Collections.indexOfSubList(words, BUILD) != name;
+    words.set(name, program());
+    // After --, every word is an operand.
+    List<String> head = words.subList(0, words.contains("--") ? words.indexOf("--") : words.size());
+    options
+        .storeOptions()
+        .forEach(
+            (option, value) -> {
+              if (needsStore && head.stream().noneMatch(w -> w.split("=", 2)[0].equals(option))) {
+                head.addAll(List.of(option, ShellWord.quoted(value)));
+              }
+            });
+    return String.join(" ", words);
   }
 
   /** A command with one word replaced by the word that the user probably meant. */

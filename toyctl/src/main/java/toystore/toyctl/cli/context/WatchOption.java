@@ -8,23 +8,22 @@ import picocli.CommandLine.Option;
 public final class WatchOption {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  @Option(
-      names = "--watch",
-      description = "Repeat the command every second until you press Ctrl-C.")
+  @Option(names = "--watch", description = "Repeat the command every second until you press q.")
   private boolean watch;
 
   /** Runs the command once, or again and again. Returns its last exit code. */
   public int repeat(CommandContext context, Callable<Integer> command) throws Exception {
+    if (!watch) {
+      return command.call();
+    }
+    QuitKey quit = new QuitKey(context.output());
     while (true) {
-      if (watch) {
-        context.output().beginScreen();
-      }
+      context.output().beginScreen();
       int exitCode = command.call();
-      if (!watch || !context.output().isRead()) {
+      context.output().endProgress();
+      if (!context.output().isRead() || quit.pressedWithin(INTERVAL)) {
         return exitCode;
       }
-      context.output().endProgress();
-      Thread.sleep(INTERVAL);
     }
   }
 }

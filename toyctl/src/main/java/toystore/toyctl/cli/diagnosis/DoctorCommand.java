@@ -50,7 +50,7 @@ public final class DoctorCommand implements Callable<Integer> {
               Finding.Result.OK,
               "those of this host and of all nodes that answer last three more weeks"));
     }
-    context.output().data(findings, () -> table(findings).render());
+    context.output().diagnosis(findings, () -> table(findings).render());
     return findings.stream().anyMatch(finding -> finding.result() == Finding.Result.PROBLEM)
         ? ExitCode.FAILED
         : ExitCode.OK;

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import toystore.config.Topology.Node;
+import toystore.config.logs.LogTime;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -42,7 +43,7 @@ public final class EventsCommand implements Callable<Integer> {
   }
 
   private static String text(StoreEvent event, List<String> names) {
-    return LogLine.TIME.format(event.time())
+    return LogTime.text(event.time())
         + "  "
         + LogSelection.column(event.node(), names)
         + "  "

@@ -2,14 +2,17 @@ package toystore.toyctl.cli.diagnosis;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.LocalDateTime;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+import toystore.config.Durations;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cluster.logs.LogLine;
 import toystore.toyctl.cluster.logs.MergedLog;
 
@@ -24,10 +27,28 @@ final class LogSelection {
 
   @Option(
       names = "--since",
-      paramLabel = "DURATION",
-      converter = DurationConverter.class,
-      description = "Print only what happened within this time before now, such as 10m or 24h.")
-  private @Nullable Duration since;
+      paramLabel = "DURATION|TIME",
+      converter = BeginConverter.class,
+      description =
+          "Print only what happened within this time before now, such as 10m or 7d, or since a time"
+              + " that this command has printed.")
+  private Instant begin = Instant.MIN;
+
+  static final class BeginConverter implements ITypeConverter<Instant> {
+    @Override
+    public Instant convert(String text) {
+      OffsetDateTime time = LogLine.parseTime(text, ZoneId.systemDefault());
+      Duration ago = Durations.parse(text);
+      if (time != null) {
+        return time.toInstant();
+      }
+      if (ago != null) {
+        return Instant.now().minus(ago);
+      }
+      throw new TypeConversionException(
+          "'" + text + "' is not a duration such as 10m, or a time such as '2026-12-24 10:00'");
+    }
+  }
 
   /** Selects what a command prints of a line, or null if it prints nothing. */
   @FunctionalInterface
@@ -45,8 +66,6 @@ final class LogSelection {
   <T> void print(
       CommandContext context, List<String> nodes, Selector<T> selector, Function<T, String> text)
       throws IOException, InterruptedException {
-    LocalDateTime begin =
-        since == null ? LocalDateTime.MIN : LocalDateTime.now(ZoneId.systemDefault()).minus(since);
     MergedLog log = new MergedLog(context.dataDirectory(), nodes, follow, begin);
     boolean first = true;
     boolean isRead = true;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.QuitKey;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -24,7 +25,7 @@ import toystore.toyctl.cluster.status.StatusReport;
     name = "top",
     description = {
       "Shows what the nodes do now: purchases per second, CPU time and memory.",
-      "On a terminal, the values are updated every second until you press Ctrl-C. Otherwise the"
+      "On a terminal, the values are updated every second until you press q. Otherwise the"
           + " command prints one measurement of a second."
     })
 public final class TopCommand implements Callable<Integer> {
@@ -54,14 +55,17 @@ public final class TopCommand implements Callable<Integer> {
       @Nullable Long lag) {}
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     StoreConfig config = context.uncheckedConfig();
     StatusReader reader = new StatusReader(config, context.dataDirectory());
     Map<String, Sample> before = new HashMap<>();
+    QuitKey quit = new QuitKey(context.output());
     var _ = measure(reader.read(), before);
     do {
       context.output().endProgress();
-      Thread.sleep(INTERVAL);
+      if (quit.pressedWithin(INTERVAL)) {
+        break;
+      }
       StatusReport report = reader.read();
       List<Load> loads = measure(report, before);
       context.output().beginScreen();

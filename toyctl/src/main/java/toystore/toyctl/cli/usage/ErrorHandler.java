@@ -17,6 +17,7 @@ import toystore.protocol.api.FailureText;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
@@ -48,7 +49,8 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
                   "configuration",
                   ErrorText.reason(wrong),
                   "less "
-                      + context.distribution().home().resolve("config/toystore.yaml")
+                      + ShellWord.quoted(
+                          context.distribution().home().resolve("config/toystore.yaml"))
                       + "   # explains every key",
                   wrong);
           case InterruptedException _ -> {
@@ -81,7 +83,7 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
     try {
       Path file = Files.createTempFile("toyctl-error-", ".txt");
       Files.writeString(file, details.toString(), StandardCharsets.UTF_8);
-      remedy = "less " + file + "   # please report this text";
+      remedy = "less " + ShellWord.quoted(file) + "   # please report this text";
     } catch (IOException _) {
       // The file could not be written, so the message must contain the details.
       why += "; please report these details: " + details;

@@ -198,7 +198,12 @@ public final class BackupRestorer {
           directory
               + " exists. A restore never replaces a catalog; stop the node, and rename the"
               + " directory",
-          "toyctl stop " + catalog.name() + " && mv " + directory + " " + directory + "-lost");
+          "toyctl stop "
+              + catalog.name()
+              + " && mv "
+              + ShellWord.quoted(directory)
+              + " "
+              + ShellWord.quoted(directory + "-lost"));
     }
     if (new RunFiles(data).process(catalog.name()).isPresent()) {
       throw new ToyctlException(

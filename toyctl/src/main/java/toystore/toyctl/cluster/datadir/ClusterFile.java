@@ -20,6 +20,7 @@ import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
@@ -80,7 +81,11 @@ public final class ClusterFile {
               + found.portBase()
               + ", not "
               + config.portBase(),
-          "toyctl --data " + data + " --port-base " + found.portBase() + " status");
+          "toyctl --data "
+              + ShellWord.quoted(data)
+              + " --port-base "
+              + found.portBase()
+              + " status");
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import toystore.config.Topology.Node;
 import toystore.db.log.files.DurableFiles;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** The files of the replicated logs in a data directory. */
@@ -52,7 +53,7 @@ public final class LogFiles {
                 + ", where "
                 + free / MIB
                 + " MiB are free",
-            "df -h " + data);
+            "df -h " + ShellWord.quoted(data));
       }
     }
   }

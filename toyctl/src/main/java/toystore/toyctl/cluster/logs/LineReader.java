@@ -2,7 +2,9 @@ package toystore.toyctl.cluster.logs;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDateTime;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -16,20 +18,22 @@ final class LineReader {
 
   private final String node;
   private final RotatedLog log;
+  private final ZoneId zone;
   private final boolean follow;
-  private final LocalDateTime begin;
+  private final Instant begin;
   private final Deque<LogLine> lines = new ArrayDeque<>();
   private long offset = UNKNOWN;
-  private LocalDateTime time = LocalDateTime.MIN;
+  private Instant time = Instant.MIN;
 
   /**
    * @param follow whether the node may still complete its last line; if false, an incomplete last
    *     line counts as a line
    * @param begin the reader may leave out lines before this time
    */
-  LineReader(String node, RotatedLog log, boolean follow, LocalDateTime begin) {
+  LineReader(String node, Path file, boolean follow, Instant begin) {
     this.node = node;
-    this.log = log;
+    this.log = new RotatedLog(file);
+    this.zone = LogZone.of(file);
     this.follow = follow;
     this.begin = begin;
   }
@@ -38,7 +42,7 @@ final class LineReader {
    * Returns an offset before the first line that was logged at a time or later. Finds it by a
    * binary search, so that a large log is not read from its start.
    */
-  private static long offsetOf(LocalDateTime time, RotatedLog log) throws IOException {
+  private long offsetOf(Instant time) throws IOException {
     long before = log.start();
     long after = log.end();
     while (after - before > CHUNK) {
@@ -53,21 +57,21 @@ final class LineReader {
   }
 
   /** Whether the first time in a section is before this time. False if it contains no time. */
-  private static boolean isBefore(LocalDateTime time, RotatedLog.Section section) {
+  private boolean isBefore(Instant time, RotatedLog.Section section) {
     return new String(section.bytes(), StandardCharsets.UTF_8)
         .lines()
         .skip(1)
-        .map(LogLine::ownTime)
+        .map(line -> LogLine.ownTime(line, zone))
         .filter(Objects::nonNull)
         .findFirst()
-        .filter(first -> first.isBefore(time))
+        .filter(first -> first.toInstant().isBefore(time))
         .isPresent();
   }
 
   /** The next line, or null if the log has no further line yet. */
   @Nullable LogLine peek() throws IOException {
     if (offset == UNKNOWN) {
-      offset = begin.equals(LocalDateTime.MIN) ? 0 : offsetOf(begin, log);
+      offset = begin.equals(Instant.MIN) ? 0 : offsetOf(begin);
     }
     for (int size = CHUNK; lines.isEmpty(); size *= 2) {
       RotatedLog.Section section = log.read(offset, size);
@@ -90,7 +94,7 @@ final class LineReader {
   }
 
   private void add(String text) {
-    LogLine line = LogLine.of(node, text, time);
+    LogLine line = LogLine.of(node, text, time, zone);
     time = line.time();
     lines.add(line);
   }

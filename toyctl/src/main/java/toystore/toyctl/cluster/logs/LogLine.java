@@ -3,52 +3,61 @@ package toystore.toyctl.cluster.logs;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A line in the log of a node.
  *
- * @param time when the line was logged, in the local time of the host. A line without its own time,
- *     such as a line of a stack trace, has the time of the line before it
+ * @param time when the line was logged. A line without its own time, such as a line of a stack
+ *     trace, has the time of the line before it
  * @param text the whole line
  */
 @JsonPropertyOrder({"time", "node", "text"})
 public record LogLine(
-    String node, @JsonSerialize(converter = WithOffset.class) LocalDateTime time, String text) {
-  /** The time at the beginning of a line, as nodes write it. */
-  public static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
+    String node, @JsonSerialize(converter = WithOffset.class) Instant time, String text) {
+  /** The time at the beginning of a line. Earlier releases wrote no offset from UTC. */
+  private static final Pattern TIME =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\d [\\d:.]{12}([-+]\\d\\d:\\d\\d)? ");
 
-  private static final int TIME_LENGTH = 23;
-
-  static LogLine of(String node, String text, LocalDateTime before) {
-    LocalDateTime own = ownTime(text);
-    return new LogLine(node, own == null ? before : own, text);
+  static LogLine of(String node, String text, Instant before, ZoneId zone) {
+    OffsetDateTime own = ownTime(text, zone);
+    return new LogLine(node, own == null ? before : own.toInstant(), text);
   }
 
-  /** The time at the beginning of a line, or null if it has none. */
-  static @Nullable LocalDateTime ownTime(String text) {
-    if (text.length() <= TIME_LENGTH || text.charAt(0) < '0' || text.charAt(0) > '9') {
-      return null;
-    }
+  /**
+   * The time at the beginning of a line, or null if it has none.
+   *
+   * @param zone the zone of a time without an offset
+   */
+  static @Nullable OffsetDateTime ownTime(String text, ZoneId zone) {
+    Matcher time = TIME.matcher(text);
+    return time.lookingAt() ? parseTime(time.group().strip(), zone) : null;
+  }
+
+  /** Reads a time as logs show it, or in the form of ISO 8601. Null if the text is neither. */
+  public static @Nullable OffsetDateTime parseTime(String text, ZoneId zone) {
+    String iso = text.replace(' ', 'T');
     try {
-      return LocalDateTime.parse(text.substring(0, TIME_LENGTH), TIME);
+      return iso.endsWith("Z") || iso.contains("+") || iso.lastIndexOf('-') > iso.indexOf('T')
+          ? OffsetDateTime.parse(iso)
+          : LocalDateTime.parse(iso).atZone(zone).toOffsetDateTime();
     } catch (DateTimeParseException _) {
-      // The line begins with a digit, but not with a time.
       return null;
     }
   }
 
   /** Gives a time its offset from UTC. The result is null if no earlier line had a time. */
-  static final class WithOffset extends StdConverter<LocalDateTime, @Nullable String> {
+  static final class WithOffset extends StdConverter<Instant, @Nullable String> {
     @Override
-    public @Nullable String convert(LocalDateTime time) {
-      return time.equals(LocalDateTime.MIN)
+    public @Nullable String convert(Instant time) {
+      return time.equals(Instant.MIN)
           ? null
           : time.atZone(ZoneId.systemDefault()).toOffsetDateTime().toString();
     }
@@ -56,9 +65,9 @@ public record LogLine(
 
   /** The event that this line reports, or null if the line reports no event. */
   public @Nullable StoreEvent event() {
-    String[] words = text.substring(Math.min(text.length(), TIME_LENGTH)).strip().split(" ", 3);
-    return words.length == 3 && ownTime(text) != null
-        ? StoreEvent.of(this, words[0], words[1], words[2])
+    String[] words = text.strip().split(" ", 5);
+    return words.length == 5 && !time.equals(Instant.MIN) && TIME.matcher(text).lookingAt()
+        ? StoreEvent.of(this, words[2], words[3], words[4])
         : null;
   }
 }

@@ -2,10 +2,9 @@ package toystore.toyctl.cluster.logs;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import toystore.config.logs.RotatedLog;
 import toystore.toyctl.cluster.datadir.NodeLog;
 
 /** The lines in the logs of several nodes, sorted by time. */
@@ -19,12 +18,10 @@ public final class MergedLog {
    * @param follow whether the caller waits for further lines
    * @param begin the caller needs no lines before this time. Most of them are left out, but not all
    */
-  public MergedLog(Path data, List<String> nodes, boolean follow, LocalDateTime begin) {
+  public MergedLog(Path data, List<String> nodes, boolean follow, Instant begin) {
     this.readers =
         nodes.stream()
-            .map(
-                node ->
-                    new LineReader(node, new RotatedLog(NodeLog.path(data, node)), follow, begin))
+            .map(node -> new LineReader(node, NodeLog.path(data, node), follow, begin))
             .toList();
   }
 

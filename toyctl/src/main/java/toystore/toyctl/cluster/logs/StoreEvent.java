@@ -1,7 +1,7 @@
 package toystore.toyctl.cluster.logs;
 
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import java.time.LocalDateTime;
+import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param level "INFO", "WARNING" or "SEVERE"
  */
 public record StoreEvent(
-    @JsonSerialize(converter = LogLine.WithOffset.class) LocalDateTime time,
+    @JsonSerialize(converter = LogLine.WithOffset.class) Instant time,
     String node,
     String level,
     String text) {

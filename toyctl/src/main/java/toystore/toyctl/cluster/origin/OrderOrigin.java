@@ -3,13 +3,12 @@ package toystore.toyctl.cluster.origin;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
+import toystore.config.logs.LogTime;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Price;
@@ -36,8 +35,6 @@ public record OrderOrigin(
     List<Replica> replicas,
     @Nullable FullOrder sale,
     List<Cancellation> cancellations) {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
   /** The version of the UUIDs that are computed from a key of the client. */
   private static final int VERSION_OF_KEYS = 8;
@@ -173,7 +170,7 @@ public record OrderOrigin(
           case OPEN ->
               "open: the catalog learns the outcome with a later purchase, or asks after"
                   + " catalog.doubt-after";
-          case RELEASED -> "RELEASED, although this order refers to the hold; run toyctl verify";
+          case RELEASED -> "RELEASED, although this order refers to the hold; run 'toyctl verify'";
           case UNKNOWN -> "no longer on record; the catalog keeps outcomes for catalog.retention";
         };
   }
@@ -197,6 +194,6 @@ public record OrderOrigin(
   }
 
   private static String time(long ms, ZoneId zone) {
-    return TIME.format(Instant.ofEpochMilli(ms).atZone(zone));
+    return LogTime.text(Instant.ofEpochMilli(ms), zone);
   }
 }

@@ -69,7 +69,7 @@ public final class ForeignNodes {
             + (ClusterFile.read(data) == null
                 ? "; " + data + " contains no store, and a new one needs another --port-base"
                 : ", not to that in " + data),
-        "toyctl --data " + ShellWord.quoted(other.toString()) + " status");
+        "toyctl --data " + ShellWord.quoted(other) + " status");
   }
 
   private boolean mayBeForeign(Node node) {

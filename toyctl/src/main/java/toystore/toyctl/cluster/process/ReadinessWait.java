@@ -14,6 +14,7 @@ import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
@@ -134,7 +135,9 @@ final class ReadinessWait {
             process.exitCode(),
             node.name() + " did not start",
             process.reason() + " (log: " + process.log() + ")",
-            process.exitCode() == ExitCode.IN_USE ? "toyctl status" : "tail " + process.log());
+            process.exitCode() == ExitCode.IN_USE
+                ? "toyctl status"
+                : "tail " + ShellWord.quoted(process.log()));
       }
     } else {
       endedProcesses.requireRunning(node);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -62,9 +64,17 @@ class ReleasedJsonTest {
   @Test
   @DisplayName("Log lines and events begin with a time that has an offset, or with null")
   void logLines() {
-    assertThat(text(new LogLine("a", LocalDateTime.MIN, "t")))
+    assertThat(text(new LogLine("a", Instant.MIN, "t")))
         .isEqualTo("{'time':null,'node':'a','text':'t'}");
-    assertThat(text(new StoreEvent(LocalDateTime.of(2026, 1, 2, 3, 4, 5), "a", "INFO", "t")))
+    assertThat(
+            text(
+                new StoreEvent(
+                    LocalDateTime.of(2026, 1, 2, 3, 4, 5)
+                        .atZone(ZoneId.systemDefault())
+                        .toInstant(),
+                    "a",
+                    "INFO",
+                    "t")))
         .matches(
             "\\{'time':'2026-01-02T03:04:05[-+Z][0-9:]*','node':'a','level':'INFO','text':'t'}");
   }

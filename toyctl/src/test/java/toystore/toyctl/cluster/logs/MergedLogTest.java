@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.LocalDateTime;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.config.logs.LogTime;
 
 class MergedLogTest {
   @TempDir private Path data = Path.of("");
@@ -28,7 +29,7 @@ class MergedLogTest {
   @Test
   @DisplayName("A reader that follows a log gets each line once, also after the log has a new file")
   void newFilesAreFollowed() throws IOException {
-    MergedLog log = new MergedLog(data, List.of("order-1"), true, LocalDateTime.MIN);
+    MergedLog log = new MergedLog(data, List.of("order-1"), true, Instant.MIN);
     assertThat(log.next()).isNull();
     append("first\nsec");
     assertThat(text(log)).isEqualTo("first");
@@ -47,7 +48,7 @@ class MergedLogTest {
   @DisplayName("The last line of a killed process is shown although it has no line break")
   void incompleteLastLineIsShown() throws IOException {
     append("first\nsec");
-    MergedLog log = new MergedLog(data, List.of("order-1"), false, LocalDateTime.MIN);
+    MergedLog log = new MergedLog(data, List.of("order-1"), false, Instant.MIN);
     assertThat(text(log)).isEqualTo("first");
     assertThat(text(log)).isEqualTo("sec");
     assertThat(log.next()).isNull();
@@ -56,10 +57,10 @@ class MergedLogTest {
   @Test
   @DisplayName("A reader of the newest lines does not read a large log from its start")
   void newestLinesAreFound() throws IOException {
-    LocalDateTime start = LocalDateTime.of(2026, 12, 24, 10, 0);
+    Instant start = Instant.parse("2026-12-24T10:00:00Z");
     StringBuilder text = new StringBuilder();
     for (int second = 0; second < 20_000; second++) {
-      text.append(start.plusSeconds(second).format(LogLine.TIME)).append(" INFO a message\n");
+      text.append(LogTime.text(start.plusSeconds(second))).append(" INFO a message\n");
       text.append("  with a second line\n".repeat(second % 3));
       if (second == 12_000) {
         Path file = append(text.toString());
@@ -70,7 +71,7 @@ class MergedLogTest {
     append(text.toString());
 
     for (int second : new int[] {0, 1, 11_999, 12_000, 12_001, 19_999, 30_000}) {
-      LocalDateTime begin = start.plusSeconds(second);
+      Instant begin = start.plusSeconds(second);
       MergedLog log = new MergedLog(data, List.of("order-1"), false, begin);
       int earlier = 0;
       LogLine line = log.next();

@@ -54,9 +54,9 @@ class OrderOriginTest {
         .contains("index 17, term 4")
         .contains("computed from the Idempotency-Key")
         .contains("settled by entry 21")
-        .containsPattern("order-5 +yes +2027-01-15 12:00:00.003 +applied the log entry")
+        .containsPattern("order-5 +yes +2027-01-15 12:00:00.003\\+00:00 +applied the log entry")
         .containsPattern("order-4 +yes .*fetched it from order-5")
-        .containsPattern("order-3 +yes +before 2027-01-15 12:00:00.009 ")
+        .containsPattern("order-3 +yes +before 2027-01-15 12:00:00.009\\+00:00 ")
         .containsPattern("order-2 +no +- +the replica is behind")
         .containsPattern("order-1 +unknown +- +the replica does not answer");
   }
