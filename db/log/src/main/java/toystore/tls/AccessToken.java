@@ -23,7 +23,7 @@ public record AccessToken(String name, TokenRole role, String created, String ha
   private static final int SECRET_BYTES = 32;
 
   /** Creates the secret of a new token. */
-  static String newSecret() {
+  public static String newSecret() {
     byte[] random = new byte[SECRET_BYTES];
     new SecureRandom().nextBytes(random);
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);

@@ -8,9 +8,11 @@ import toystore.cache.LeaseRenewer;
 import toystore.cache.ProductCache;
 import toystore.config.CacheSettings;
 import toystore.config.Role;
+import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
 import toystore.frontend.stream.EventStreams;
 import toystore.node.Node;
+import toystore.node.access.TokenRegistry;
 import toystore.node.http.ConnectionLimit;
 import toystore.node.http.NodeRoutes;
 import toystore.node.limit.HeapGrowthLimit;
@@ -20,6 +22,8 @@ import toystore.node.rpc.LeaderObserver;
 import toystore.node.rpc.SocketNodeCaller;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
+import toystore.tls.CertificateFiles;
+import toystore.tls.TokenFile;
 
 /**
  * Starts a front end with the arguments {@code --node frontend --data DIR}. A front end stores
@@ -52,6 +56,7 @@ public final class FrontendMain {
     ProductReader products =
         new ProductReader(
             cache, lastKnownProducts(node, cache), catalogReader, config, Ticker.systemTicker());
+    TokenRegistry tokens = tokens(config.security());
     PurchaseForwarder purchases =
         node.onStop("purchases", new PurchaseForwarder(orders, config, node.metrics()));
     PurchaseReadiness readiness = node.onStop("readiness", new PurchaseReadiness(catalog, orders));
@@ -84,6 +89,15 @@ public final class FrontendMain {
                 cache)
             .routes(
                 new ReadMetrics(node.metrics()), new CrossOriginReads(config.http().corsOrigins()));
+    if (tokens != null) {
+      all.accept(tokens);
+      node.onStop(
+          "tokens",
+          new TokenPoller(
+              node.name(),
+              tokens,
+              new LeaderClient(caller, node::config, Role.ORDER, LeaderObserver.NONE)));
+    }
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
     }
@@ -96,6 +110,14 @@ public final class FrontendMain {
           "lease",
           new LeaseRenewer(cache, catalog, config.url(node.self()), config.cache().lease()));
     }
+  }
+
+  private static @Nullable TokenRegistry tokens(SecuritySettings security) {
+    return security.encrypted()
+        ? new TokenRegistry(
+            new TokenFile(new CertificateFiles(security.certificateDirectory()).tokens()),
+            Ticker.systemTicker())
+        : null;
   }
 
   private static @Nullable LastKnownProducts lastKnownProducts(

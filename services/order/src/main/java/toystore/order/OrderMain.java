@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.config.Topology;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
 import toystore.node.engine.LogEngines;
@@ -106,8 +107,17 @@ public final class OrderMain {
             "checkouts", new SaleMaintenance(replica.log(), log, proposer, baskets, upgrade)));
     SaleRoutes sales =
         new SaleRoutes(replica, new SaleService(log, proposer, baskets), upgrade, timeout);
+    TokenRoutes tokens =
+        new TokenRoutes(
+            replica.readGuard(),
+            new TokenService(
+                log.journal(),
+                proposer::changeTokens,
+                () -> node.config().nodes(Role.FRONTEND).stream().map(Topology.Node::name).toList(),
+                () -> replica.log().status().term(),
+                System::nanoTime));
     node.serve(
-        replica.withMemberRoutes(archive.addTo(sales.addTo(orders.routes()))),
+        replica.withMemberRoutes(tokens.addTo(archive.addTo(sales.addTo(orders.routes())))),
         () -> {
           // Read first, so that "ready" never comes with orders or a report from before that.
           boolean caughtUp = replica.caughtUp();

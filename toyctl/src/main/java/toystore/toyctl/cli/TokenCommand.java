@@ -2,23 +2,20 @@ package toystore.toyctl.cli;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
-import toystore.config.Topology.Node;
-import toystore.protocol.api.ApiPaths;
+import toystore.protocol.token.StoredToken;
 import toystore.tls.AccessToken;
-import toystore.tls.CertificateFiles;
-import toystore.tls.TokenFile;
 import toystore.tls.TokenRole;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
@@ -28,22 +25,13 @@ import toystore.toyctl.cluster.ToyctlException;
     name = "token",
     description = {
       "Manages the access tokens with which clients identify themselves to front ends.",
-      "The file 'tokens' in the directory security.certificates contains their hashes. Copy this"
-          + " file to the hosts of all front ends. A change takes effect within a second."
+      "The order log contains their hashes, so you can run these commands on any host. All front"
+          + " ends follow a change within two seconds."
     },
-    synopsisSubcommandLabel = "(create | list | revoke)")
+    synopsisSubcommandLabel = "(create | list | replace | revoke)")
 final class TokenCommand {
-  private static TokenFile file(StoreConfig config) {
-    if (!config.security().encrypted()) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "access tokens",
-          "this store has no certificates, so only this computer can reach it, and clients need no"
-              + " token",
-          "toyctl certs init --help");
-    }
-    return new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens());
-  }
+  /** The JSON output for a new token. */
+  record Created(String name, String role, String secret) {}
 
   /** {@code toyctl token create NAME} */
   @Command(
@@ -73,12 +61,8 @@ final class TokenCommand {
       this.context = context;
     }
 
-    /** The JSON output. */
-    record Created(String name, String role, String secret) {}
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-      TokenFile tokens = file(context.settings());
       if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
         throw new ToyctlException(
             ExitCode.USAGE,
@@ -86,37 +70,49 @@ final class TokenCommand {
             "it must have 1 to 63 letters, digits, dots, hyphens and underscores",
             null);
       }
-      if (role == TokenRole.SELL) {
-        requireKnownRole();
+      try (StoreTokens tokens = new StoreTokens(context)) {
+        String secret = tokens.create(name, role);
+        context.output().data(new Created(name, role.word(), secret), () -> secret);
       }
-      String secret = tokens.add(name, role, LocalDate.now(ZoneOffset.UTC).toString());
-      if (secret == null) {
-        throw new ToyctlException(
-            ExitCode.USAGE, name, "a token has this name already", "toyctl token revoke " + name);
-      }
-      context.output().data(new Created(name, role.word(), secret), () -> secret);
       return ExitCode.OK;
     }
+  }
 
-    /** A front end that does not know a role in the file refuses all tokens. */
-    private void requireKnownRole() throws InterruptedException {
-      StoreConfig config = context.config();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        for (Node node : config.nodes(Role.FRONTEND)) {
-          try {
-            if (http.get(config.url(node) + ApiPaths.CHECKOUTS, Duration.ofSeconds(3)).status()
-                == 404) {
-              throw new ToyctlException(
-                  ExitCode.FAILED,
-                  "--role sell",
-                  node.name() + " runs an older version, which would then refuse every token",
-                  "toyctl restart --rolling");
-            }
-          } catch (IOException _) {
-            // Tokens are also created for a store that does not run.
-          }
-        }
+  /** {@code toyctl token replace NAME} */
+  @Command(
+      name = "replace",
+      description = {
+        "Gives an access token a new secret, and prints it.",
+        "The client keeps its name, its role and its idempotency keys."
+      })
+  static final class ReplaceCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the token.")
+    private String name = "";
+
+    @Option(
+        names = "--overlap",
+        paramLabel = "DURATION",
+        converter = DurationConverter.class,
+        description = "How long the old secret stays valid, for example 0s or 30m. Default: 1h.")
+    private Duration overlap = Duration.ofHours(1);
+
+    ReplaceCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      String secret = AccessToken.newSecret();
+      try (StoreTokens tokens = new StoreTokens(context)) {
+        tokens.replace(
+            name,
+            secret,
+            overlap,
+            role -> context.output().data(new Created(name, role.word(), secret), () -> secret));
       }
+      return ExitCode.OK;
     }
   }
 
@@ -129,30 +125,50 @@ final class TokenCommand {
       this.context = context;
     }
 
-    /** The JSON output for one token. */
-    record Row(String name, String role, String created) {}
+    /**
+     * The JSON output for one token.
+     *
+     * @param until the end of the overlap of a replaced token
+     */
+    record Row(String name, String role, String created, @Nullable String until) {
+      static Row of(StoredToken token) {
+        Long until = token.untilMs();
+        return new Row(
+            token.name(),
+            token.role(),
+            token.created(),
+            until == null
+                ? null
+                : Instant.ofEpochMilli(until).truncatedTo(ChronoUnit.SECONDS).toString());
+      }
+    }
 
     @Override
-    public Integer call() throws IOException {
-      List<AccessToken> tokens = file(context.settings()).read();
-      context
-          .output()
-          .data(
-              tokens.stream()
-                  .map(token -> new Row(token.name(), token.role().word(), token.created()))
-                  .toList(),
-              () -> {
-                TextTable table = new TextTable("NAME", "ROLE", "CREATED (UTC)");
-                tokens.forEach(
-                    token -> table.row(token.name(), token.role().word(), token.created()));
-                return table.render();
-              });
+    public Integer call() throws IOException, InterruptedException {
+      try (StoreTokens tokens = new StoreTokens(context)) {
+        List<Row> rows = tokens.list().stream().map(Row::of).toList();
+        context.output().data(rows, () -> render(rows));
+      }
       return ExitCode.OK;
+    }
+
+    private static String render(List<Row> rows) {
+      TextTable table = new TextTable("NAME", "ROLE", "CREATED", "UNTIL");
+      for (Row row : rows) {
+        table.row(
+            row.name(), row.role(), row.created(), Objects.requireNonNullElse(row.until(), "-"));
+      }
+      return table.render();
     }
   }
 
   /** {@code toyctl token revoke NAME} */
-  @Command(name = "revoke", description = "Makes an access token invalid.")
+  @Command(
+      name = "revoke",
+      description = {
+        "Makes an access token invalid, with all its secrets.",
+        "Waits until no front end accepts the token. One that is cut off stops after ten seconds."
+      })
   static final class RevokeCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -167,10 +183,9 @@ final class TokenCommand {
     record Revoked(String name) {}
 
     @Override
-    public Integer call() throws IOException {
-      if (!file(context.settings()).remove(name)) {
-        throw new ToyctlException(
-            ExitCode.USAGE, name, "there is no token with this name", "toyctl token list");
+    public Integer call() throws IOException, InterruptedException {
+      try (StoreTokens tokens = new StoreTokens(context)) {
+        tokens.revoke(name);
       }
       context
           .output()

@@ -251,6 +251,7 @@ public final class ToyctlMain {
             new CommandLine(new TokenCommand())
                 .addSubcommand(new TokenCommand.CreateCommand(context))
                 .addSubcommand(new TokenCommand.ListCommand(context))
+                .addSubcommand(new TokenCommand.ReplaceCommand(context))
                 .addSubcommand(new TokenCommand.RevokeCommand(context)));
     commands.put(
         "backup",

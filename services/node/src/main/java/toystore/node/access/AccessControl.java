@@ -9,16 +9,16 @@ import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
 import toystore.config.SecuritySettings;
 import toystore.protocol.api.ApiException;
 import toystore.tls.AccessToken;
-import toystore.tls.CertificateFiles;
 import toystore.tls.PeerIdentity;
 import toystore.tls.PeerRole;
-import toystore.tls.TokenFile;
 import toystore.tls.TokenRole;
 
 /**
@@ -32,17 +32,19 @@ public final class AccessControl {
 
   private static final String HELP = "'toyctl token create' creates one";
 
-  /** Null if the store does not encrypt its connections. */
+  /** A front end that has just started, or found the leader again, gets the tokens in this time. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private final boolean encrypted;
+
+  /** Null if this node accepts no tokens. */
   private final @Nullable TokenRegistry tokens;
 
   private final Set<Access> withoutToken;
 
-  public AccessControl(SecuritySettings settings) {
-    this.tokens =
-        settings.encrypted()
-            ? new TokenRegistry(
-                new TokenFile(new CertificateFiles(settings.certificateDirectory()).tokens()))
-            : null;
+  public AccessControl(SecuritySettings settings, @Nullable TokenRegistry tokens) {
+    this.encrypted = settings.encrypted();
+    this.tokens = tokens;
     this.withoutToken =
         switch (settings.anonymous()) {
           case NONE -> Set.of();
@@ -71,11 +73,10 @@ public final class AccessControl {
   }
 
   private Handler requirePermission(Access access, Handler handler) {
-    TokenRegistry registry = tokens;
-    return registry == null
+    return !encrypted
         ? handler
         : (request, response) -> {
-          IdentifiedClient client = check(request, access, registry);
+          IdentifiedClient client = check(request, access);
           if (client == null) {
             handler.handle(request, response);
           } else {
@@ -91,14 +92,15 @@ public final class AccessControl {
   }
 
   /** Returns the client if it has identified itself. Throws an exception if it lacks permission. */
-  private @Nullable IdentifiedClient check(
-      ServerRequest request, Access access, TokenRegistry registry) {
+  private @Nullable IdentifiedClient check(ServerRequest request, Access access)
+      throws InterruptedException {
     PeerIdentity peer = identity(request.remotePeer());
     if (peer != null && mayUse(peer.role(), access, request)) {
       return new IdentifiedClient(peer.name(), Access.of(peer.role()), () -> true);
     }
     String secret = secret(request.headers().value(HeaderNames.AUTHORIZATION).orElse(""));
-    if (secret == null) {
+    TokenRegistry registry = tokens;
+    if (secret == null || registry == null) {
       if (!withoutToken.contains(access)) {
         throw peer == null
             ? new ApiException(401, "this request needs an access token; " + HELP)
@@ -107,6 +109,7 @@ public final class AccessControl {
       }
       return null;
     }
+    requireCurrent(registry);
     AccessToken token = registry.find(secret);
     if (token == null) {
       throw new ApiException(401, "the access token is not valid; " + HELP);
@@ -116,7 +119,23 @@ public final class AccessControl {
           403, "the role " + token.role().word() + " does not permit this request");
     }
     return new IdentifiedClient(
-        token.name(), Access.of(token.role()), () -> token.equals(registry.find(secret)));
+        token.name(),
+        Access.of(token.role()),
+        () -> registry.isCurrent() && token.equals(registry.find(secret)));
+  }
+
+  private static void requireCurrent(TokenRegistry registry) throws InterruptedException {
+    if (registry.isCurrent()) {
+      return;
+    }
+    Deadline deadline = Deadline.in(PATIENCE);
+    while (!registry.isCurrent()) {
+      if (deadline.passed()) {
+        throw ApiException.unavailable(
+            "this front end cannot check access tokens, because it does not reach the order leader; the request had no effect");
+      }
+      deadline.pause(Duration.ofMillis(50));
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package toystore.node.access;
 
+import com.github.benmanes.caffeine.cache.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
@@ -8,80 +9,158 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.token.StoredToken;
+import toystore.protocol.token.TokenChange;
+import toystore.protocol.token.TokenMessages;
 import toystore.tls.AccessToken;
 import toystore.tls.TokenFile;
 
 /**
- * The access tokens that are valid now. An operator can add and revoke tokens while the node runs:
- * the change takes effect within a second.
+ * The access tokens that a front end accepts: those of its host's file before the takeover, and
+ * then those of the order log (docs/design/clients.md).
  */
-final class TokenRegistry {
+public final class TokenRegistry {
   private static final System.Logger LOG = System.getLogger(TokenRegistry.class.getName());
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** The time of change of a file that does not exist. */
   private static final FileTime ABSENT = FileTime.fromMillis(0);
 
-  /** The content of the file at one time, by the hash of the secret. */
-  private record Content(@Nullable FileTime changed, Map<String, AccessToken> tokens) {}
-
   private final TokenFile file;
-  private volatile long nextCheck = System.nanoTime();
-  private volatile Content content = new Content(null, Map.of());
+  private final Ticker clock;
 
-  /** Why the file could last not be opened, so that the log does not repeat the reason. */
-  private volatile String reason = "";
+  private volatile Map<String, AccessToken> byHash = Map.of();
+  private volatile long nextCheck;
+  private volatile long leaseEnd;
+  private volatile boolean upgraded;
 
-  TokenRegistry(TokenFile file) {
+  // The lock of this object guards the other fields.
+  private String tag = "";
+  private List<StoredToken> ofLog = List.of();
+  private List<StoredToken> ofFile = List.of();
+  private List<TokenChange> changes = List.of();
+  private final Set<UUID> delivered = new HashSet<>();
+  private List<FileTime> changeTimes = List.of();
+
+  /** Why the files could last not be read, or empty if they could. */
+  private String problem = "";
+
+  public TokenRegistry(TokenFile file, Ticker clock) {
     this.file = file;
+    this.clock = clock;
+    this.nextCheck = clock.read();
+    this.leaseEnd = nextCheck;
+  }
+
+  /** Whether the order leader has confirmed the tokens recently enough to rely on them. */
+  public boolean isCurrent() {
+    return clock.read() - leaseEnd < 0;
+  }
+
+  /** Whether the order leader has said that all replicas run this version. */
+  public boolean replicasUpgraded() {
+    return upgraded;
   }
 
   /** The token with this secret, or null if there is none. */
-  @Nullable AccessToken find(String secret) {
-    if (System.nanoTime() - nextCheck >= 0) {
+  public @Nullable AccessToken find(String secret) {
+    if (clock.read() - nextCheck >= 0) {
       check();
     }
     // The time that this look-up takes depends on the hash only, and so reveals no secret.
-    return content.tokens().get(AccessToken.hash(secret));
+    return byHash.get(AccessToken.hash(secret));
   }
 
-  /** Other requests wait for the check, because the content may be empty or long outdated. */
-  private synchronized void check() {
-    if (System.nanoTime() - nextCheck >= 0) {
-      useChangedFile();
-      nextCheck = System.nanoTime() + CHECK_NANOS;
-    }
+  /** The next question for the order leader. */
+  public synchronized TokenMessages.Poll poll(String frontEnd) {
+    useChangedFiles();
+    return new TokenMessages.Poll(
+        frontEnd, tag, tag.isEmpty() && problem.isEmpty() ? ofFile : null, undelivered());
   }
 
-  /** Reads the file again if it has changed. */
-  void useChangedFile() {
-    FileTime changed = changeTime(file.path());
-    if (changed.equals(content.changed())) {
-      return;
+  /**
+   * Follows the order leader.
+   *
+   * @param sentNanos when the poll was sent
+   */
+  public synchronized void accept(
+      TokenMessages.Poll poll, TokenMessages.Answer answer, long sentNanos) {
+    tag = answer.tag();
+    if (tag.isEmpty()) {
+      delivered.clear();
+    } else {
+      poll.changes().forEach(change -> delivered.add(change.id()));
     }
+    List<StoredToken> tokens = answer.tokens();
+    ofLog = tokens == null ? ofLog : tokens;
+    if (!tag.equals(poll.tag()) || !poll.changes().isEmpty()) {
+      publish();
+    }
+    upgraded = answer.upgraded();
+    leaseEnd = sentNanos + TokenMessages.LEASE.toNanos();
+  }
+
+  private List<TokenChange> undelivered() {
+    return changes.stream().filter(change -> !delivered.contains(change.id())).toList();
+  }
+
+  /**
+   * A revocation on this host counts at once. A new token waits for the log, which knows its id.
+   */
+  private void publish() {
     Map<String, AccessToken> tokens = new HashMap<>();
-    try {
-      for (AccessToken token : file.read()) {
-        tokens.put(token.hash(), token);
+    (tag.isEmpty() ? ofFile : ofLog).forEach(token -> tokens.put(token.hash(), token.token()));
+    if (!tag.isEmpty()) {
+      for (TokenChange change : undelivered()) {
+        tokens.values().removeIf(token -> token.name().equals(change.ended()));
       }
-    } catch (FileSystemException e) {
-      // For example, the file belongs to root. The next check reads it again, because a new owner
-      // does not change the modification time.
-      String now = String.valueOf(e.getMessage());
-      if (!now.equals(reason)) {
-        reason = now;
-        LOG.log(Level.WARNING, "the changed access tokens are not used: {0}", e.toString());
-      }
-      return;
-    } catch (IOException e) {
-      // A revoked token must not stay valid because another line is damaged.
-      LOG.log(Level.WARNING, "no access token is valid: {0}", e.getMessage());
-      tokens.clear();
     }
-    reason = "";
-    content = new Content(changed, Map.copyOf(tokens));
+    byHash = Map.copyOf(tokens);
+  }
+
+  /** Other requests wait for the check, because the tokens may be absent or long outdated. */
+  private synchronized void check() {
+    if (clock.read() - nextCheck >= 0) {
+      useChangedFiles();
+    }
+  }
+
+  /** Reads the files again if they have changed. */
+  synchronized void useChangedFiles() {
+    long now = clock.read();
+    List<FileTime> times = List.of(changeTime(file.path()), changeTime(file.changesPath()));
+    if (!times.equals(changeTimes)) {
+      try {
+        changes = file.changes().stream().map(TokenChange::of).toList();
+        ofFile = file.read().stream().map(StoredToken::of).toList();
+        changeTimes = times;
+        problem = "";
+      } catch (FileSystemException e) {
+        // For example, a file belongs to root. The next check reads it again, because a new owner
+        // does not change the modification time.
+        warn("the changed access tokens are not used: " + e);
+      } catch (IOException e) {
+        // A revoked token must not stay valid because another line is damaged.
+        warn("the access tokens in this host's files are not used: " + e.getMessage());
+        ofFile = List.of();
+        changeTimes = times;
+      }
+      publish();
+    }
+    nextCheck = now + CHECK_NANOS;
+  }
+
+  private void warn(String now) {
+    if (!now.equals(problem)) {
+      problem = now;
+      LOG.log(Level.WARNING, "{0}", now);
+    }
   }
 
   private static FileTime changeTime(Path path) {

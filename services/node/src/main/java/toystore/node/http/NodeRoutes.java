@@ -18,6 +18,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import toystore.node.access.Access;
 import toystore.node.access.AccessControl;
+import toystore.node.access.TokenRegistry;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
 import toystore.node.rpc.MessageDispatcher;
@@ -45,6 +46,7 @@ public final class NodeRoutes {
   private final Map<String, Map<String, Endpoint>> byPath = new LinkedHashMap<>();
   private final MessageDispatcher messages = new MessageDispatcher();
   private Observer observer = (route, handler) -> handler;
+  private @Nullable TokenRegistry tokens;
 
   /** Observes the requests of all routes, after the client has shown its permission. */
   @FunctionalInterface
@@ -59,6 +61,16 @@ public final class NodeRoutes {
 
   public void observeWith(Observer observer) {
     this.observer = observer;
+  }
+
+  /** Lets clients identify themselves with these tokens. Otherwise no token is valid. */
+  public NodeRoutes accept(TokenRegistry registry) {
+    tokens = registry;
+    return this;
+  }
+
+  @Nullable TokenRegistry tokens() {
+    return tokens;
   }
 
   public NodeRoutes get(String path, Handler handler) {

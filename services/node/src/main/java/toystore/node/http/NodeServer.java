@@ -88,7 +88,7 @@ public final class NodeServer implements AutoCloseable {
         ApiPaths.STATUS,
         (request, response) -> ApiResponses.sendJson(request, response, status.get()));
     SecuritySettings security = config.security();
-    AccessControl access = new AccessControl(security);
+    AccessControl access = new AccessControl(security, routes.tokens());
     routes.messages().refuse(config.topology().changes().lost());
     boolean openToClients = node.role() == Role.FRONTEND;
     int maxConnections = ConnectionLimit.ofThisProcess(security.encrypted());

@@ -28,7 +28,7 @@ class TokenRegistryTest {
     CyclicBarrier together = new CyclicBarrier(4);
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
       for (int round = 0; round < 200; round++) {
-        TokenRegistry registry = new TokenRegistry(file);
+        TokenRegistry registry = new TokenRegistry(file, System::nanoTime);
         Callable<Boolean> request =
             () -> {
               together.await();
@@ -46,26 +46,26 @@ class TokenRegistryTest {
   void unreadableFileKeepsTheTokens() throws Exception {
     TokenFile file = new TokenFile(directory.resolve("tokens"));
     String web = Objects.requireNonNull(file.add("web", TokenRole.BUY, "2026-12-24"));
-    TokenRegistry registry = new TokenRegistry(file);
-    registry.useChangedFile();
+    TokenRegistry registry = new TokenRegistry(file, System::nanoTime);
+    registry.useChangedFiles();
     assertThat(registry.find(web)).isNotNull();
 
     // Even root cannot open a link to itself.
     Path readable = Files.move(file.path(), directory.resolve("readable"));
     Files.createSymbolicLink(file.path(), file.path());
-    registry.useChangedFile();
+    registry.useChangedFiles();
     assertThat(registry.find(web)).isNotNull();
 
     Files.delete(file.path());
     Files.move(readable, file.path());
     assertThat(file.remove("web")).isTrue();
     String shop = Objects.requireNonNull(file.add("shop", TokenRole.BUY, "2026-12-24"));
-    registry.useChangedFile();
+    registry.useChangedFiles();
     assertThat(registry.find(web)).isNull();
     assertThat(registry.find(shop)).isNotNull();
 
     Files.writeString(file.path(), "damaged");
-    registry.useChangedFile();
+    registry.useChangedFiles();
     assertThat(registry.find(shop)).isNull();
   }
 }

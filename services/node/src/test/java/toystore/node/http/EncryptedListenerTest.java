@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -35,6 +36,8 @@ import toystore.client.http.OwnCertificate;
 import toystore.config.StoreConfig;
 import toystore.node.access.Access;
 import toystore.node.access.IdentifiedClient;
+import toystore.node.access.TokenRegistry;
+import toystore.protocol.token.TokenMessages;
 import toystore.tests.ports.TestPorts;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
@@ -46,6 +49,8 @@ import toystore.tls.TokenRole;
 
 /** The listener of a front end that has a certificate, with limits for each client. */
 class EncryptedListenerTest {
+  private static final AtomicLong NANOS = new AtomicLong();
+
   /** Long enough for the first handshake on a busy machine. */
   private static final Duration MAX_IDLE = Duration.ofSeconds(4);
 
@@ -90,11 +95,16 @@ class EncryptedListenerTest {
     assertThat(own).isNotNull();
     client = SSLContext.getInstance(ProcessCertificate.PROTOCOL);
     client.init(new KeyManager[0], new TrustManager[] {own.trustManager(peer -> true)}, null);
+
+    TokenRegistry tokens =
+        new TokenRegistry(new TokenFile(new CertificateFiles(directory).tokens()), NANOS::get);
+    tokens.accept(tokens.poll("frontend"), new TokenMessages.Answer(false, "", null), 0);
     server =
         NodeServer.start(
             config,
             config.node("frontend"),
             new NodeRoutes()
+                .accept(tokens)
                 .get(
                     Access.READ,
                     "/products",
@@ -302,6 +312,7 @@ class EncryptedListenerTest {
     String secret =
         Objects.requireNonNull(
             new TokenFile(files.tokens()).add("eve", TokenRole.OPERATE, "2026-12-24"));
+    NANOS.set(Duration.ofSeconds(1).toNanos());
     String address = config.url(config.node("frontend"));
     String user = "POST /user HTTP/1.1\r\n";
 

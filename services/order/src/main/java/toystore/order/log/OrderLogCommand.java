@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.order.sale.SaleStep;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
@@ -18,6 +19,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.token.TokenChange;
 
 /**
  * The commands of the order log. The leader that proposes a command puts everything into it that
@@ -157,10 +159,20 @@ public sealed interface OrderLogCommand extends CborRecord {
    *
    * @param wallMs the leader's wall clock, which the orders show to clients
    * @param due the numbers of checkouts whose deadline has probably passed
+   * @param tokens changes of the access tokens, which the journal also records
    */
   @CborTag(8)
-  record Sell(long timeMs, long wallMs, List<SaleStep> steps, List<Long> due)
-      implements OrderLogCommand {}
+  record Sell(
+      long timeMs,
+      long wallMs,
+      List<SaleStep> steps,
+      List<Long> due,
+      @Added @Nullable List<TokenChange> tokens)
+      implements OrderLogCommand {
+    public Sell(long timeMs, long wallMs, List<SaleStep> steps, List<Long> due) {
+      this(timeMs, wallMs, steps, due, null);
+    }
+  }
 
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}

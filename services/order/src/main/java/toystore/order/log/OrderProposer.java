@@ -11,6 +11,7 @@ import toystore.node.metrics.BatchSizes;
 import toystore.order.sale.SaleStep;
 import toystore.protocol.message.Hold;
 import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.token.TokenChange;
 
 /** Proposes commands to the replicated order log while this replica leads. */
 public final class OrderProposer {
@@ -73,6 +74,15 @@ public final class OrderProposer {
     return (List<SaleAnswer>)
         submit(new OrderLogCommand.Sell(timeMs(), System.currentTimeMillis(), steps, due), timeout)
             .result();
+  }
+
+  /** Changes the access tokens with one entry. The journal must have begun. */
+  public void changeTokens(List<TokenChange> changes) throws Exception {
+    var _ =
+        submit(
+            new OrderLogCommand.Sell(
+                timeMs(), System.currentTimeMillis(), List.of(), List.of(), changes),
+            TIMEOUT);
   }
 
   /** Lets the order log decide doubtful holds (step 7 of a purchase). */

@@ -199,6 +199,9 @@ final class OrderStateMachine implements OrderNumbering.LogView {
         rules(new SaleRecord.Stamp(position.index(), logTimeMs, sell.wallMs()), changes);
     rules.begin();
     rules.expire(sell.due());
+    if (sell.tokens() != null) {
+      sell.tokens().forEach(rules::change);
+    }
     return sell.steps().stream().map(rules::decide).toList();
   }
 

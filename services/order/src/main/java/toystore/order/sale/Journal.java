@@ -30,6 +30,7 @@ import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleRecord;
 import toystore.protocol.sale.StockMove;
+import toystore.protocol.token.TokenTable;
 
 /**
  * The journal of one replica. Memory contains only the records that H2 has not committed yet. Each
@@ -66,6 +67,7 @@ public final class Journal {
   private final View forLog = new View(true);
   private final View forClients = new View(false);
   private volatile @Nullable SaleRecord last;
+  private volatile TokenTable tokens;
   private List<JournalRows> inTransaction = List.of();
 
   public Journal(Database database) {
@@ -75,6 +77,7 @@ public final class Journal {
     List<UUID> names = database.readForLog(c -> JournalTables.namesOfValues(c, MAX_FILTERED));
     mayHaveValue.set(0, FILTER_BITS, names.size() == MAX_FILTERED);
     names.forEach(name -> mayHaveValue.set(bit(name)));
+    this.tokens = forLog.storedTokens();
   }
 
   private static int bit(UUID name) {
@@ -103,6 +106,7 @@ public final class Journal {
     rows.values().keySet().forEach(name -> mayHaveValue.set(bit(name)));
     rows.values().keySet().forEach(name -> values.put(name, rows));
     rows.lists().forEach(name -> listed.add(new JournalTables.Named(name, record.number())));
+    tokens = record.tokensAfter(tokens);
     return rows;
   }
 
@@ -147,6 +151,15 @@ public final class Journal {
     @Override
     public @Nullable SaleRecord last() {
       return last;
+    }
+
+    private TokenTable storedTokens() {
+      return SaleBook.super.tokens();
+    }
+
+    @Override
+    public TokenTable tokens() {
+      return tokens;
     }
 
     @Override

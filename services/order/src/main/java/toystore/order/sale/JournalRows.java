@@ -18,6 +18,9 @@ public record JournalRows(SaleRecord record, Map<UUID, Long> values, List<UUID> 
   /** Names the number of the record of the last restore. */
   static final UUID RESTORED = SaleIds.of("restored");
 
+  /** Names the list of the changes of access tokens. */
+  static final UUID TOKENS = SaleIds.of("tokens");
+
   /** The rows of the record that follows the last one of a book. */
   public static JournalRows of(SaleRecord record, SaleBook before) {
     Map<UUID, Long> values = new HashMap<>();
@@ -26,6 +29,9 @@ public record JournalRows(SaleRecord record, Map<UUID, Long> values, List<UUID> 
     String customer = checkout == null ? null : checkout.customer();
     if (record.key() != null) {
       lists.add(record.key().id());
+    }
+    if (record.tokens() != null) {
+      lists.add(TOKENS);
     }
     if (record.kind() == SaleRecord.Kind.RESTORED) {
       values.put(RESTORED, record.number());

@@ -14,6 +14,7 @@ import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.SaleRecord;
 import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.token.TokenTable;
 
 /** Reads the journal and what follows from it. */
 public interface SaleBook {
@@ -40,6 +41,15 @@ public interface SaleBook {
         .map(number -> requireNonNull(requireNonNull(latest(number)).checkout()))
         .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
         .toList();
+  }
+
+  /** The access tokens after the newest record. */
+  default TokenTable tokens() {
+    TokenTable table = TokenTable.NONE;
+    for (long number : list(JournalRows.TOKENS, -1, Integer.MAX_VALUE)) {
+      table = requireNonNull(record(number)).tokensAfter(table);
+    }
+    return table;
   }
 
   /** The number of records. */

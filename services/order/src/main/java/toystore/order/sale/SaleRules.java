@@ -20,6 +20,7 @@ import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.SaleRecord;
 import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.token.TokenChange;
 
 /**
  * Decides the checkouts and cancellations of one log entry (docs/design/checkout.md). The rules use
@@ -68,6 +69,14 @@ public final class SaleRules {
   /** Notes a restore. The caller then abandons all reserved checkouts. */
   public void restored() {
     append(SaleRecord.Kind.RESTORED, null, null, null);
+  }
+
+  /** Records a change of the access tokens, unless the journal has it. */
+  public void change(TokenChange tokens) {
+    if (book.byKey(tokens.id()) == null) {
+      append(
+          SaleRecord.Kind.TOKENS, new SaleRecord.Key(tokens.id(), tokens.id()), null, null, tokens);
+    }
   }
 
   /** Ends reserved checkouts for good, before their deadlines. Only a restore does this. */
@@ -300,9 +309,27 @@ public final class SaleRules {
       SaleRecord.@Nullable Key key,
       @Nullable CheckoutRow checkout,
       SaleRecord.@Nullable Cancelled cancelled) {
+    append(kind, key, checkout, cancelled, null);
+  }
+
+  private void append(
+      SaleRecord.Kind kind,
+      SaleRecord.@Nullable Key key,
+      @Nullable CheckoutRow checkout,
+      SaleRecord.@Nullable Cancelled cancelled,
+      @Nullable TokenChange tokens) {
     SaleRecord last = book.last();
     orders.append(
-        new SaleRecord(book.count(), stamp, orders.nextNumber(), kind, key, checkout, cancelled, "")
+        new SaleRecord(
+                book.count(),
+                stamp,
+                orders.nextNumber(),
+                kind,
+                key,
+                checkout,
+                cancelled,
+                "",
+                tokens)
             .after(hasher, last == null ? RunningHash.START : last.hash()));
   }
 }

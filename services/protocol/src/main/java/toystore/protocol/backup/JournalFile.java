@@ -21,6 +21,7 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.SaleChain;
 import toystore.protocol.sale.SaleRecord;
+import toystore.protocol.token.TokenTable;
 
 /** The file of a backup with the journal: one record on each line, as JSON, compressed by gzip. */
 public final class JournalFile implements Closeable {
@@ -109,6 +110,17 @@ public final class JournalFile implements Closeable {
       chain.add(page.getLast());
     }
     return page;
+  }
+
+  /** Reads and checks the rest of the file, and returns the access tokens after its records. */
+  public TokenTable tokens() throws IOException {
+    TokenTable table = TokenTable.NONE;
+    for (List<SaleRecord> page = nextPage(); !page.isEmpty(); page = nextPage()) {
+      for (SaleRecord record : page) {
+        table = record.tokensAfter(table);
+      }
+    }
+    return table;
   }
 
   /** Reads and checks the rest of the file, and returns the units in all records. */

@@ -10,12 +10,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.Coded;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.token.TokenChange;
+import toystore.protocol.token.TokenTable;
 
 /**
  * One record of the journal, which the order replicas keep beside the orders. A record never
@@ -35,8 +38,21 @@ public record SaleRecord(
     @Nullable Key key,
     @Nullable CheckoutRow checkout,
     @Nullable Cancelled cancelled,
-    String hash)
+    String hash,
+    @Added @Nullable TokenChange tokens)
     implements CborRecord {
+  public SaleRecord(
+      long number,
+      Stamp stamp,
+      long orders,
+      Kind kind,
+      @Nullable Key key,
+      @Nullable CheckoutRow checkout,
+      @Nullable Cancelled cancelled,
+      String hash) {
+    this(number, stamp, orders, kind, key, checkout, cancelled, hash, null);
+  }
+
   /** What has happened, and what it means for the feed and for the stock. */
   public enum Kind implements Coded {
     /** The first record: all replicas know checkouts. */
@@ -55,7 +71,9 @@ public record SaleRecord(
     RETURNED(9, FeedEvent.ORDER_CANCELLED, StockMove.Way.SOLD_TO_ON_HAND),
     WRITTEN_OFF(10, FeedEvent.ORDER_CANCELLED, StockMove.Way.NONE),
     /** The store was restored. No earlier checkout can be confirmed any more. */
-    RESTORED(11, null, StockMove.Way.NONE);
+    RESTORED(11, null, StockMove.Way.NONE),
+    /** The access tokens have changed. */
+    TOKENS(12, null, StockMove.Way.NONE);
 
     private final int code;
     private final @Nullable String event;
@@ -110,7 +128,7 @@ public record SaleRecord(
   }
 
   private SaleRecord withHash(String newHash) {
-    return new SaleRecord(number, stamp, orders, kind, key, checkout, cancelled, newHash);
+    return new SaleRecord(number, stamp, orders, kind, key, checkout, cancelled, newHash, tokens);
   }
 
   /** The number of the first record of its checkout, or its own if it has none. */
@@ -149,6 +167,11 @@ public record SaleRecord(
     return withHash.apply(withHash.apply("").hashAfter(hasher, before));
   }
 
+  /** What this record does to the access tokens. */
+  public TokenTable tokensAfter(TokenTable before) {
+    return tokens == null ? before : before.after(tokens, stamp.wallMs(), orders, hash);
+  }
+
   /** What this record does to the stock. */
   public StockMove move() {
     if (kind.way() == StockMove.Way.NONE) {
@@ -170,6 +193,9 @@ public record SaleRecord(
 
   /** See {@link ByteBudget}. */
   public int bytes() {
+    if (tokens != null) {
+      return ByteBudget.FIXED * (1 + tokens.added().size());
+    }
     if (cancelled != null) {
       return ByteBudget.FIXED
           + 2 * ByteBudget.of(cancelled.from().order().name())
