@@ -55,6 +55,8 @@ final class CatalogRoutes {
   private final CacheSessions sessions;
   private final Duration timeout;
   private final boolean refills;
+
+  private final boolean encrypted;
   private final LeaderReadCheck readCheck;
 
   CatalogRoutes(
@@ -72,6 +74,7 @@ final class CatalogRoutes {
     this.publisher = publisher;
     this.sessions = sessions;
     this.timeout = config.http().requestDeadline();
+    this.encrypted = config.security().encrypted();
     this.refills = config.catalog().restockTo() > 0;
     this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
   }
@@ -236,7 +239,7 @@ final class CatalogRoutes {
 
   private ProductChanges.Changed changeProducts(ProductChanges changes) throws Exception {
     opening.awaitOpen(timeout);
-    return service.edit(changes);
+    return service.edit(changes, encrypted);
   }
 
   /** The record of all changes of products. */

@@ -34,6 +34,7 @@ import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.KeyIds;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.StockMove;
 
@@ -328,19 +329,26 @@ final class CatalogService {
   /**
    * Changes products as a person has requested, and waits until the changes are published.
    *
+   * @param identified whether the user is the name of a token or certificate
    * @throws ApiException if one of the changes is impossible; then nothing has changed
    */
-  ProductChanges.Changed edit(ProductChanges request) throws Exception {
+  ProductChanges.Changed edit(ProductChanges request, boolean identified) throws Exception {
     if (request.needsUpgrade()) {
       awaitUpgraded();
     }
+    boolean ownKey =
+        identified && KeyIds.isShared(request.id()) && gate.opens(() -> state.followed() > 0);
     publishMissed();
     Set<String> names =
         request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());
     CatalogCommand.Result result =
         commit(
             new CatalogCommand.Edit(
-                proposer.timeMs(), request.id(), request.user(), request.changes()),
+                proposer.timeMs(),
+                request.id(),
+                request.user(),
+                request.changes(),
+                ownKey ? true : null),
             names);
     if (result.refusal() != null) {
       throw ApiException.refused(

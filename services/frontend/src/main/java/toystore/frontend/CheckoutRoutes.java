@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
@@ -146,9 +145,9 @@ record CheckoutRoutes(SaleForwarder leader, SaleRefusals refusals, int maxBodyBy
    */
   private static UUID keyId(ServerRequest request, String target) {
     UUID id = PurchaseRoute.orderId(request);
-    IdentifiedClient client = IdentifiedClient.current();
+
     return request.headers().contains(PurchaseRoute.KEY)
-        ? SaleIds.of("key", client == null ? "" : client.name(), target, id.toString())
+        ? SaleIds.of("key", PurchaseRoute.clientName(), target, id.toString())
         : id;
   }
 
@@ -179,7 +178,8 @@ record CheckoutRoutes(SaleForwarder leader, SaleRefusals refusals, int maxBodyBy
             new SaleRequest.Purchase(
                 purchase.orderId(),
                 new Basket.Line(purchase.name(), purchase.quantity()),
-                customer));
+                customer,
+                purchase.client()));
     if (answer instanceof SaleAnswer.Done(CheckoutRow bought, _, boolean replayed)) {
       return new PurchaseRequest.Placed(
           bought.firstOrder(), bought.lines().getFirst().productVersion(), replayed);

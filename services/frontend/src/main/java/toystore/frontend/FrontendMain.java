@@ -58,7 +58,10 @@ public final class FrontendMain {
             cache, lastKnownProducts(node, cache), catalogReader, config, Ticker.systemTicker());
     TokenRegistry tokens = tokens(config.security());
     PurchaseForwarder purchases =
-        node.onStop("purchases", new PurchaseForwarder(orders, config, node.metrics()));
+        node.onStop(
+            "purchases",
+            new PurchaseForwarder(
+                orders, config, () -> tokens != null && tokens.replicasUpgraded(), node.metrics()));
     PurchaseReadiness readiness = node.onStop("readiness", new PurchaseReadiness(catalog, orders));
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
     OrderReader orderReader = new OrderReader(caller, node::config);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.node.failure.OverloadedException;
@@ -33,13 +34,19 @@ final class PurchaseForwarder implements AutoCloseable {
   private static final String NO_ANSWER = "no answer";
 
   private final LeaderClient orders;
+  private final BooleanSupplier upgraded;
   private final Duration timeout;
   private final BatchSizes batchSizes;
   private final Timer queueTime;
   private final Timer leaderTime;
   private final Batcher<DeadlineItem<PurchaseRequest>, PurchaseRequest.Answer> batches;
 
-  PurchaseForwarder(LeaderClient orders, StoreConfig config, MeterRegistry metrics) {
+  /**
+   * @param upgraded whether all replicas can read the client of a purchase
+   */
+  PurchaseForwarder(
+      LeaderClient orders, StoreConfig config, BooleanSupplier upgraded, MeterRegistry metrics) {
+    this.upgraded = upgraded;
     this.orders = orders;
     this.timeout = config.http().requestDeadline();
     this.batchSizes = new BatchSizes(metrics, "purchases", "purchases");
@@ -68,9 +75,13 @@ final class PurchaseForwarder implements AutoCloseable {
     String why = NO_ANSWER;
     boolean sent = false;
     while (!deadline.passed()) {
+      PurchaseRequest readable =
+          purchase.client() == null || upgraded.getAsBoolean()
+              ? purchase
+              : new PurchaseRequest(purchase.orderId(), purchase.name(), purchase.quantity());
       try {
         PurchaseRequest.Answer answer =
-            deadline.await(batches.submit(new DeadlineItem<>(purchase, deadline)));
+            deadline.await(batches.submit(new DeadlineItem<>(readable, deadline)));
         if (!(answer instanceof PurchaseRequest.Undecided undecided)
             || answer.equals(PurchaseRequest.NEEDS_CUSTOMER)) {
           return answer;

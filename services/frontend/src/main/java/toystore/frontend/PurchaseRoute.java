@@ -8,6 +8,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.List;
 import java.util.UUID;
+import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestBody;
 import toystore.protocol.api.ApiException;
@@ -15,6 +16,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.KeyIds;
 
 /** Handles purchases ({@code POST /orders}). */
 final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
@@ -43,7 +45,9 @@ final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
   public PurchaseMetrics.Accepted handle(ServerRequest request, ServerResponse response)
       throws Exception {
     OrderRequestBody body = OrderRequestBody.parse(RequestBody.readJson(request, maxBodyBytes));
-    PurchaseRequest purchase = new PurchaseRequest(orderId(request), body.name(), body.quantity());
+    String client = request.isSecure() && request.headers().contains(KEY) ? clientName() : null;
+    PurchaseRequest purchase =
+        new PurchaseRequest(orderId(request), body.name(), body.quantity(), client);
     String customer = body.customer();
     return switch (customer == null ? purchases.buy(purchase) : sales.buy(purchase, customer)) {
       case PurchaseRequest.Placed placed -> {
@@ -100,5 +104,11 @@ final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
       throw ApiException.badRequest("Idempotency-Key is given more than once");
     }
     return Uuids.fromIdempotencyKey(keys.getFirst());
+  }
+
+  /** The owner of the key of the request that this thread answers. */
+  static String clientName() {
+    IdentifiedClient client = IdentifiedClient.current();
+    return client == null ? KeyIds.ANONYMOUS : client.name();
   }
 }

@@ -84,7 +84,8 @@ class PurchaseForwarderTest {
         };
     LeaderClient orders =
         new LeaderClient(caller, config, config.nodes(Role.ORDER), LeaderObserver.NONE);
-    PurchaseForwarder forwarder = new PurchaseForwarder(orders, config, new SimpleMeterRegistry());
+    PurchaseForwarder forwarder =
+        new PurchaseForwarder(orders, config, () -> true, new SimpleMeterRegistry());
     openForwarder = forwarder;
     return forwarder;
   }

@@ -94,7 +94,8 @@ public final class OrderMain {
             replica::damaged));
     bindMetrics(node.metrics(), replica);
     Duration timeout = config.http().requestDeadline();
-    OrderRoutes orders = new OrderRoutes(replica, purchases, proposer, histories, timeout);
+    ClientKeys keys = new ClientKeys(log, config.security().encrypted());
+    OrderRoutes orders = new OrderRoutes(replica, purchases, keys, proposer, histories, timeout);
     ArchiveRoutes archive =
         new ArchiveRoutes(replica, proposer, catalog, peers, node::config, timeout);
     BasketClient baskets = new BasketClient(catalog, holds, log.journal());
@@ -106,7 +107,7 @@ public final class OrderMain {
         node.onStop(
             "checkouts", new SaleMaintenance(replica.log(), log, proposer, baskets, upgrade)));
     SaleRoutes sales =
-        new SaleRoutes(replica, new SaleService(log, proposer, baskets), upgrade, timeout);
+        new SaleRoutes(replica, new SaleService(log, proposer, baskets), keys, upgrade, timeout);
     TokenRoutes tokens =
         new TokenRoutes(
             replica.readGuard(),

@@ -41,6 +41,7 @@ final class OrderRoutes {
   private final Replica<OrderLog> replica;
   private final OrderLog log;
   private final PurchaseService purchases;
+  private final ClientKeys keys;
   private final OrderProposer proposer;
   private final OrderHistoryReader histories;
   private final Duration timeout;
@@ -49,12 +50,14 @@ final class OrderRoutes {
   OrderRoutes(
       Replica<OrderLog> replica,
       PurchaseService purchases,
+      ClientKeys keys,
       OrderProposer proposer,
       OrderHistoryReader histories,
       Duration timeout) {
     this.replica = replica;
     this.log = replica.state();
     this.purchases = purchases;
+    this.keys = keys;
     this.proposer = proposer;
     this.histories = histories;
     this.timeout = timeout;
@@ -88,10 +91,10 @@ final class OrderRoutes {
         .get(Access.NODE, OrderCatchUp.PATH, this::missedOrders);
   }
 
-  private PurchaseRequest.Answers purchases(PurchaseRequest.Batch batch) {
+  private PurchaseRequest.Answers purchases(PurchaseRequest.Batch batch) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     return new PurchaseRequest.Answers(
-        purchases.buy(batch.purchases(), deadline).stream()
+        keys.buy(batch.purchases(), own -> purchases.buy(own, deadline)).stream()
             .map(this::unlessBoughtByCustomer)
             .toList());
   }

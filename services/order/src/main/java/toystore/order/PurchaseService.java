@@ -168,6 +168,8 @@ final class PurchaseService {
     holdTime.record(System.nanoTime() - begun, NANOSECONDS);
     placement.place(held, askedAtMs, again, deadline);
     refuse(refused, deadline);
+    // The front end repeats these, and they then get the id of their client.
+    again.removeIf(pending -> proposer.isOutdated(pending.purchase().orderId()));
     return again;
   }
 

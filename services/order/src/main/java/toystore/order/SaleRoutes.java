@@ -52,6 +52,7 @@ final class SaleRoutes {
   private final OrderLog log;
   private final Journal.View journal;
   private final SaleService service;
+  private final ClientKeys keys;
   private final SaleUpgrade upgrade;
   private final Duration timeout;
 
@@ -59,11 +60,16 @@ final class SaleRoutes {
   private final Bulkhead reads = new Bulkhead(2, "reads of checkouts");
 
   SaleRoutes(
-      Replica<OrderLog> replica, SaleService service, SaleUpgrade upgrade, Duration timeout) {
+      Replica<OrderLog> replica,
+      SaleService service,
+      ClientKeys keys,
+      SaleUpgrade upgrade,
+      Duration timeout) {
     this.guard = replica.readGuard();
     this.log = replica.state();
     this.journal = log.journal();
     this.service = service;
+    this.keys = keys;
     this.upgrade = upgrade;
     this.timeout = timeout;
   }
@@ -95,7 +101,8 @@ final class SaleRoutes {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     upgrade.require();
     try {
-      return new SaleAnswer.Batch(service.decide(batch.requests(), deadline));
+      return new SaleAnswer.Batch(
+          keys.sell(batch.requests(), own -> service.decide(own, deadline)));
     } catch (IOException | ApiException e) {
       return new SaleAnswer.Batch(
           Collections.nCopies(

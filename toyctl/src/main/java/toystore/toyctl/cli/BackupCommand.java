@@ -296,6 +296,14 @@ final class BackupCommand {
         replicas =
             new BackupRestorer(context.newStore(settings), settings, context.distribution())
                 .restore(files, data);
+        List<String> tokens = files.tokenNames();
+        if (!tokens.isEmpty()) {
+          context
+              .output()
+              .warn(
+                  "these access tokens are valid again, even if you revoked or replaced them after the backup: "
+                      + String.join(", ", tokens));
+        }
       }
       Backup backup = Backup.of(files);
       context

@@ -148,10 +148,20 @@ public sealed interface CatalogCommand extends CborRecord {
    * Changes products as a person has requested ({@link ProductChanges}).
    *
    * @param id the id of the request; a repeated request has no further effect
+   * @param ownKey true if the id comes from a key that belongs to the user, otherwise null
    */
   @CborTag(13)
-  record Edit(long timeMs, UUID id, String user, List<ProductChanges.Change> changes)
+  record Edit(
+      long timeMs,
+      UUID id,
+      String user,
+      List<ProductChanges.Change> changes,
+      @Added @Nullable Boolean ownKey)
       implements CatalogCommand {
+    public Edit(long timeMs, UUID id, String user, List<ProductChanges.Change> changes) {
+      this(timeMs, id, user, changes, null);
+    }
+
     public Edit {
       changes = List.copyOf(changes);
     }

@@ -22,6 +22,7 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.sale.KeyIds;
 
 /** Applies the changes of products that people request, and records who requested them. */
 final class ProductEdits {
@@ -84,12 +85,9 @@ final class ProductEdits {
       LogPosition position,
       boolean upgraded,
       List<CatalogRowChange> changes) {
-    Integer earlier = requests.get(edit.id());
-    if (earlier == null && upgraded && requests.size() >= REMEMBERED) {
-      for (ProductChangeRow row :
-          database.readForLog(c -> ProductChangeTable.ofRequest(c, edit.id()))) {
-        earlier = checksum(requireNonNullElse(earlier, 0), row.recorded().change());
-      }
+    Integer earlier = checksumOf(edit.id(), upgraded);
+    if (earlier == null && upgraded && KeyIds.isShared(edit.id())) {
+      earlier = checksumOf(ownId(edit), true);
     }
     if (earlier != null) {
       return repeated(products, edit, earlier);
@@ -133,7 +131,7 @@ final class ProductEdits {
       rows.add(
           new ProductChangeRow(
               position.index(),
-              edit.id(),
+              edit.ownKey() == null ? edit.id() : ownId(edit),
               new ProductChanges.Recorded(
                   nextNumber + rows.size(), edit.timeMs(), edit.user(), change, after.version())));
     }
@@ -272,5 +270,19 @@ final class ProductEdits {
       case RESTOCK, ADJUST -> product.restock(change.quantity());
       case RETIRE -> product.retire();
     };
+  }
+
+  private static UUID ownId(CatalogCommand.Edit edit) {
+    return KeyIds.ofClient(edit.user(), edit.id());
+  }
+
+  private @Nullable Integer checksumOf(UUID id, boolean upgraded) {
+    Integer earlier = requests.get(id);
+    if (earlier == null && upgraded && requests.size() >= REMEMBERED) {
+      for (ProductChangeRow row : database.readForLog(c -> ProductChangeTable.ofRequest(c, id))) {
+        earlier = checksum(requireNonNullElse(earlier, 0), row.recorded().change());
+      }
+    }
+    return earlier;
   }
 }

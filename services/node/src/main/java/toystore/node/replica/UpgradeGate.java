@@ -25,13 +25,21 @@ public final class UpgradeGate {
    */
   public void await(BooleanSupplier upgraded, Supplier<String> obstacle)
       throws InterruptedException {
+    if (!opens(upgraded)) {
+      throw new ApiException(SalePaths.NOT_UPGRADED, obstacle.get());
+    }
+  }
+
+  /** Whether the store is upgraded in time. */
+  public boolean opens(BooleanSupplier upgraded) throws InterruptedException {
     waitUntil.compareAndSet(null, Deadline.in(PATIENCE));
     Deadline deadline = requireNonNull(waitUntil.get());
     while (!upgraded.getAsBoolean()) {
       if (deadline.passed()) {
-        throw new ApiException(SalePaths.NOT_UPGRADED, obstacle.get());
+        return false;
       }
       deadline.pause(Duration.ofMillis(20));
     }
+    return true;
   }
 }

@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.protocol.token.StoredToken;
+import toystore.protocol.token.TokenChange;
+import toystore.protocol.token.TokenMessages;
 import toystore.tls.TokenFile;
 import toystore.tls.TokenRole;
 
@@ -67,5 +73,36 @@ class TokenRegistryTest {
     Files.writeString(file.path(), "damaged");
     registry.useChangedFiles();
     assertThat(registry.find(shop)).isNull();
+  }
+
+  @Test
+  @DisplayName(
+      "The log's tokens count for the time of a lease, and a revocation on this host at once")
+  void followsTheLog() throws Exception {
+    TokenFile file = new TokenFile(directory.resolve("tokens"));
+    String web = Objects.requireNonNull(file.add("web", TokenRole.BUY, "2026-12-24"));
+    String gone = Objects.requireNonNull(file.add("gone", TokenRole.BUY, "2026-12-24"));
+    AtomicLong nanos = new AtomicLong();
+    TokenRegistry registry = new TokenRegistry(file, nanos::get);
+    assertThat(registry.isCurrent()).isFalse();
+    List<StoredToken> logged = List.of(StoredToken.of(file.read().getFirst()));
+    registry.accept(registry.poll("frontend"), new TokenMessages.Answer(true, "1", logged), 0);
+    assertThat(registry.find(gone)).isNull();
+    assertThat(registry.poll("frontend"))
+        .isEqualTo(new TokenMessages.Poll("frontend", "1", null, List.of()));
+
+    Files.setLastModifiedTime(file.path(), FileTime.fromMillis(1));
+    nanos.set(TokenMessages.LEASE.toNanos() - 1);
+    assertThat(registry.isCurrent()).isTrue();
+    assertThat(registry.find(web)).isNotNull();
+    assertThat(registry.find(gone)).isNull();
+
+    assertThat(file.remove("web")).isTrue();
+    nanos.addAndGet(1);
+    assertThat(registry.isCurrent()).isFalse();
+    assertThat(registry.poll("frontend").changes())
+        .extracting(TokenChange::ended)
+        .containsExactly("web");
+    assertThat(registry.find(web)).isNull();
   }
 }

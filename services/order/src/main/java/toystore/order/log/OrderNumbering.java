@@ -25,6 +25,11 @@ public final class OrderNumbering {
 
     /** The prune horizon: tombstones from before this time have been deleted. */
     long prunedBeforeMs();
+
+    /** Whether the takeover has ended the time in which a new order could have this id. */
+    default boolean isOutdated(UUID orderId) {
+      return false;
+    }
   }
 
   /** Whether an entry becomes an order, and if not, why. */
@@ -44,7 +49,7 @@ public final class OrderNumbering {
     if (row != null) {
       return new Repeat(row);
     }
-    if (isVoid(log, entry.holdId(), entry.askedAtMs())) {
+    if (isVoid(log, entry.holdId(), entry.askedAtMs()) || log.isOutdated(entry.orderId())) {
       return new Refuse();
     }
     return new Append(log.nextNumber());

@@ -3,6 +3,7 @@ package toystore.order.log;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,11 @@ public final class OrderProposer {
     return replicated
         .submit(new OrderLogCommand.Place(timeMs(), System.currentTimeMillis(), batch).encode())
         .thenApply(applied -> outcomes(applied, batch.size()));
+  }
+
+  /** Whether the log would void each further purchase with this id. */
+  public boolean isOutdated(UUID orderId) {
+    return log.journal().forbids(orderId, log.head().orders());
   }
 
   @SuppressWarnings("unchecked")

@@ -316,6 +316,11 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   }
 
   @Override
+  public boolean isOutdated(UUID orderId) {
+    return journal.forLog().forbids(orderId, prefix.orders());
+  }
+
+  @Override
   public boolean isTombstoned(UUID holdId) {
     return tombstones.contains(holdId);
   }

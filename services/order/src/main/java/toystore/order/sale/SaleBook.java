@@ -10,6 +10,7 @@ import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.KeyIds;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.SaleRecord;
@@ -50,6 +51,11 @@ public interface SaleBook {
       table = requireNonNull(record(number)).tokensAfter(table);
     }
     return table;
+  }
+
+  /** Whether a new order with this id and number would have a shared key after the takeover. */
+  default boolean forbids(UUID orderId, long number) {
+    return KeyIds.isShared(orderId) && number >= tokens().ordersBefore();
   }
 
   /** The number of records. */

@@ -150,6 +150,9 @@ public final class SaleRules {
     if (orders.hasOrder(purchase.keyId())) {
       return OTHER_BODY;
     }
+    if (book.forbids(purchase.keyId(), orders.nextNumber())) {
+      return VOIDED;
+    }
     CheckoutRow bought = reserved(List.of(purchase.line()), purchase.customer(), null, 0, held);
     List<Refusal.Line> over = overLimit(bought, held);
     return over.isEmpty()

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Stock;
 import toystore.protocol.sale.SaleChain;
+import toystore.protocol.token.StoredToken;
 
 /** The directory of one complete backup. Its file {@code README.txt} describes the format. */
 public final class BackupFiles {
@@ -146,6 +147,20 @@ public final class BackupFiles {
     }
     try (JournalFile file = new JournalFile(directory, stated)) {
       return file.units();
+    }
+  }
+
+  /** Reads and checks the whole journal, and returns the names of the tokens that are valid now. */
+  public List<String> tokenNames() throws IOException {
+    BackupManifest.Journal stated = manifest.journal();
+    if (stated == null) {
+      return List.of();
+    }
+    try (JournalFile file = new JournalFile(directory, stated)) {
+      return file.tokens().at(System.currentTimeMillis()).tokens().stream()
+          .map(StoredToken::name)
+          .distinct()
+          .toList();
     }
   }
 

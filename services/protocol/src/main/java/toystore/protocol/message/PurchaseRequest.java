@@ -3,6 +3,8 @@ package toystore.protocol.message;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
@@ -13,8 +15,14 @@ import toystore.protocol.codec.RecordCodec;
 /**
  * A purchase that a front end requests from the order leader. A retry of the request has the same
  * order id, so that the purchase happens at most once.
+ *
+ * @param client whose key has given the order id, if the store has certificates
  */
-public record PurchaseRequest(UUID orderId, String name, int quantity) implements CborRecord {
+public record PurchaseRequest(
+    UUID orderId, String name, int quantity, @Added @Nullable String client) implements CborRecord {
+  public PurchaseRequest(UUID orderId, String name, int quantity) {
+    this(orderId, name, quantity, null);
+  }
 
   /**
    * One call of a front end to the order leader with several purchases.

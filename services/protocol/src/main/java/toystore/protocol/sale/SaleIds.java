@@ -64,7 +64,7 @@ public final class SaleIds {
     return isFromJournal(holdOfOrder) ? withVersion(holdOfOrder, 7) : holdOfOrder;
   }
 
-  private static UUID withVersion(UUID id, int version) {
+  static UUID withVersion(UUID id, int version) {
     return new UUID(
         (id.getMostSignificantBits() & ~VERSION_BITS) | ((long) version << 12),
         id.getLeastSignificantBits());

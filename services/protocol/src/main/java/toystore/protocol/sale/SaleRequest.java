@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborValue;
@@ -53,9 +54,15 @@ public sealed interface SaleRequest extends CborRecord {
    * A purchase with a customer.
    *
    * @param keyId the order id
+   * @param client whose key has given this id; the leader removes it
    */
   @CborTag(1)
-  record Purchase(UUID keyId, Basket.Line line, String customer) implements SaleRequest, Keyed {
+  record Purchase(UUID keyId, Basket.Line line, String customer, @Added @Nullable String client)
+      implements SaleRequest, Keyed {
+    public Purchase(UUID keyId, Basket.Line line, String customer) {
+      this(keyId, line, customer, null);
+    }
+
     @Override
     public int bytes() {
       return ByteBudget.FIXED + ByteBudget.of(customer) + ByteBudget.of(line.name());

@@ -15,6 +15,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
+import toystore.protocol.sale.KeyIds;
 import toystore.protocol.sale.SaleIds;
 import toystore.toyctl.cluster.TextTable;
 
@@ -35,9 +36,6 @@ public record OrderOrigin(
     List<Replica> replicas,
     @Nullable FullOrder sale,
     List<Cancellation> cancellations) {
-
-  /** The version of the UUIDs that are computed from a key of the client. */
-  private static final int VERSION_OF_KEYS = 8;
 
   /** Whether a replica has the order. */
   public enum State {
@@ -155,7 +153,7 @@ public record OrderOrigin(
   }
 
   private String idInWords() {
-    return order.orderId().version() == VERSION_OF_KEYS
+    return KeyIds.isFromKey(order.orderId())
         ? "computed from the Idempotency-Key of the client"
         : order.orderId().equals(SaleIds.inCatalog(order.holdId()))
             ? "taken from the hold of its checkout"
