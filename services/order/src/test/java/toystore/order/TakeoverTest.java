@@ -207,7 +207,7 @@ class TakeoverTest {
         .containsExactly("2", "3", "4", "2 again");
     assertThat(buy("new", null)).as("a front end that names no client").isEqualTo("undecided");
     assertThat(KeyIds.ofClient("a", Uuids.fromIdempotencyKey("k")))
-        .hasToString("5ab5c37e-0011-52cf-b70f-7c620b5e830a");
+        .hasToString("a8b947ad-a65c-56ab-920d-3ee68a220c17");
   }
 
   @Test

@@ -153,7 +153,7 @@ final class TokenCommand {
     }
 
     private static String render(List<Row> rows) {
-      TextTable table = new TextTable("NAME", "ROLE", "CREATED", "UNTIL");
+      TextTable table = new TextTable("NAME", "ROLE", "CREATED (UTC)", "UNTIL");
       for (Row row : rows) {
         table.row(
             row.name(), row.role(), row.created(), Objects.requireNonNullElse(row.until(), "-"));
