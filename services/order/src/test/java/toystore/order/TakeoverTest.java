@@ -88,7 +88,7 @@ class TakeoverTest {
   }
 
   private static TokenChange create(String hash) {
-    return TokenChange.create(UUID.randomUUID(), token(hash).token());
+    return new TokenChange(UUID.randomUUID(), null, 0, List.of(token(hash)));
   }
 
   private static TokenChange revoke(String name) {

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
+import toystore.client.cluster.LoggedTokens;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -80,14 +81,14 @@ final class StoreTokens implements AutoCloseable {
     if (started) {
       context.output().warn(whyFiles() + "; " + file.path() + " may differ from the valid tokens");
     }
-    return file.read().stream().map(StoredToken::of).toList();
+    return file.read().stream().map(LoggedTokens::stored).toList();
   }
 
   /** Returns the secret. */
   String create(String name, TokenRole role) throws IOException, InterruptedException {
     if (inLog() != null) {
       String secret = AccessToken.newSecret();
-      add(name, TokenChange.create(UUID.randomUUID(), token(name, role, secret)));
+      add(name, LoggedTokens.create(UUID.randomUUID(), token(name, role, secret)));
       return secret;
     }
     if (role == TokenRole.SELL) {
@@ -164,15 +165,14 @@ final class StoreTokens implements AutoCloseable {
         tokens.reversed().stream()
             .filter(token -> token.name().equals(name))
             .findFirst()
-            .orElseThrow(() -> unknown(name))
-            .token()
-            .role();
+            .map(LoggedTokens::role)
+            .orElseThrow(() -> unknown(name));
     TokenChange change =
         new TokenChange(
             UUID.randomUUID(),
             name,
             overlap.toMillis(),
-            List.of(StoredToken.of(token(name, role, secret))));
+            List.of(LoggedTokens.stored(token(name, role, secret))));
     add(name, change);
     onValid.accept(role);
     forget(name);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.client.cluster.LoggedTokens;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
@@ -115,7 +116,8 @@ public final class TokenRegistry {
    */
   private void publish() {
     Map<String, AccessToken> tokens = new HashMap<>();
-    (tag.isEmpty() ? ofFile : ofLog).forEach(token -> tokens.put(token.hash(), token.token()));
+    (tag.isEmpty() ? ofFile : ofLog)
+        .forEach(token -> tokens.put(token.hash(), LoggedTokens.token(token)));
     if (!tag.isEmpty()) {
       for (TokenChange change : undelivered()) {
         tokens.values().removeIf(token -> token.name().equals(change.ended()));
@@ -137,8 +139,8 @@ public final class TokenRegistry {
     List<FileTime> times = List.of(changeTime(file.path()), changeTime(file.changesPath()));
     if (!times.equals(changeTimes)) {
       try {
-        changes = file.changes().stream().map(TokenChange::of).toList();
-        ofFile = file.read().stream().map(StoredToken::of).toList();
+        changes = file.changes().stream().map(LoggedTokens::change).toList();
+        ofFile = file.read().stream().map(LoggedTokens::stored).toList();
         changeTimes = times;
         problem = "";
       } catch (FileSystemException e) {

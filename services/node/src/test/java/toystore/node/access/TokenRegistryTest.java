@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.client.cluster.LoggedTokens;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
@@ -85,7 +86,7 @@ class TokenRegistryTest {
     AtomicLong nanos = new AtomicLong();
     TokenRegistry registry = new TokenRegistry(file, nanos::get);
     assertThat(registry.isCurrent()).isFalse();
-    List<StoredToken> logged = List.of(StoredToken.of(file.read().getFirst()));
+    List<StoredToken> logged = List.of(LoggedTokens.stored(file.read().getFirst()));
     registry.accept(registry.poll("frontend"), new TokenMessages.Answer(true, "1", logged), 0);
     assertThat(registry.find(gone)).isNull();
     assertThat(registry.poll("frontend"))
