@@ -33,36 +33,13 @@ import toystore.tests.ports.TestPorts;
 @Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ChangeWithoutStopTest {
-  /** The previous version. After each release, replace this commit by the released one. */
-  private static final String PREVIOUS_COMMIT = "c94a95a439c5";
-
-  private static final Path PREVIOUS =
-      SourceTree.HOME.resolve("tests/system/target/previous-" + PREVIOUS_COMMIT);
-
   private static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
 
   @TempDir private Path temp = Path.of("");
 
-  /** The first command in the new checkout builds it. */
   @BeforeAll
-  static void checkOutThePreviousVersion() throws IOException, InterruptedException {
-    if (!Files.exists(PREVIOUS.resolve("pom.xml"))) {
-      Files.createDirectories(PREVIOUS);
-      Process git =
-          new ProcessBuilder(
-                  "sh",
-                  "-c",
-                  "git archive \"$0\" | tar -x -C \"$1\"",
-                  PREVIOUS_COMMIT,
-                  PREVIOUS.toString())
-              .directory(SourceTree.HOME.toFile())
-              .redirectErrorStream(true)
-              .start();
-      String output = new String(git.getInputStream().readAllBytes(), UTF_8);
-      assertThat(git.waitFor())
-          .as("this test needs the history of the project: %s", output)
-          .isZero();
-    }
+  static void buildThePreviousVersion() throws IOException, InterruptedException {
+    PreviousRelease.build();
   }
 
   @ParameterizedTest
@@ -87,7 +64,7 @@ class ChangeWithoutStopTest {
       "--port-base=" + base,
       "--timeout=30"
     };
-    ToyctlProcess previous = new ToyctlProcess(options).ofCheckout(PREVIOUS);
+    ToyctlProcess previous = new ToyctlProcess(options).ofCheckout(PreviousRelease.HOME);
     ToyctlProcess present = new ToyctlProcess(options).ofCheckout(SourceTree.HOME);
     previous.run("certs", "init").succeeded();
     try (ToyStore client =

@@ -54,6 +54,7 @@ final class TestHosts implements AutoCloseable {
         on "$host" ip link set eth0 up
         echo "$host ${pid[$host]}"
       done
+      echo "bridge ${pid[bridge]}"
       echo done
       read -r || true
       """;
@@ -97,6 +98,32 @@ final class TestHosts implements AutoCloseable {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /** Gives the network of this process the address 10.0.0.100, from which it reaches the hosts. */
+  void admitThisProcess() throws IOException {
+    String script =
+        """
+        ip link add clients type veth peer name clients netns $0
+        nsenter -t $0 -n ip link set clients master hosts up
+        ip address add 10.0.0.100/24 dev clients
+        ip link set clients up
+        """;
+    Process ip = new ProcessBuilder("sh", "-ec", script, pids.get("bridge")).inheritIO().start();
+    if (ip.onExit().join().exitValue() != 0) {
+      throw new IOException("this process cannot be connected to the hosts");
+    }
+  }
+
+  /** Takes a host off the bridge, or puts it back. Its processes notice nothing but silence. */
+  void setSilent(String host, boolean silent) {
+    String script = "ip link set " + host + (silent ? " nomaster" : " master hosts");
+    var _ = run("bridge", script, Path.of("/dev/null"));
+  }
+
+  /** The beginning of a command line that runs on a host. */
+  List<String> entry(String host) {
+    return List.of("nsenter", "--target", String.valueOf(pids.get(host)), "--all");
   }
 
   /**

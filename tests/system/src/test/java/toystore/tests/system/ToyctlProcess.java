@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
 
@@ -19,7 +20,7 @@ final class ToyctlProcess {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final long TIMEOUT_SECONDS = 120;
 
-  private Path home = HOME;
+  private List<String> program = List.of(HOME.resolve("bin/toyctl").toString());
   private long timeoutSeconds = TIMEOUT_SECONDS;
   private final List<String> globalOptions;
   private final Map<String, String> environment;
@@ -40,7 +41,12 @@ final class ToyctlProcess {
 
   /** Uses the program of this checkout, and gives each command enough time for a build. */
   ToyctlProcess ofCheckout(Path checkout) {
-    home = checkout;
+    return through(List.of(), checkout.resolve("bin/toyctl"));
+  }
+
+  /** The same for any program, behind a command such as {@code nsenter}. */
+  ToyctlProcess through(List<String> entry, Path toyctl) {
+    program = Stream.concat(entry.stream(), Stream.of(toyctl.toString())).toList();
     timeoutSeconds = 5 * TIMEOUT_SECONDS;
     return this;
   }
@@ -67,8 +73,7 @@ final class ToyctlProcess {
 
   /** Runs a command and waits until it ends. */
   Outcome run(String... arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(home.resolve("bin/toyctl").toString());
+    List<String> command = new ArrayList<>(program);
     command.addAll(globalOptions);
     command.addAll(List.of(arguments));
     Path out = null;

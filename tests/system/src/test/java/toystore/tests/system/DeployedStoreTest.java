@@ -1,0 +1,214 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.StoreException;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+
+/**
+ * Runs the store as operators deploy it: on three hosts, with certificates, tokens and three
+ * catalog replicas. No client may see an error. The tests print how long the clients waited.
+ */
+@Isolated("nine nodes need both cores")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class DeployedStoreTest {
+  private static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
+  private static final List<String> TUX = List.of("Tux");
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  @TempDir private Path temp = Path.of("");
+
+  @Test
+  @Tag("slow")
+  @DisplayName("A store on three hosts sells through a silent loss, a revocation and a replacement")
+  void sellsThroughAnOperatorsTasks() throws Exception {
+    OwnNetwork.run(Tasks.class, "ratis", temp);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("A store of the last release on three hosts sells during its upgrade")
+  void sellsDuringTheUpgrade() throws Exception {
+    PreviousRelease.build();
+    OwnNetwork.run(Upgrade.class, "ratis", temp);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @Tag("long")
+  @DisplayName("Clients with two addresses see no error in 30 silent losses of the leaders' host")
+  void survivesSilentLosses(String engine) throws Exception {
+    OwnNetwork.run(SilentLosses.class, engine, temp);
+  }
+
+  /** Reads the product, so that it is cached, and buys it. Two units go through a checkout. */
+  private static Buyers.Shop shop(ToyStore client, boolean checkouts) {
+    return (name, quantity) -> {
+      assertThat(client.product(name)).isPresent();
+      if (!checkouts || quantity != 2) {
+        return client.buy(name, quantity).orderNumber();
+      }
+      Basket basket = Basket.of(new Basket.Line(name, quantity));
+      String id = client.sales().create(basket, UUID.randomUUID().toString()).id();
+      Long number = client.sales().confirm(id, false).lines().getFirst().orderNumber();
+      assertThat(number).isNotNull();
+      return number;
+    };
+  }
+
+  private static void awaitRefusal(DeployedStore store, String secret, int host) throws Exception {
+    try (ToyStore client = store.client(secret, host)) {
+      Awaitility.await("host " + host + " refuses the token")
+          .atMost(DeployedStore.SOON)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> client.product("Tux"))
+                      .isInstanceOfSatisfying(
+                          StoreException.class, e -> assertThat(e.status()).isEqualTo(401)));
+      assertThatThrownBy(() -> client.buy("Tux", 1)).isInstanceOf(StoreException.class);
+    }
+  }
+
+  /** Starts a store of the present version, and returns the secret of a token. */
+  private static String setUp(DeployedStore store) throws Exception {
+    Path present = store.hosts.program();
+    store.configure(present);
+    String secret = store.createToken(1, present, "shop");
+    store.start(present);
+    return secret;
+  }
+
+  static final class Tasks implements OwnNetwork.Scenario {
+    @Override
+    public void run(DeployedStore store) throws Exception {
+      DeployedHosts hosts = store.hosts;
+      String secret = setUp(store);
+      String leaked = store.createToken(2, hosts.program(), "leaked");
+      store.awaitLeadersOnThirdHost();
+      try (ToyStore client = store.client(secret, 3, 1);
+          ToyStore thief = store.client(leaked, 3);
+          Buyers buyers = new Buyers(shop(client, true), TUX, 4, PAUSE)) {
+        store.finishStep(buyers, "first purchases");
+        assertThat(thief.product("Tux")).isPresent();
+        long first = client.buy("Tux", 1, "before the loss").orderNumber();
+        String reserved = client.sales().create(BASKET, "before the loss").id();
+
+        hosts.setSilent(3, true);
+        store.finishStep(buyers, "silent loss of the leaders' host");
+        assertThat(client.buy("Tux", 1, "before the loss").orderNumber()).isEqualTo(first);
+        assertThat(client.sales().confirm(reserved, false).state())
+            .isEqualTo(Checkout.State.CONFIRMED);
+
+        store.on(1, "token", "revoke", "leaked").succeeded();
+        awaitRefusal(store, leaked, 1);
+        awaitRefusal(store, leaked, 2);
+        hosts.setSilent(3, false);
+        awaitRefusal(store, leaked, 3);
+        store.awaitLeadersOnThirdHost();
+        store.finishStep(buyers, "revocation, and return of the host");
+
+        store.install(4, "--replaces=" + hosts.address(3));
+        store.on(4, "member", "replace", hosts.address(3), hosts.address(4)).succeeded();
+        store.finishStep(buyers, "replacement of the leaders' host");
+        awaitRefusal(store, leaked, 4);
+        try (ToyStore moved = store.client(secret, 4)) {
+          assertThat(moved.buy("Tux", 1, "before the loss").orderNumber()).isEqualTo(first);
+        }
+        store.verify(4, buyers.finish().size() + 2);
+      }
+    }
+  }
+
+  static final class Upgrade implements OwnNetwork.Scenario {
+    @Override
+    public void run(DeployedStore store) throws Exception {
+      Path previous = PreviousRelease.HOME.resolve("bin/toyctl");
+      store.configure(previous);
+      String secret = store.createToken(1, previous, "shop");
+      String leaked = store.createToken(1, previous, "leaked");
+      store.start(previous);
+      try (ToyStore client = store.client(secret, 1, 2);
+          Buyers buyers = new Buyers(shop(client, false), TUX, 4, PAUSE)) {
+        store.finishStep(buyers, "first purchases");
+        long first = client.buy("Tux", 1, "before the upgrade").orderNumber();
+        for (int host = 1; host <= 3; host++) {
+          if (host == 3) {
+            assertThatThrownBy(() -> client.sales().create(BASKET, "early"))
+                .hasMessageContaining("runs an older version");
+          }
+          store.on(host, "restart", "--rolling").succeeded();
+          store.finishStep(buyers, "upgrade of host " + host);
+          assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
+        }
+        assertThat(client.sales().create(BASKET.confirmedAtOnce(), "early").state())
+            .isEqualTo(Checkout.State.CONFIRMED);
+
+        store.on(2, "token", "revoke", "leaked").succeeded();
+        for (int host = 1; host <= 3; host++) {
+          awaitRefusal(store, leaked, host);
+        }
+        assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
+        store.verify(3, buyers.finish().size() + 2);
+      }
+    }
+  }
+
+  /** A client's gap is its longest wait for a read and the following purchase. */
+  static final class SilentLosses implements OwnNetwork.Scenario {
+    private static final int LOSSES = 30;
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(20);
+
+    @Override
+    public void run(DeployedStore store) throws Exception {
+      String secret = setUp(store);
+      List<Long> atOtherHost = new ArrayList<>();
+      List<Long> atLostHost = new ArrayList<>();
+      int orders = 0;
+      for (int loss = 0; loss < LOSSES; loss++) {
+        store.awaitLeadersOnThirdHost();
+        try (ToyStore staying = store.client(secret, 1, 3);
+            ToyStore moving = store.client(secret, 3, 2);
+            Buyers one = new Buyers(shop(staying, false), TUX, 1, SHORT_PAUSE);
+            Buyers other = new Buyers(shop(moving, false), TUX, 1, SHORT_PAUSE)) {
+          List<Buyers> both = List.of(one, other);
+          both.forEach(buyers -> buyers.awaitMore(10, "before the loss"));
+          both.forEach(Buyers::takeSlowest);
+          store.hosts.setSilent(3, true);
+          both.forEach(buyers -> buyers.awaitMore(5, "after the loss"));
+          atOtherHost.add(one.takeSlowest().toMillis());
+          atLostHost.add(other.takeSlowest().toMillis());
+          orders += one.finish().size() + other.finish().size();
+          store.hosts.setSilent(3, false);
+          store.note("gaps: " + atOtherHost.getLast() + " and " + atLostHost.getLast() + " ms");
+        }
+      }
+      store.note("gap at a front end of another host: " + summary(atOtherHost));
+      store.note("gap at the front end of the lost host: " + summary(atLostHost));
+      store.awaitLeadersOnThirdHost();
+      store.verify(1, orders);
+    }
+
+    private static String summary(List<Long> gaps) {
+      List<Long> sorted = gaps.stream().sorted().toList();
+      return "median " + sorted.get(LOSSES / 2) + " ms, maximum " + sorted.getLast() + " ms";
+    }
+  }
+}
