@@ -122,12 +122,9 @@ final class DeployedStore {
         .atMost(SOON)
         .untilAsserted(
             () -> {
-              ToyctlProcess.Outcome status = on(1, "status", "-o", "json").succeeded();
-              assertThat(status.json().get("nodes"))
-                  .as(status.out())
-                  .filteredOn(node -> node.path("raftRole").asText().equals("leader"))
-                  .extracting(node -> node.get("name").asText())
-                  .containsExactlyInAnyOrder("order-3", "catalog-3");
+              JsonNode status = on(1, "status", "-o", "json").succeeded().json();
+              assertThat(status.path("leader").asText()).isEqualTo("order-3");
+              assertThat(status.path("catalog_leader").asText()).isEqualTo("catalog-3");
             });
   }
 

@@ -177,6 +177,10 @@ public final class ConfigInitCommand implements Callable<Integer> {
 
     nodes:
     %s
+    cache:
+      # After the loss of a host, purchases wait for an election and for one lease.
+      lease: 400ms
+
     security:
       # The directory has the same path on all hosts.
       certificates: '%s'
