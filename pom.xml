@@ -236,7 +236,7 @@
 
   <profiles>
     <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
-    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests></properties></profile>
+    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>2400</test.limit.seconds></properties></profile>
     <!-- All tests, also those that take too long for CI. -->
     <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>5400</test.limit.seconds></properties></profile>
     <!-- Error Prone and NullAway check every build that runs tests. -P-lint leaves them out. -->

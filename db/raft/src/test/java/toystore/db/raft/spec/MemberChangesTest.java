@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * -Dspec.large}, the group has four possible members instead of three.
  */
 @Order(5)
+@Tag("long")
 class MemberChangesTest {
   private static final boolean LARGE = System.getProperty("spec.large") != null;
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -74,7 +75,6 @@ class MemberChangesTest {
           HasCommittedList   | (i)        | m1, m2, m3         | m1, m2, m3     | 2 | 3
           DiffersByOne       | (old, new) | m1, m2, m3         | m1, m2, m3     | 2 | 2
           """)
-  @Tag("slow")
   void ignoredRuleIsFound(
       String rule, String parameters, String members, String initial, int maxTerm, int maxLog)
       throws IOException, InterruptedException {

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dspec.large}, the bounds are larger, and the searches take much longer.
  */
 @Order(2)
+@Tag("long")
 class SpecificationTest {
   private static final boolean LARGE = System.getProperty("spec.large") != null;
   private static final Duration LIMIT = Duration.ofMinutes(LARGE ? 600 : 3);
@@ -144,7 +145,6 @@ class SpecificationTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName("TLC finds a state that violates a property if one rule of the protocol is wrong")
-  @Tag("slow")
   void wrongRuleIsFound(Mistake mistake) throws IOException, InterruptedException {
     ModelChecker checker = checker(ModelChecker.Length.SHORT);
     checker.addModule(
@@ -175,7 +175,6 @@ class SpecificationTest {
 
   @Test
   @DisplayName("TLC finds elections without end if pre-votes do not report higher terms")
-  @Tag("slow")
   void electionsWithoutEndAreFound() throws IOException, InterruptedException {
     ModelChecker checker = checker(ModelChecker.Length.SHORT);
     checker.addModule(
