@@ -97,7 +97,7 @@ final class CatalogOpening implements LeadershipListener {
     try {
       boolean noLeases = state.isEmpty() || state.leasesEnded();
       prepareProducts(leadership);
-      if (state.leasesEnded()) {
+      if (state.leasesEnded() || state.isJustRestored()) {
         allowLeases(leadership);
       }
       if (!noLeases) {

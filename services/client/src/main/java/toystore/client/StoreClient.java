@@ -15,6 +15,7 @@ import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Restore;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ProductChanges;
 
@@ -146,6 +147,10 @@ public final class StoreClient {
         ApiPaths.ORDERS + "?" + from + "limit=" + limit,
         new TypeReference<Data<List<Order>>>() {},
         deadline);
+  }
+
+  StoreResult<List<Restore>> restores(Deadline deadline) throws InterruptedException {
+    return get(ApiPaths.RESTORES, new TypeReference<Data<List<Restore>>>() {}, deadline);
   }
 
   /**

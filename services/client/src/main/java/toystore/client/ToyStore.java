@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Restore;
 
 /**
  * A client for programs that use a store.
@@ -115,13 +116,45 @@ public final class ToyStore implements AutoCloseable {
 
   /**
    * Returns the orders that follow an order. To read all orders, begin with null, and continue with
-   * the number of the last order that you got, until the list is empty.
+   * the number of the last order that you got, until the list is empty. A program that keeps this
+   * number for later uses {@link #follow}, because a restore gives numbers again.
    *
    * @param after the number of the last order that the caller has, or null for none
    * @param limit the largest number of orders in the list, at most 1,000
    */
   public List<Order> orders(@Nullable Long after, int limit) throws InterruptedException {
     return read("orders", (store, deadline) -> store.orders(after, limit, deadline)).orElseThrow();
+  }
+
+  /** Like {@link #orders}, but goes back if a restore has lost orders that the caller has read. */
+  public FollowedOrders follow(FollowedOrders.Position position, int limit)
+      throws InterruptedException {
+    Restore restored = null;
+    long after = position.after();
+    long knownMs = position.restoredMs();
+    while (true) {
+      List<Order> page = orders(after < 0 ? null : after, limit);
+      // The page is valid only if no restore came before its end.
+      long beforeMs = knownMs;
+      for (Restore restore : restores()) {
+        if (restore.timeMs() > beforeMs) {
+          knownMs = Math.max(knownMs, restore.timeMs());
+          if (restore.concerns(after)) {
+            restored = restore;
+            after = restore.firstOrder() - 1;
+          }
+        }
+      }
+      if (knownMs == beforeMs) {
+        long last = page.isEmpty() ? after : page.getLast().number();
+        return new FollowedOrders(restored, page, new FollowedOrders.Position(last, knownMs));
+      }
+    }
+  }
+
+  /** Returns the restores of the store, oldest first. */
+  public List<Restore> restores() throws InterruptedException {
+    return read("restores", StoreClient::restores).orElse(List.of());
   }
 
   private <T> Optional<T> read(String what, StoreClient.Request<T> read)

@@ -22,8 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Restore;
 
 class ToyStoreTest {
   private static final Duration LONG = Duration.ofSeconds(30);
@@ -54,6 +56,34 @@ class ToyStoreTest {
       assertThat(found.product("Tux")).contains(new Product("Tux", new Price(150), 3));
       assertThat(missing.product("Tux")).isEmpty();
       assertThat(missing.order(1)).isEmpty();
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "A reader goes back once, to the first order that a restore it does not know has lost")
+  void followsAcrossRestores() throws Exception {
+    String restores =
+        """
+        {"data":[{"first_order":2,"time_ms":10},{"first_order":4,"time_ms":20},
+          {"first_order":6,"time_ms":30}]}""";
+    String address =
+        frontEnds.start(
+            exchange -> {
+              String query = exchange.getRequestURI().getQuery();
+              long next = query == null ? 0 : Long.parseLong(query.split("[=&]", -1)[1]) + 1;
+              String page =
+                  "{\"data\":[{\"number\":" + next + ",\"name\":\"Tux\",\"quantity\":1}]}";
+              answer(200, query == null ? restores : page).send(exchange);
+            });
+    try (ToyStore store = store(LONG, address)) {
+      FollowedOrders first = store.follow(new FollowedOrders.Position(7, 10), 1);
+      FollowedOrders second = store.follow(first.next(), 1);
+
+      assertThat(first.restored()).isEqualTo(new Restore(4, 20));
+      assertThat(first.orders()).containsExactly(new Order(4, "Tux", 1));
+      assertThat(second.restored()).isNull();
+      assertThat(second.next()).isEqualTo(new FollowedOrders.Position(5, 30));
     }
   }
 

@@ -56,6 +56,7 @@ record FrontendRoutes(
         .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, checkouts::cancellations)
         .get(SELL, ApiPaths.EVENTS, checkouts::events)
         .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, streams::events)
+        .get(READ, ApiPaths.RESTORES, queries::restores)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)
         .get(READ, ApiPaths.STREAMS + "/products", otherSites.allow(streams::products))

@@ -1,6 +1,7 @@
 package toystore.frontend;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -14,6 +15,7 @@ import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.Restore;
 import toystore.protocol.codec.Json;
 
 /** Answers the queries for products and orders. */
@@ -21,13 +23,18 @@ final class QueryRoutes {
   /** The maximum number of orders in a page, which bounds the heap that one response occupies. */
   private static final int MAX_ORDERS = 1_000;
 
+  /** Describes the last restore that concerns the position of a client (RFC 9651 §3.2). */
+  private static final HeaderName RESTORED = HeaderNames.create("Restored");
+
   private final ProductReader products;
   private final OrderReader orders;
+  private final RestoreReader restores;
   private final EncodedProducts encodedProducts = new EncodedProducts();
 
   QueryRoutes(ProductReader products, OrderReader orders) {
     this.products = products;
     this.orders = orders;
+    this.restores = new RestoreReader(orders);
   }
 
   void product(ServerRequest request, ServerResponse response) throws Exception {
@@ -75,6 +82,12 @@ final class QueryRoutes {
     int limit = RequestParameters.limit(request, MAX_ORDERS);
     // Without a position, a replica begins with the first order that is not archived.
     byte[] page = read(request, "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
+    for (Restore restore : after < 0 ? List.<Restore>of() : restores.all()) {
+      if (restore.concerns(after)) {
+        response.header(
+            RESTORED, "first_order=" + restore.firstOrder() + ", time_ms=" + restore.timeMs());
+      }
+    }
     String next = nextPage(page, limit);
     if (next != null) {
       response.header(
@@ -85,6 +98,11 @@ final class QueryRoutes {
               + ">; rel=\"next\"");
     }
     send(request, response, page);
+  }
+
+  void restores(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request);
+    ApiResponses.sendData(request, response, restores.all());
   }
 
   /** Returns the path of the page after a full page of orders, or null if the page is not full. */

@@ -17,6 +17,7 @@ import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Restore;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductPageRequest;
@@ -31,6 +32,7 @@ final class StoreReader implements StreamSources {
   private static final Duration SHARED_STATUS = Duration.ofMillis(100);
 
   private final OrderReader orders;
+  private final RestoreReader restores;
   private final LeaderClient catalog;
   private final Duration timeout;
   private final SharedRead<ClusterState> cluster;
@@ -48,6 +50,7 @@ final class StoreReader implements StreamSources {
       OrderReader orders,
       LeaderClient catalog) {
     this.orders = orders;
+    this.restores = new RestoreReader(orders);
     this.catalog = catalog;
     StoreConfig config = settings.get();
     this.timeout = config.http().requestDeadline();
@@ -66,6 +69,11 @@ final class StoreReader implements StreamSources {
   @Override
   public byte[] read(String path) throws Exception {
     return NodeErrors.bodyOf(orders.get(path));
+  }
+
+  @Override
+  public List<Restore> restores() throws IOException, InterruptedException {
+    return restores.all();
   }
 
   @Override

@@ -355,6 +355,10 @@ paths:
                 anyOf:
                   - {pattern: '^</orders\?after=[0-9]+&limit=[0-9]+>; rel="next"$'}
                   - {pattern: '^</orders\?after=[0-9]+&limit=[0-9]+&view=full>; rel="next"$'}
+            Restored:
+              description: |
+                The last restore whose `first_order` is at most `after`; see `GET /restores`.
+              schema: {type: string, pattern: '^first_order=[0-9]+, time_ms=[0-9]+$'}
             X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
           content:
             application/json:
@@ -825,11 +829,37 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
+  /restores:
+    get:
+      operationId: listRestores
+      tags: [orders]
+      summary: Returns the restores of the store, oldest first.
+      responses:
+        "200":
+          description: The restores.
+          headers:
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/Restore"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
   /streams/orders:
     get:
       operationId: streamOrders
       tags: [orders]
       summary: Sends each new order exactly once, for as long as the client reads.
+      description: |
+        A client that resumes at or after the `first_order` of a `Restore` first gets it as the event
+        `restored`. The event `start` has the time of the last restore in `restored_ms`.
       parameters:
         - name: after
           in: query
@@ -1199,6 +1229,13 @@ components:
           schema: {type: string}
 
   schemas:
+    Restore:
+      description: Orders from `first_order` on that a client has read before this time are lost.
+      type: object
+      required: [first_order, time_ms]
+      properties:
+        first_order: {$ref: "#/components/schemas/OrderNumber"}
+        time_ms: {type: integer, description: When the restored store began to run.}
     Name:
       description: The name of a product. Names are compared in the normalization form C of Unicode.
       type: string

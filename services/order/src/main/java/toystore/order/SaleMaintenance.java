@@ -70,6 +70,9 @@ final class SaleMaintenance implements AutoCloseable {
           if (journal.count() == 0) {
             upgrade.tryToBegin();
           }
+          if (journal.endsWithRestore()) {
+            var _ = proposer.sell(List.of(), List.of(), TIMEOUT);
+          }
           if (journal.count() > 0) {
             catalog.update(Deadline.in(TIMEOUT));
             returning.headMap(catalog.followed(), true).clear();

@@ -90,6 +90,7 @@ final class SaleRoutes {
         .get(ApiPaths.CHECKOUTS, read(this::checkouts))
         .get(ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, read(this::cancellations))
         .get(ApiPaths.EVENTS, read(this::events))
+        .get(ApiPaths.RESTORES, this::restores)
         .get(SalePaths.JOURNAL, this::records)
         .get(
             Access.NODE,
@@ -113,6 +114,14 @@ final class SaleRoutes {
   private StockMove.Page moves(StockMove.Since since) throws Exception {
     guard.awaitAllCommitted(timeout);
     return journal.moves(since.from(), journal.count());
+  }
+
+  private void restores(ServerRequest request, ServerResponse response) throws Exception {
+    guard.awaitAllCommitted(timeout);
+    if (journal.endsWithRestore()) {
+      throw ApiException.unavailable("the restored store is starting");
+    }
+    ApiResponses.sendJson(request, response, journal.restores());
   }
 
   /** Returns the records that this replica has now, so that replicas can be compared. */

@@ -16,8 +16,8 @@ import toystore.protocol.message.Stock;
 public final class CatalogBackup implements OtherCatalogs {
   /**
    * The number that is added to the version of each product. After the backup, clients may have
-   * seen later versions, with other quantities than the restored store will have. No restored
-   * product gets one of these versions again.
+   * seen later versions, with other quantities than the restored store will have. This number
+   * avoids these versions even with a wrong clock; see {@link CatalogStateMachine#isJustRestored}.
    */
   static final long VERSIONS_AFTER_BACKUP = 1_000_000_000;
 
@@ -58,7 +58,7 @@ public final class CatalogBackup implements OtherCatalogs {
         new LogPosition(1, manifest.products().logIndex()),
         new CatalogRowChange.Time(
             0,
-            0,
+            CatalogStateMachine.RESTORED_HORIZON_MS,
             manifest.orders().count(),
             manifest.journal() == null ? null : manifest.journal().count()),
         new CatalogRowChange.Replaced(products, List.of()),

@@ -249,6 +249,10 @@ public sealed interface CatalogCommand extends CborRecord {
       this(answers, unknown, visible, null, null, List.of());
     }
 
+    static Result ofBaskets(List<BasketHold.Answer> baskets, Map<String, ProductRow> visible) {
+      return new Result(List.of(), Set.of(), visible, null, null, baskets);
+    }
+
     static Result refused(ApiProblem problem) {
       return new Result(List.of(), Set.of(), Map.of(), problem, null, List.of());
     }

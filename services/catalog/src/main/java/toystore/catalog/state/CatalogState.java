@@ -270,6 +270,11 @@ public final class CatalogState implements ReplicatedState {
     return !state.products().isComplete();
   }
 
+  /** Whether the products come from a backup, and get their versions with the next command. */
+  public synchronized boolean isJustRestored() {
+    return state.isJustRestored();
+  }
+
   /** Whether {@link CatalogCommand.Rename} would change names that an older version stored. */
   public synchronized boolean hasOldNames() {
     return !state.products().canonicalNames().isEmpty();

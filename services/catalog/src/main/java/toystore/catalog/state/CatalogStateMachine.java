@@ -25,6 +25,12 @@ import toystore.protocol.sale.SaleAnswer;
  * make. The lock of {@link CatalogState} guards this class, except for {@link #logTimeMs}.
  */
 final class CatalogStateMachine {
+  /** Together with the time 0, this prune horizon marks a state that comes from a backup. */
+  static final long RESTORED_HORIZON_MS = 1;
+
+  /** No product changes more often than this in a millisecond. */
+  private static final long VERSIONS_PER_MS = 1_000;
+
   private final ProductTable products = new ProductTable();
   private final Map<UUID, HoldRow> openHolds;
   private final EndedHolds endedHolds;
@@ -149,6 +155,9 @@ final class CatalogStateMachine {
    */
   CatalogCommand.Result apply(
       LogPosition position, CatalogCommand command, List<CatalogRowChange> changes) {
+    if (isJustRestored()) {
+      raiseVersions(command.timeMs() * VERSIONS_PER_MS, changes);
+    }
     logTimeMs = Math.max(logTimeMs, command.timeMs());
     CatalogCommand.Result result =
         switch (command) {
@@ -182,6 +191,22 @@ final class CatalogStateMachine {
     changes.add(time());
     applied = position;
     return result;
+  }
+
+  /**
+   * Whether no command has followed a restore. An earlier restore of the same backup began with the
+   * same versions, so the first command raises them by its time, which comes from a wall clock.
+   */
+  boolean isJustRestored() {
+    return logTimeMs == 0 && prunedBeforeMs == RESTORED_HORIZON_MS;
+  }
+
+  private void raiseVersions(long least, List<CatalogRowChange> changes) {
+    CatalogRowChange.Replaced raised =
+        new CatalogRowChange.Replaced(
+            products.all().stream().map(row -> row.withVersionFrom(least)).toList(), List.of());
+    replaceRows(raised);
+    changes.add(raised);
   }
 
   private CatalogRowChange.Time time() {
@@ -284,7 +309,7 @@ final class CatalogStateMachine {
               : BasketRules.hold(inventory, basket, logTimeMs));
       basket.lines().forEach(line -> inventory.publishBeforeAnswer(line.name()));
     }
-    return new CatalogCommand.Result(List.of(), Set.of(), inventory.visible(), null, null, answers);
+    return CatalogCommand.Result.ofBaskets(answers, inventory.visible());
   }
 
   private CatalogCommand.Result account(

@@ -156,6 +156,10 @@ public record ProductRow(
     return at(newName, position, priceCents, version);
   }
 
+  ProductRow withVersionFrom(long least) {
+    return at(name, position, priceCents, Math.max(version, least));
+  }
+
   ProductRow nextVersion() {
     return changed(version + 1, shortfall);
   }

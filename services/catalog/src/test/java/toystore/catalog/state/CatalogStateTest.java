@@ -1129,6 +1129,13 @@ class CatalogStateTest {
       assertThat(restored.state.changesAfter(-1, 20, 10))
           .extracting(ProductChangeRow::recorded)
           .containsExactly(change);
+
+      // Another restore of this backup, at another time, gets other versions.
+      restored.state.apply(new LogPosition(2, 21), new CatalogCommand.Fence(NOW).encode());
+      restored.state.apply(new LogPosition(2, 22), new CatalogCommand.Fence(NOW + 5).encode());
+      assertThat(restored.state.report().stock())
+          .extracting(Stock::version)
+          .containsOnly(NOW * 1_000);
     }
   }
 }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Restore;
 import toystore.protocol.codec.Json;
 
 /**
@@ -59,17 +61,24 @@ final class EarlierOrders {
    * Checks the position of a client.
    *
    * @param position an order number, -1 or {@link StreamRequest#NEW_ORDERS}
+   * @param restores the restores that concern this position
    * @return the number of the last order that the client has, or -1
    * @throws ApiException with status 400 if there is no order with this number yet, and with status
    *     410 if the next order is archived
    */
-  long check(long position) throws Exception {
+  long check(long position, List<Restore> restores) throws Exception {
     if (position == -1) {
       JsonNode first = Json.mapper().readTree(fetch("?limit=1")).path("data");
       return first.isEmpty() ? -1 : first.get(0).path("number").asLong() - 1;
     }
     JsonNode newest = Json.mapper().readTree(fetch("?newest=1")).path("data");
     long last = newest.isEmpty() ? -1 : newest.get(0).path("number").asLong();
+    if (position > last && !restores.isEmpty()) {
+      // This position can only be from before a restore.
+      long kept = restores.getLast().firstOrder() - 1;
+      var _ = read(kept, 1);
+      return kept;
+    }
     if (position > last) {
       throw ApiException.badRequest(
           "there is no order "

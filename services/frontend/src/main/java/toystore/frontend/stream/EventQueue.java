@@ -19,6 +19,8 @@ final class EventQueue implements AutoCloseable {
     static final End STOPPING = new End("stopping", "this front end stops; open the stream again");
     static final End ARCHIVED =
         new End("archived", "the next order for this client was archived in the meantime");
+    static final End RESTORED =
+        new End("restored", "the store was restored; open the stream again to learn what is lost");
   }
 
   /** The part of a queue that may fill while events gather. */

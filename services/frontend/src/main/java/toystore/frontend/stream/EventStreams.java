@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,6 +27,7 @@ import toystore.frontend.stream.StreamRequest.Topic;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Restore;
 
 /**
  * The streams of a front end. Each stream has a virtual thread that writes to its client, so a slow
@@ -85,6 +87,7 @@ public final class EventStreams implements AutoCloseable {
   private final Map<OrderView, EarlierOrders> earlierOrders = new EnumMap<>(OrderView.class);
   private final Map<OrderView, OrderFeed> orderFeeds = new EnumMap<>(OrderView.class);
   private final FeedStream feedStream;
+  private final RestoreWatch restoreWatch;
   private final Limits limits;
   private final Semaphore free;
   private final Set<OpenStream> open = ConcurrentHashMap.newKeySet();
@@ -111,6 +114,7 @@ public final class EventStreams implements AutoCloseable {
     this.sources = sources;
     this.limits = limits;
     this.memory = new EventMemory(limits.memory());
+    this.restoreWatch = new RestoreWatch(sources);
     this.feedStream = new FeedStream(sources, memory, this::awaitFreeMemory);
     for (OrderView view : OrderView.values()) {
       EarlierOrders orders = new EarlierOrders(sources, view, memory, this::awaitFreeMemory);
@@ -209,19 +213,27 @@ public final class EventStreams implements AutoCloseable {
     OrderView view = OrderView.of(request);
     EarlierOrders orders = Objects.requireNonNull(earlierOrders.get(view));
     OrderFeed newOrders = Objects.requireNonNull(orderFeeds.get(view));
-    long after = orders.check(StreamRequest.position(request));
+    long resumed = StreamRequest.position(request);
+    List<Restore> restores = restoreWatch.read();
+    List<Restore> concerning = restores.stream().filter(one -> one.concerns(resumed)).toList();
+    long after = orders.check(resumed, concerning);
     open(
         request,
         response,
         stream -> {
-          stream.write(SseEvent.start(after));
-          long position = orders.sendUntilNow(stream, after);
           try {
+            restoreWatch.add(stream, restores);
+            for (Restore restore : concerning) {
+              stream.write(SseEvent.of("restored", restore));
+            }
+            stream.write(SseEvent.start(after, restores));
+            long position = orders.sendUntilNow(stream, after);
             long joinedAt = newOrders.join(stream.queue(), position);
             orders.sendUntil(stream, position, joinedAt);
             stream.sendQueue(Silence.OF_PROGRAM);
           } finally {
             newOrders.leave(stream.queue());
+            restoreWatch.remove(stream);
           }
         });
   }
@@ -311,6 +323,7 @@ public final class EventStreams implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     guard.close();
+    restoreWatch.close();
     orderFeeds.values().forEach(OrderFeed::close);
     feeds.values().forEach(StateFeed::close);
   }

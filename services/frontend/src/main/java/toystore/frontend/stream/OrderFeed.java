@@ -65,7 +65,9 @@ final class OrderFeed implements AutoCloseable {
   long join(EventQueue queue, long position) {
     long from;
     synchronized (this) {
-      if (followers.isEmpty()) {
+      // The position of an ended stream can be from before a restore.
+      if (followers.stream().allMatch(follower -> follower.queue.ended() != null)) {
+        followers.clear();
         last = position;
       }
       from = Math.max(position, last);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import toystore.protocol.api.Restore;
 import toystore.protocol.codec.Json;
 
 /** Encodes server-sent events (WHATWG HTML §9.2). */
@@ -28,8 +29,10 @@ final class SseEvent {
   }
 
   /** The event with which a stream of orders begins, so that the client can resume from there. */
-  static byte[] start(long after) {
-    return ("id: " + after + "\nevent: start\ndata: {\"after\":" + after + "}\n\n").getBytes(UTF_8);
+  static byte[] start(long after, List<Restore> restores) {
+    String restored = restores.isEmpty() ? "" : ",\"restored_ms\":" + restores.getLast().timeMs();
+    return ("id: " + after + "\nevent: start\ndata: {\"after\":" + after + restored + "}\n\n")
+        .getBytes(UTF_8);
   }
 
   static byte[] join(List<byte[]> parts) {

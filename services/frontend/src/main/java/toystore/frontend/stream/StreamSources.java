@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.cluster.ClusterState;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Restore;
 
 /**
  * The data of all streams, read from other nodes. The methods throw an {@link ApiException} with
@@ -17,6 +18,9 @@ public interface StreamSources {
    * @param path for example {@code /orders?after=16&limit=100}
    */
   byte[] read(String path) throws Exception;
+
+  /** The restores of the store, oldest first. */
+  List<Restore> restores() throws Exception;
 
   /**
    * Reads the published states of a page of products.

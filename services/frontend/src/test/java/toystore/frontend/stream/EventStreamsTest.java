@@ -177,6 +177,42 @@ class EventStreamsTest {
     }
   }
 
+  @Test
+  @DisplayName("A client that may have read lost orders first learns of each restore")
+  void tellsOfRestores() throws Exception {
+    store.place(9);
+    try (EventReader open = frontEnd().open("/streams/orders")) {
+      assertThat(open.next("start")).isEqualTo("{\"after\":8}");
+      store.restore(2, 100);
+      assertThat(json(open.next("end")).get("code").asText()).isEqualTo("restored");
+    }
+    store.place(2);
+    store.restore(4, 200);
+    store.place(2);
+    String first = "restored {\"first_order\":2,\"time_ms\":100}";
+    String second = "restored {\"first_order\":4,\"time_ms\":200}";
+    String start = "start {\"after\":%d,\"restored_ms\":200}";
+
+    assertThat(upToOrder(1)).containsExactly(start.formatted(1), "order 2");
+    assertThat(upToOrder(2)).containsExactly(first, start.formatted(2), "order 3");
+    assertThat(upToOrder(4)).containsExactly(first, second, start.formatted(4), "order 5");
+    assertThat(upToOrder(8)).containsExactly(first, second, start.formatted(3), "order 4");
+  }
+
+  private List<String> upToOrder(long resumed) throws Exception {
+    List<String> events = new ArrayList<>();
+    try (EventReader stream = frontEnd().open("/streams/orders", "Last-Event-ID", "" + resumed)) {
+      for (EventReader.Event e = stream.next(); e != null; e = stream.next()) {
+        if (e.name().equals("order")) {
+          events.add("order " + e.id());
+          break;
+        }
+        events.add(e.name() + " " + e.data());
+      }
+    }
+    return events;
+  }
+
   private static JsonNode json(String data) throws IOException {
     return Json.mapper().readTree(data);
   }

@@ -18,11 +18,13 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Restore;
 import toystore.protocol.message.NodeStatus;
 
 /** A store in memory, which answers the reads of the streams. */
 final class StreamTestData implements StreamSources {
   private final StoreConfig config;
+  private final List<Restore> restores = new ArrayList<>();
   private long orders;
   private long archived;
   private long quantity = 100;
@@ -38,6 +40,17 @@ final class StreamTestData implements StreamSources {
   synchronized void place(long count) {
     orders += count;
     quantity -= count;
+  }
+
+  /** Loses all orders except the first ones. */
+  synchronized void restore(long kept, long timeMs) {
+    orders = kept;
+    restores.add(new Restore(kept, timeMs));
+  }
+
+  @Override
+  public synchronized List<Restore> restores() {
+    return List.copyOf(restores);
   }
 
   synchronized void setAvailable(boolean answers) {

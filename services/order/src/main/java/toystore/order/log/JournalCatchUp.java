@@ -1,7 +1,5 @@
 package toystore.order.log;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,17 +22,13 @@ final class JournalCatchUp {
     List<SaleRecord> page = new ArrayList<>(journal.page(from, end));
     if (!page.isEmpty()) {
       long entry = page.getLast().stamp().logIndex();
+      // A restore ends any number of checkouts at one index, which no entry of the new log has.
       journal
           .between(from + page.size(), end)
-          .takeWhile(record -> record.stamp().logIndex() == entry && !isFromRestore(record))
+          .takeWhile(record -> record.stamp().logIndex() == entry && !record.fromRestore())
           .forEach(page::add);
     }
     return page;
-  }
-
-  /** A restore ends any number of checkouts at one index, which no entry of the new log has. */
-  private static boolean isFromRestore(SaleRecord record) {
-    return record.kind() == SaleRecord.Kind.EXPIRED && requireNonNull(record.checkout()).closed();
   }
 
   /**

@@ -153,9 +153,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   /** Records that changes after this position may have been lost. */
   void markRestored(LogPosition position) {
     SaleRecord last = journal().last();
-    if (last != null) {
-      closeCheckouts(position, last.stamp());
-    }
+    closeCheckouts(position, last == null ? new SaleRecord.Stamp(0, 0, 0) : last.stamp());
   }
 
   /**

@@ -15,7 +15,10 @@ import toystore.protocol.sale.SaleRecord;
  * records alone, so a catch-up and a backup carry only the records.
  */
 public record JournalRows(SaleRecord record, Map<UUID, Long> values, List<UUID> lists) {
-  /** Names the number of the record of the last restore. */
+  /**
+   * Names the number of the record of the last restore, and the list of all restores and of the
+   * records with which the store began.
+   */
   static final UUID RESTORED = SaleIds.of("restored");
 
   /** Names the list of the changes of access tokens. */
@@ -35,6 +38,9 @@ public record JournalRows(SaleRecord record, Map<UUID, Long> values, List<UUID> 
     }
     if (record.kind() == SaleRecord.Kind.RESTORED) {
       values.put(RESTORED, record.number());
+    }
+    if (record.kind() == SaleRecord.Kind.RESTORED || record.kind() == SaleRecord.Kind.BEGUN) {
+      lists.add(RESTORED);
     }
     if (record.cancelled()
         instanceof SaleRecord.Cancelled(SaleRecord.Bought from, Cancellation made)) {

@@ -2,12 +2,14 @@ package toystore.order.sale;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Restore;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.KeyIds;
@@ -62,6 +64,31 @@ public interface SaleBook {
   default long count() {
     SaleRecord last = last();
     return last == null ? 0 : last.number() + 1;
+  }
+
+  /**
+   * Whether a restore made the newest record. All hosts must write the same records in a restore,
+   * so only the next record, which the leader makes, can have its time.
+   */
+  default boolean endsWithRestore() {
+    SaleRecord last = last();
+    return last != null && last.fromRestore();
+  }
+
+  /** The restores whose time is known, oldest first. */
+  default List<Restore> restores() {
+    List<Restore> restores = new ArrayList<>();
+    SaleRecord restored = null;
+    for (long number : list(JournalRows.RESTORED, -1, Integer.MAX_VALUE)) {
+      SaleRecord record = requireNonNull(record(number));
+      if (record.kind() == SaleRecord.Kind.RESTORED) {
+        restored = restored == null ? record : restored;
+      } else if (restored != null) {
+        restores.add(new Restore(restored.orders(), record.stamp().wallMs()));
+        restored = null;
+      }
+    }
+    return restores;
   }
 
   /** The record that the request with this id has made, or null. */

@@ -59,9 +59,9 @@ public final class SaleRules {
     this.stamp = stamp;
   }
 
-  /** Begins the journal, unless it has begun. */
+  /** Begins the journal, and notes the time of a restore, unless this has happened. */
   public void begin() {
-    if (book.count() == 0) {
+    if (book.count() == 0 || book.endsWithRestore()) {
       append(SaleRecord.Kind.BEGUN, null, null, null);
     }
   }

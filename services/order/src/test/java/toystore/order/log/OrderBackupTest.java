@@ -16,6 +16,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.protocol.api.Restore;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
@@ -90,7 +91,7 @@ class OrderBackupTest {
   }
 
   @Test
-  @DisplayName("A restored replica has the same rows, and continues their numbers")
+  @DisplayName("A restored replica has the same rows, continues their numbers, and says from where")
   void restoresEqualRows() throws IOException {
     List<LoggedOrder> rows = rows(ORDERS);
     writeBackup(rows, ORDERS, rows.getLast().hash());
@@ -103,6 +104,13 @@ class OrderBackupTest {
           byte[] place = new OrderLogCommand.Place(2, null, List.of(next)).encode();
           assertThat(log.apply(new LogPosition(2, LOG_INDEX + 1), place))
               .isEqualTo(List.of(new OrderLogCommand.Numbered(ORDERS)));
+
+          // The first entry for the journal gives the restore its time.
+          for (int i = 2; i < 4; i++) {
+            byte[] sell = new OrderLogCommand.Sell(i, 100L * i, List.of(), List.of()).encode();
+            log.apply(new LogPosition(2, LOG_INDEX + i), sell);
+            assertThat(log.journal().restores()).containsExactly(new Restore(ORDERS, 200));
+          }
         });
   }
 

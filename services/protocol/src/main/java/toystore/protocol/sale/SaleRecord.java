@@ -55,7 +55,7 @@ public record SaleRecord(
 
   /** What has happened, and what it means for the feed and for the stock. */
   public enum Kind implements Coded {
-    /** The first record: all replicas know checkouts. */
+    /** All replicas know checkouts, or a restored store has begun to run. */
     BEGUN(0, null, StockMove.Way.NONE),
     RESERVED(1, "checkout.reserved", StockMove.Way.HELD_TO_RESERVED),
     EXTENDED(2, "checkout.extended", StockMove.Way.NONE),
@@ -134,6 +134,11 @@ public record SaleRecord(
   /** The number of the first record of its checkout, or its own if it has none. */
   public long firstNumber() {
     return checkout == null ? number : checkout.number();
+  }
+
+  /** Whether a restore has added this record. All such records of one restore have one index. */
+  public boolean fromRestore() {
+    return kind == Kind.RESTORED || (kind == Kind.EXPIRED && requireNonNull(checkout).closed());
   }
 
   /** The number of orders after this record. */

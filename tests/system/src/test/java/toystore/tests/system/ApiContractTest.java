@@ -101,6 +101,8 @@ class ApiContractTest {
       GET /orders/{number}/origin 200 | /orders/0/origin
       GET /orders/{number}/origin 400 | /orders/x/origin
       GET /orders/{number}/origin 404 | /orders/987654321/origin
+      GET /restores 200 | /restores
+      GET /restores 400 | /restores?x=1
       GET /cluster 200 | /cluster
       GET /status 200 | /status
       GET /streams 200 | /streams?topics=orders

@@ -6,6 +6,7 @@ import static toystore.tests.system.RandomSalesTest.feed;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.client.FollowedOrders;
 import toystore.client.Sales;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
@@ -26,6 +28,8 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.Restore;
+import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cluster.ParallelTasks;
 
@@ -89,10 +93,14 @@ class SaleOperationsTest {
           .endsWith("0", "3");
       assertThat(run(store, "product adjust Seat 4")).contains(" 1 in stock");
 
+      FollowedOrders read = client.follow(FollowedOrders.Position.START, 9);
+      long version = sales.product("Seat").version();
       store.down();
       Files.move(store.data(), store.directory().resolve("lost"));
       run(store, "backup restore");
       run(store, "up");
+      assertThat(sales.product("Seat").version()).isGreaterThan(version);
+      assertReadersAreTold(store, client, read.next());
       assertRemembers(sales, paid);
       expect("409 expired", () -> sales.confirm(open, true));
       expect("409 expired", () -> sales.confirm(lapsed, true));
@@ -110,6 +118,23 @@ class SaleOperationsTest {
       assertRemembers(sales, paid);
       assertSellsTheLargestBasket(store, sales);
       store.assertExact();
+    }
+  }
+
+  /** The backup had two orders, and the reader has more. */
+  private static void assertReadersAreTold(
+      TestStore store, ToyStore client, FollowedOrders.Position old) throws Exception {
+    Restore restore = client.restores().getFirst();
+    assertThat(restore.firstOrder()).isEqualTo(2);
+    var kept = new FollowedOrders.Position(1, restore.timeMs());
+    assertThat(client.follow(old, 9)).isEqualTo(new FollowedOrders(restore, List.of(), kept));
+    assertThat(client.follow(kept, 9).restored()).isNull();
+    assertThat(store.get(store.frontEnd() + "/orders?after=1").header("Restored")).isEmpty();
+    assertThat(store.get(store.frontEnd() + "/orders?after=2").header("Restored"))
+        .isEqualTo("first_order=2, time_ms=" + restore.timeMs());
+    try (HttpClient http = HttpClient.newHttpClient();
+        EventReader stream = new EventReader(http, store.frontEnd() + "/streams/orders?after=2")) {
+      assertThat(stream.next()).extracting(EventReader.Event::name).isEqualTo("restored");
     }
   }
 

@@ -119,6 +119,8 @@ class StoredDataTest {
       store.toyctl().run("up").succeeded();
 
       assertContinues(store, "at-backup.txt", StoredDataRecorder.WRITTEN_ORDERS);
+      assertThat(store.get(store.frontEnd() + "/restores").json().findValuesAsText("first_order"))
+          .containsExactly("" + StoredDataRecorder.WRITTEN_ORDERS);
     }
   }
 
