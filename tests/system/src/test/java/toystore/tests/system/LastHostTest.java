@@ -28,8 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
 import toystore.db.log.files.DurableFiles;
@@ -224,12 +222,22 @@ class LastHostTest {
     assertThat(up(SURVIVOR).err()).contains("recovery of this store was interrupted");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"ratis", "builtin"})
+  @Test
   @Tag("long")
   @DisplayName(
       "Two hosts go silent while clients buy; the store recovers, and grows to three hosts again")
-  void recoversUnderLoadAndGrows(String engine) throws IOException, InterruptedException {
+  void ratisRecoversAndGrows() throws IOException, InterruptedException {
+    recoverAndGrow("ratis");
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("With the built-in engine, the store recovers under load and grows too")
+  void builtinRecoversAndGrows() throws IOException, InterruptedException {
+    recoverAndGrow("builtin");
+  }
+
+  private void recoverAndGrow(String engine) throws IOException, InterruptedException {
     startStore(engine);
     Map<String, Long> acknowledged = buyUntilHostsAreLost();
     long applied =
