@@ -20,7 +20,11 @@ public final class Durations {
     Duration duration = parse(text);
     if (duration == null) {
       throw new ConfigException(
-          key + ": '" + text + "' is not a duration such as 100ms, 10s, 5m or 1d");
+          key
+              + ": '"
+              + text
+              + "' is not a duration such as 100ms, 10s, 5m or 1d"
+              + (text.matches("\\d{10}.*") ? ", with at most 9 digits" : ""));
     }
     return duration;
   }

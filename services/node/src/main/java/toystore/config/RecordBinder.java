@@ -146,13 +146,14 @@ final class RecordBinder {
    * number with leading zeros, because YAML would read it as octal, which users rarely intend.
    */
   private static int number(String text, String key) {
+    if (!NUMBER.matcher(text).matches()) {
+      throw new ConfigException(key + ": '" + text + "' is not a whole number");
+    }
     try {
-      if (!NUMBER.matcher(text).matches()) {
-        throw new NumberFormatException("not in a supported form");
-      }
       return Integer.decode(text.replace("_", ""));
     } catch (NumberFormatException e) {
-      throw new ConfigException(key + ": '" + text + "' is not a whole number", e);
+      throw new ConfigException(
+          key + ": '" + text + "' is not a whole number up to " + Integer.MAX_VALUE, e);
     }
   }
 

@@ -2,6 +2,7 @@ package toystore.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -38,6 +39,8 @@ final class SettingsReader {
           "\\w+_(SERVICE_(HOST|PORT(_\\w+)?)=|PORT=(tcp|udp|sctp)://|PORT_\\d+_(TCP|UDP|SCTP)\\w*="
               + "|NAME=/|ENV_\\w+=).*",
           Pattern.DOTALL);
+
+  private static final int MAX_MEBIBYTES = 1;
 
   private final Map<String, @Nullable Object> tree;
   private final List<String> warnings = new ArrayList<>();
@@ -82,7 +85,11 @@ final class SettingsReader {
 
   /** Overrides settings with the values in a user's file. */
   SettingsReader overriddenBy(Path file) {
-    try (Reader in = Files.newBufferedReader(file)) {
+    try (InputStream stream = Files.newInputStream(file)) {
+      byte[] bytes = UnicodeText.bytes(stream, file.toString(), "a settings file", MAX_MEBIBYTES);
+      Reader in =
+          new InputStreamReader(
+              new ByteArrayInputStream(bytes), UnicodeText.charset(bytes).newDecoder());
       overlay(tree, YamlFile.read(in, file.toString()), "", file.toString());
       return this;
     } catch (IOException e) {

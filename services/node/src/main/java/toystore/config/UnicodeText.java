@@ -1,18 +1,41 @@
 package toystore.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes a text file in UTF-8, or in UTF-16 if the file begins with a byte order mark. */
 final class UnicodeText {
   private static final char BYTE_ORDER_MARK = '\ufeff';
 
+  /** The first bytes of ZIP files, such as .xlsx and .ods, and of .xls files. */
+  private static final Set<String> WORKBOOKS = Set.of("PK\3\4", "\320\317\021\340");
+
   private UnicodeText() {}
+
+  /**
+   * Reads a file, but never more than its limit.
+   *
+   * @param kind such as "a product file"
+   * @throws ConfigException if the file is larger
+   */
+  static byte[] bytes(InputStream in, String fileName, String kind, int maxMebibytes)
+      throws IOException {
+    byte[] bytes = in.readNBytes(maxMebibytes << 20);
+    if (in.read() >= 0) {
+      throw new ConfigException(
+          fileName + ": " + kind + " can have at most " + maxMebibytes + " MiB");
+    }
+    return bytes;
+  }
 
   /**
    * Returns the text without a byte order mark.
@@ -21,6 +44,10 @@ final class UnicodeText {
    * @throws ConfigException if the bytes are neither valid UTF-8 nor valid UTF-16
    */
   static String decode(byte[] bytes, String fileName) {
+    String begin = new String(bytes, 0, Math.min(4, bytes.length), ISO_8859_1);
+    if (WORKBOOKS.contains(begin)) {
+      throw invalid(fileName, 1, "this is a workbook or an archive; save it as CSV in UTF-8", null);
+    }
     CharBuffer text = CharBuffer.allocate(bytes.length);
     boolean isInvalid =
         charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
@@ -34,7 +61,7 @@ final class UnicodeText {
         : text.toString();
   }
 
-  private static Charset charset(byte[] bytes) {
+  static Charset charset(byte[] bytes) {
     boolean isUtf16 =
         bytes.length >= 2
             && ((bytes[0] == (byte) 0xfe && bytes[1] == (byte) 0xff)

@@ -115,10 +115,10 @@ class ProductCsvTest {
             + " | 2 | not 4; put a value that contains a separator in quotation",
         "name;price;quantity\\n"
             + "Tux;1,599;2\\n"
-            + " | 2 | column 2 (price): '1,599' is not a price; a price looks like 15.99",
+            + " | 2 | column 2 (price): '1,599' can mean 1599 or 1.599",
         "name,price,quantity\\n"
-            + "Tux,15.99 €,2\\n"
-            + " | 2 | column 2 (price): '15.99 €' is not a price; a price looks like 15.99",
+            + "Tux,15.99 each,2\\n"
+            + " | 2 | column 2 (price): '15.99 each' is not a price; a price looks like 15.99",
         "name,price,quantity\\nTux,,2\\n | 2 | column 2 (price): '' is not a price",
         "name,price,quantity\\n.,1,2\\n | 2 | column 1 (name): name must not be '.'",
         "name,price,quantity\\nTux,1,2\\n..,1,2\\n | 3 | column 1 (name): name must not be '..'",

@@ -207,8 +207,8 @@ public final class ToyctlMain {
                 .addSubcommand(new StockCommands.AdjustCommand(context))
                 .addSubcommand(new StockCommands.CountCommand(context))
                 .addSubcommand(new ProductChangeCommands.RetireCommand(context))
-                .addSubcommand(new ProductChangeCommands.ImportCommand(context))
-                .addSubcommand(new ProductChangeCommands.ExportCommand(context))
+                .addSubcommand(new ProductFileCommands.ImportCommand(context))
+                .addSubcommand(new ProductFileCommands.ExportCommand(context))
                 .addSubcommand(new ProductChangeCommands.HistoryCommand(context)));
     commands.put("buy", () -> new BuyCommand(context));
     commands.put(

@@ -31,6 +31,7 @@ import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.monitoring.Monitoring;
 import toystore.toyctl.cluster.monitoring.MonitoringService;
 import toystore.toyctl.cluster.process.Cluster;
@@ -54,6 +55,8 @@ final class UpCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "File with the products of a new store (default: config/catalog.csv).")
   private @Nullable Path catalog;
+
+  @Mixin private final ProductFileOptions fileOptions = new ProductFileOptions();
 
   @Option(
       names = "--frontends",
@@ -108,18 +111,18 @@ final class UpCommand implements Callable<Integer> {
     List<Node> local = host.nodes(config);
     try (ApiHttpClient http = new ApiHttpClient()) {
       Cluster cluster = context.cluster(config, http);
-      checkCatalog(cluster);
+      Path products = prepareCatalog(cluster);
       createCaches(config.replication().engine());
       Deadline deadline = Deadline.in(waitTimeout);
       long begin = System.nanoTime();
       context.interruption().interruptThisThread();
       try {
-        List<NodeProcess> started = cluster.launch(local, catalog, deadline);
+        List<NodeProcess> started = cluster.launch(local, products, deadline);
         Map<Node, NodeStatus> ready = cluster.awaitReady(awaited(config, local), started, deadline);
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         // The supervisor starts last. If it started earlier, it would restart nodes that fail to
         // start, and this command would not report their failures.
-        Long supervisor = cluster.supervise(supervise, catalog, deadline).orElse(null);
+        Long supervisor = cluster.supervise(supervise, products, deadline).orElse(null);
         report(config, local, started, ready, took, supervisor, startMonitoring(config));
       } catch (InterruptedException e) {
         throw context.interrupted(cluster, local, e);
@@ -188,30 +191,31 @@ final class UpCommand implements Callable<Integer> {
     }
   }
 
-  // A product file that the user gives is always checked. The shipped product file is checked only
-  // for a new store, because only a new store reads it.
-  private void checkCatalog(Cluster cluster) {
-    if (catalog != null) {
-      check(catalog);
-    } else if (!cluster.hasCatalog()) {
-      Path shipped = context.distribution().shippedCatalog();
-      if (Files.exists(shipped)) {
-        check(shipped);
+  /**
+   * Checks the product file, and returns the file for the catalog, or null for the shipped one. The
+   * catalog gets a plain copy: the user's file may have other names for its columns, may be too
+   * large for the catalog's memory, or may be a pipe, which can be read only once.
+   */
+  private @Nullable Path prepareCatalog(Cluster cluster) throws IOException {
+    if (catalog == null) {
+      if (!fileOptions.typed().isEmpty()) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "--columns", "needs --catalog", "toyctl up --help");
       }
+      // Only a new store reads the shipped file.
+      Path shipped = context.distribution().shippedCatalog();
+      if (!cluster.hasCatalog() && Files.exists(shipped)) {
+        var _ = fileOptions.firstProducts(shipped, context.output());
+      }
+      return null;
     }
-  }
-
-  private static void check(Path file) {
-    try {
-      var _ = ProductCsv.read(file);
-    } catch (ConfigException e) {
-      throw new ToyctlException(
-          ExitCode.USAGE,
-          "invalid catalog",
-          ErrorText.reason(e),
-          "toyctl up --catalog OTHER_FILE",
-          e);
+    String text = ProductCsv.text(fileOptions.firstProducts(catalog, context.output()));
+    if (cluster.hasCatalog()) {
+      context
+          .output()
+          .warn("a store that has products ignores --catalog; toyctl product import adds a file");
     }
+    return new RunFiles(context.dataDirectory()).writeFirstProducts(text);
   }
 
   /**

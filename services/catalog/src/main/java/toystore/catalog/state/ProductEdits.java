@@ -101,7 +101,12 @@ final class ProductEdits {
       ProductRow before = changedBefore == null ? products.get(change.name()) : changedBefore;
       ApiProblem problem =
           before == null && products.size() + added.size() >= ProductCsv.MAX_PRODUCTS
-              ? problem(409, "the catalog is full", change)
+              ? problem(
+                  409,
+                  "the catalog is full; a store can have at most "
+                      + ProductCsv.MAX_PRODUCTS
+                      + " products, retired ones included",
+                  change)
               : problem(before, change);
       if (problem == null && before == null) {
         problem = sameButForCase(products, added, change);

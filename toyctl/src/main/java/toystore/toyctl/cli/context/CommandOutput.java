@@ -153,6 +153,15 @@ public final class CommandOutput {
         });
   }
 
+  /** Prints data that has its own form as CSV, which people get too. */
+  public void dataOrCsv(Object data, String csv) {
+    if (isCsv()) {
+      print(csv);
+    } else {
+      data(data, () -> csv);
+    }
+  }
+
   /**
    * Prints some of many elements that the command prints one after the other. In the format JSON,
    * each element has its own line. In the format YAML, the output is a list.

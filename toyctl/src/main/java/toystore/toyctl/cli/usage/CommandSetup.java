@@ -1,5 +1,6 @@
 package toystore.toyctl.cli.usage;
 
+import java.math.BigDecimal;
 import picocli.CommandLine;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Invocation;
@@ -12,6 +13,7 @@ public final class CommandSetup {
       CommandLine commands, CommandContext context, Invocation invocation) {
     ErrorHandler errors = new ErrorHandler(context);
     return commands
+        .registerConverter(BigDecimal.class, new AmountConverter())
         .setOut(invocation.out())
         .setErr(invocation.err())
         .setCaseInsensitiveEnumValuesAllowed(true)

@@ -89,6 +89,17 @@ public final class RunFiles {
     Files.deleteIfExists(helperPath(program));
   }
 
+  Path firstProductsPath() {
+    return directory.resolve("first-products.csv");
+  }
+
+  /** Writes the product file that the catalog of a new store reads, and returns its path. */
+  public Path writeFirstProducts(String csv) throws IOException {
+    Files.createDirectories(directory);
+    DurableFiles.replaceShared(firstProductsPath(), csv.getBytes(StandardCharsets.UTF_8));
+    return firstProductsPath();
+  }
+
   Path lockPath() {
     return directory.resolve("lock");
   }

@@ -1,0 +1,98 @@
+package toystore.toyctl.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Option;
+import toystore.config.ConfigException;
+import toystore.config.ProductCsv;
+import toystore.protocol.api.ProductName;
+import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** Reads the product file of {@code up} or {@code product import}. */
+final class ProductFileOptions {
+  /** An import can add a stock that grew by restocks in several changes of one request. */
+  private static final long MAX_IMPORTED = 100 * ProductCsv.MAX_QUANTITY;
+
+  @Option(
+      names = "--columns",
+      split = ",",
+      paramLabel = "COLUMN=NAME",
+      description =
+          "What the file calls the columns name, price, quantity, restock or limit, for example"
+              + " 'name=Title,price=Variant Price'. With limit= a column limit is not read.")
+  private List<String> columns = new ArrayList<>();
+
+  /** The option for a command that a user can type, with a space before it; empty if not given. */
+  String typed() {
+    return columns.isEmpty() ? "" : " --columns " + ShellWord.quoted(String.join(",", columns));
+  }
+
+  List<ProductCsv.Item> firstProducts(Path file, CommandOutput output) {
+    try {
+      return read(file, ProductCsv.MAX_QUANTITY, output).firstProducts(file.toString());
+    } catch (ConfigException e) {
+      throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
+    }
+  }
+
+  List<ProductCsv.Item> imported(Path file, CommandOutput output) {
+    try {
+      return read(file, MAX_IMPORTED, output).items();
+    } catch (ConfigException e) {
+      throw invalid("nothing was imported", "toyctl product import --help", e);
+    }
+  }
+
+  private ProductCsv.Content read(Path file, long maxQuantity, CommandOutput output) {
+    ProductCsv.Content content = ProductCsv.read(file, titles(), maxQuantity);
+    // A mistyped column limit must not go unnoticed.
+    if (!content.unusedColumns().isEmpty()) {
+      output.warn(
+          "these columns are not read: "
+              + TextTable.printable(String.join(", ", content.unusedColumns())));
+    }
+    return content;
+  }
+
+  private Map<String, String> titles() {
+    Map<String, String> titles = new HashMap<>();
+    for (String entry : columns) {
+      String[] parts = entry.split("=", 2);
+      String column = parts[0].strip().toLowerCase(Locale.ROOT);
+      int index = ProductCsv.COLUMNS.indexOf(column);
+      if (parts.length < 2 || index < 0 || (parts[1].isBlank() && index < 3)) {
+        throw wrong(
+            entry, "is not like price=Cost, for one of " + String.join(", ", ProductCsv.COLUMNS));
+      }
+      String title = parts[1].strip().replaceFirst("^\"(.*)\"$", "$1");
+      boolean isTaken =
+          !title.isEmpty()
+              && titles.values().stream()
+                  .map(ProductName::ignoringCase)
+                  .anyMatch(ProductName.ignoringCase(title)::equals);
+      if (titles.put(column, title) != null || isTaken) {
+        throw wrong(entry, "names a column a second time");
+      }
+    }
+    return titles;
+  }
+
+  private static ToyctlException wrong(String entry, String why) {
+    return new ToyctlException(
+        ExitCode.USAGE, "--columns", "'" + entry + "' " + why, "toyctl product import --help");
+  }
+
+  private static ToyctlException invalid(String what, String remedy, ConfigException e) {
+    return new ToyctlException(
+        ExitCode.USAGE, what, TextTable.printable(ErrorText.reason(e)), remedy, e);
+  }
+}
