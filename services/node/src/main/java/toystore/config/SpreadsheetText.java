@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** Keeps a spreadsheet from taking a user's text in a CSV file for a formula. */
 public final class SpreadsheetText {
   /** Leading apostrophes count too, so that {@link #unescape} gives back every text. */
-  private static final Pattern FORMULA = Pattern.compile("'*[-=+@\t\r]");
+  private static final Pattern FORMULA = Pattern.compile("'*[-=+@\t\r\n]");
 
   private SpreadsheetText() {}
 

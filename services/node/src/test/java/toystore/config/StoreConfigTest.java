@@ -1,5 +1,6 @@
 package toystore.config;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -283,6 +284,17 @@ class StoreConfigTest {
       })
   void fileWithoutKeysChangesNothing(String yaml) throws IOException {
     assertThat(load(file(yaml))).isEqualTo(shipped());
+  }
+
+  @Test
+  @DisplayName("A file in UTF-16 is read, and one that is too large is refused with the limit")
+  void encodingAndSize() throws IOException {
+    Path wide = Files.writeString(directory.resolve("wide.yaml"), "cache: {size: 3}", UTF_16);
+    assertThat(load(wide).cache().size()).isEqualTo(3);
+
+    Path large = file("#\n".repeat(600_000));
+    assertThatThrownBy(() -> load(large))
+        .hasMessage(large + ": a settings file can have at most 1 MiB");
   }
 
   @Test

@@ -3,8 +3,10 @@ package toystore.toyctl.cli.context;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import toystore.config.SpreadsheetText;
 import toystore.protocol.codec.Json;
 
@@ -28,15 +31,34 @@ public final class DataText {
   /** The data as YAML, without a final line break. */
   static String yaml(Object value) {
     try {
-      return YAMLMapper.builder()
+      return YAMLMapper.builder(YAMLFactory.builder().stringQuotingChecker(new Quoting()).build())
           .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-          .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-          .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
+          // With this feature, a text with line breaks becomes a block, which can lose some.
+          .configure(YAMLGenerator.Feature.MINIMIZE_QUOTES, !json(value).contains("\\n"))
           .build()
           .writeValueAsString(tree(value))
           .stripTrailing();
     } catch (IOException e) {
       throw new UncheckedIOException("the data cannot be written as YAML", e);
+    }
+  }
+
+  /** Readers of YAML take many other texts for numbers, dates or operators: 1e3, 12:30, =. */
+  private static final class Quoting extends StringQuotingChecker {
+    private static final long serialVersionUID = 1L;
+
+    private static final Pattern WORDS =
+        Pattern.compile(
+            "(?!(?i:y|n|yes|no|on|off|true|false|null)$)[\\p{L}/][-\\p{L}\\w ./]*(?<! )");
+
+    @Override
+    public boolean needToQuoteName(String name) {
+      return needToQuoteValue(name);
+    }
+
+    @Override
+    public boolean needToQuoteValue(String value) {
+      return !WORDS.matcher(value).matches();
     }
   }
 
@@ -57,10 +79,14 @@ public final class DataText {
     }
     Set<String> names = new LinkedHashSet<>();
     rows.forEach(row -> names.addAll(row.keySet()));
+    if (names.isEmpty()) {
+      return "";
+    }
     CsvSchema.Builder schema = CsvSchema.builder().setUseHeader(header).setLineSeparator("\n");
     names.forEach(schema::addColumn);
     try {
-      return new CsvMapper().writer(schema.build()).writeValueAsString(rows).stripTrailing();
+      String text = new CsvMapper().writer(schema.build()).writeValueAsString(rows);
+      return text.substring(0, text.length() - 1);
     } catch (IOException e) {
       throw new UncheckedIOException("the data cannot be written as CSV", e);
     }
@@ -78,7 +104,7 @@ public final class DataText {
                       field.getValue()));
     } else {
       row.put(
-          name.isEmpty() ? "value" : name,
+          name.isEmpty() ? "value" : SpreadsheetText.escape(name),
           value.isNull()
               ? ""
               : value.isTextual()

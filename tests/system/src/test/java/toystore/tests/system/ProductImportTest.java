@@ -1,0 +1,53 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class ProductImportTest {
+  private static ToyctlProcess.Outcome run(TestStore store, String command) {
+    return store.toyctl().run(command.split(" ", -1)).succeeded();
+  }
+
+  @Test
+  @DisplayName("Another shop's file starts a store, and an export brings its stock back exactly")
+  void roundTrip() throws IOException {
+    try (TestStore store = TestStore.prepare()) {
+      Path file = store.directory().resolve("products.csv");
+      Files.writeString(file, "SKU;Stock;Title;Price\n1;1.200;Kite;12,50 €\n2;7;=1+1;3 €\n");
+      String columns = " --columns name=Title,quantity=Stock";
+      assertThat(run(store, "up --catalog " + file + columns).err()).contains("not read: SKU");
+      assertThat(run(store, "product import " + file + columns).out()).contains("2 products unch");
+      run(store, "product add Total --price 15,50 --quantity 1207");
+      String exported = run(store, "product export").out();
+      Files.writeString(file, exported);
+
+      run(store, "product restock Kite 5");
+      run(store, "buy =1+1 2");
+      run(store, "product retire Kite");
+      run(store, "product retire Total");
+      assertThat(run(store, "product import --dry-run " + file).out())
+          .containsPattern("Kite +sell again +1205 at 12.50 +1200 at 12.50");
+      assertThat(store.quantities()).isEqualTo(Map.of("=1+1", 5L));
+      assertThat(run(store, "product import " + file).err())
+          .contains("'=1+1' has 5, not the file's 7", "--set-quantities");
+      assertThat(store.quantities()).isEqualTo(Map.of("Kite", 1200L, "=1+1", 5L, "Total", 1207L));
+      run(store, "product import --set-quantities " + file);
+      assertThat(run(store, "product export").out()).isEqualTo(exported);
+
+      Files.writeString(file, "name,price,quantity\nSand,1,2500000000\n");
+      run(store, "product import " + file);
+      assertThat(store.quantities()).containsEntry("Sand", 2_500_000_000L);
+      assertThat(store.toyctl().run("product", "price", "Kite", "1e999999999").err())
+          .contains("price must be from 0 to 10000000");
+      store.assertExact();
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package toystore.toyctl.cli.context;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.csv.CsvMapper;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.yaml.snakeyaml.Yaml;
+import toystore.config.SpreadsheetText;
+import toystore.protocol.codec.Json;
+
+class DataTextTest {
+  static final List<String> TEXTS =
+      List.of(
+          ("0x1F|0o17|0b11|007|1e3|1_000|12:30|.inf|.NaN|2027-01-02|2027-01-02T03:04:05Z|~|<<|=|null|No"
+                  + "|oFF|y|-|- a|? a|a: b|a #b|*a|!a|%a|'a|\"a\"|a,b|=1+1|'=1|\n=1|\t@a| a |a\n|a\n\n"
+                  + "| a\nb|a\r\nb|a\u0085b|a\u2028b|a\u3000|\ufeffa|a\u007f|a\u0000|a\\n|🧸|Bär|")
+              .split("\\|", -1));
+
+  @ParameterizedTest
+  @DisplayName("Readers of YAML, CSV and JSON get a user's text back, as a value and as a key")
+  @FieldSource("TEXTS")
+  void textStaysText(String text) throws IOException {
+    Map<String, String> data = Map.of(text.isEmpty() ? "key" : text, text);
+
+    assertThat(new Yaml().<Object>load(DataText.yaml(data) + "\n")).isEqualTo(data);
+    assertThat(Json.mapper().readValue(DataText.json(data), Object.class)).isEqualTo(data);
+    if (!text.isEmpty()) {
+      JsonNode rows =
+          new CsvMapper()
+              .enable(CsvParser.Feature.WRAP_AS_ARRAY)
+              .readTree(DataText.csv(data, true) + "\n");
+      assertThat(rows)
+          .hasSize(2)
+          .extracting(row -> row.get(0).asText())
+          .noneMatch(cell -> cell.matches("(?s)[-=+@\t\r\n].*"))
+          .map(SpreadsheetText::unescape)
+          .containsOnly(text);
+    }
+  }
+
+  @Test
+  @DisplayName("YAML quotes what any of its versions would not read as text, and leaves words bare")
+  void yamlQuotesOnlyWhereNeeded() {
+    assertThat(DataText.yaml(List.of("0o17", "1e3", "=", "order-1", "Paper Kite", "/var/log")))
+        .isEqualTo("- \"0o17\"\n- \"1e3\"\n- \"=\"\n- order-1\n- Paper Kite\n- /var/log");
+  }
+
+  @Test
+  @DisplayName("An empty list is an empty CSV text")
+  void emptyListIsEmptyCsv() {
+    assertThat(DataText.csv(List.of(), true)).isEmpty();
+  }
+}
