@@ -30,6 +30,39 @@ tests:
             exp_annotations:
               help: "toyctl status, then toyctl start order-3"
               summary: "order-3 does not answer on its observe port"
+  - name: NobodyCanBuy does not fire
+    interval: 2s
+    input_series:
+      - series: 'toystore_can_buy{node="frontend"}'
+        values: '0x20'
+      - series: 'toystore_can_buy{node="frontend-2"}'
+        values: '1 0 1x20'
+    alert_rule_test:
+      - eval_time: 10s
+        alertname: NobodyCanBuy
+        exp_alerts: []
+  - name: NobodyCanBuy fires
+    interval: 2s
+    input_series:
+      - series: 'toystore_can_buy{node="frontend"}'
+        values: '1 0x5 stale'
+      - series: 'up{job="toystore", node="frontend", role="frontend"}'
+        values: '1x6 0x20'
+    alert_rule_test:
+      - eval_time: 10s
+        alertname: NobodyCanBuy
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              help: "The first line of toyctl status says why"
+              summary: "Nobody can buy"
+      - eval_time: 30s
+        alertname: NobodyCanBuy
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              help: "The first line of toyctl status says why"
+              summary: "Nobody can buy"
   - name: NoLeader does not fire
     interval: 2s
     input_series:

@@ -26,6 +26,15 @@ groups:
           summary: "No {{ $labels.role }} node leads, so purchases wait"
           help: "toyctl status shows whether a majority of the replicas is running"
 
+      # The second part counts a store whose front ends are all down.
+      - alert: NobodyCanBuy
+        expr: max(toystore_can_buy) == 0 or max(up{job="toystore", role="frontend"}) == 0
+        for: 4s
+        labels: {severity: critical}
+        annotations:
+          summary: "Nobody can buy"
+          help: "The first line of toyctl status says why"
+
       - alert: PurchasesUnavailable
         expr: sum(increase(toystore_purchases_total{outcome="unavailable"}[1m])) > 0
         labels: {severity: critical}

@@ -66,6 +66,16 @@ final class FrontEndSelector {
           },
           e);
     }
+    if (response.status() == 502 || response.status() == 504) {
+      // Only a proxy sends these statuses. Its front end may have received the request.
+      moveFrom(used);
+      return new StoreResult.Unanswered<>(
+          response.status() == 502
+              ? StoreResult.Reason.CONNECTION_LOST
+              : StoreResult.Reason.TIMED_OUT,
+          new IOException(
+              "a proxy got no answer from the front end: HTTP status " + response.status()));
+    }
     if (!response.ok()) {
       StoreResult.Refused<T> refused =
           new StoreResult.Refused<>(

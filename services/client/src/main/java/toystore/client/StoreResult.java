@@ -34,7 +34,7 @@ public sealed interface StoreResult<T> {
     }
   }
 
-  /** The client received no usable answer. */
+  /** The client received no usable answer, or status 502 or 504 from a proxy. */
   record Unanswered<T>(Reason reason, IOException cause) implements Failed<T> {
     @Override
     public boolean temporary() {

@@ -47,7 +47,8 @@ public final class ToyStore implements AutoCloseable {
   /**
    * Creates a client. It opens connections only when they are needed.
    *
-   * @param frontEnds the addresses of the front ends, for example {@code http://127.0.0.1:12503}
+   * @param frontEnds the addresses of the front ends, for example {@code http://127.0.0.1:12503}.
+   *     The address of a proxy can have a path, which ends with a slash
    * @param timeLimit how long each method may take, with all its retries
    * @throws IllegalArgumentException if an address is invalid, or if there is none
    */
@@ -86,11 +87,13 @@ public final class ToyStore implements AutoCloseable {
     URI uri = URI.create(text);
     if (uri.getHost() == null
         || !List.of("http", "https").contains(uri.getScheme())
-        || !List.of("", "/").contains(uri.getPath())) {
+        || !(uri.getRawPath().isEmpty() || uri.getRawPath().endsWith("/"))) {
       throw new IllegalArgumentException(
-          "the address of a front end must be like http://127.0.0.1:12503, not " + text);
+          "the address of a front end must be like http://127.0.0.1:12503, or like"
+              + " https://shop.example/store/ with a slash at the end, not "
+              + text);
     }
-    return uri.getScheme() + "://" + uri.getAuthority();
+    return uri.getScheme() + "://" + uri.getAuthority() + uri.getRawPath().replaceFirst("/$", "");
   }
 
   /** Checkouts, cancellations and the feed, on the connections of this client. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.api.Basket;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
@@ -144,6 +145,46 @@ class ToyStoreTest {
           .isInstanceOf(UndecidedPurchaseException.class)
           .asInstanceOf(type(UndecidedPurchaseException.class))
           .returns("k", UndecidedPurchaseException::key);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {502, 504})
+  @DisplayName("The error of a proxy counts as a lost answer, for purchases, reads and checkouts")
+  void errorOfProxyIsALostAnswer(int status) throws Exception {
+    String proxy = frontEnds.start(answer(status, "<html>nginx</html>"));
+    try (ToyStore store = store(LONG, proxy, frontEnds.start(answer(200, PLACED)))) {
+      assertThat(store.buy("Tux", 1, "k").orderNumber()).isEqualTo(7);
+      assertThat(frontEnds.keys).containsExactly("k", "k");
+    }
+    try (ToyStore store = store(LONG, proxy, frontEnds.start(answer(200, TUX)))) {
+      assertThat(store.product("Tux")).isPresent();
+    }
+    // The front end behind the proxy may still buy what the next one has refused.
+    String refusal = "{\"error\":{\"message\":\"no\",\"reason\":\"out_of_stock\",\"lines\":[]}}";
+    String outOfStock = frontEnds.start(answer(409, refusal));
+    try (ToyStore store = store(LONG, proxy, outOfStock)) {
+      assertThatThrownBy(() -> store.buy("Tux", 1)).isInstanceOf(UndecidedPurchaseException.class);
+    }
+    try (ToyStore store = store(LONG, proxy, outOfStock)) {
+      Basket basket = Basket.of(new Basket.Line("Tux", 1)).confirmedAtOnce();
+      assertThatThrownBy(() -> store.sales().create(basket, "k"))
+          .isInstanceOf(UndecidedPurchaseException.class);
+    }
+  }
+
+  @Test
+  @DisplayName("An address can have the path under which a proxy offers the store")
+  void addressWithPath() throws Exception {
+    String proxy =
+        frontEnds.start(
+            exchange ->
+                answer(
+                        exchange.getRequestURI().getPath().equals("/a b/products/Tux") ? 200 : 400,
+                        TUX)
+                    .send(exchange));
+    try (ToyStore store = store(LONG, proxy + "/a%20b/")) {
+      assertThat(store.product("Tux")).isPresent();
     }
   }
 

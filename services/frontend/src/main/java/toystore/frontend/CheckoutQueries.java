@@ -76,7 +76,7 @@ record CheckoutQueries(OrderReader replicas) {
         && !next.equals(query.put("after", next))
         && found.path("data").isEmpty());
     if (next != null && !next.equals(after)) {
-      response.header(HeaderNames.LINK, "<" + ApiPaths.withQuery(path, query) + ">; rel=\"next\"");
+      PathPrefix.linkToNext(request, response, ApiPaths.withQuery(path, query));
     }
     response.header(HeaderNames.CACHE_CONTROL, "no-store");
     ApiResponses.sendLargeData(request, response, found.path("data"));

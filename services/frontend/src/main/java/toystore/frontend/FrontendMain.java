@@ -6,6 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.LeaseRenewer;
 import toystore.cache.ProductCache;
+import toystore.client.cluster.ClusterReader;
 import toystore.config.CacheSettings;
 import toystore.config.Role;
 import toystore.config.SecuritySettings;
@@ -64,8 +65,15 @@ public final class FrontendMain {
                 orders, config, () -> tokens != null && tokens.replicasUpgraded(), node.metrics()));
     PurchaseReadiness readiness = node.onStop("readiness", new PurchaseReadiness(catalog, orders));
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
-    OrderReader orderReader = new OrderReader(caller, node::config);
-    StoreReader store = new StoreReader(node.name(), node::config, caller, orderReader, catalog);
+    ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller);
+    OrderReader orderReader = new OrderReader(caller, node::config, nodes::isSilent);
+    StoreReader store =
+        new StoreReader(nodes, orderReader, catalog, config.http().requestDeadline());
+    Meters.gauge(
+        node.metrics(),
+        "toystore.can.buy",
+        "Whether people can buy, as this front end sees the nodes.",
+        store::canBuy);
     int maxConnections = ConnectionLimit.ofThisProcess(config.security().encrypted());
     EventStreams streams = new EventStreams(store, maxConnections / 2);
     Meters.gauge(
@@ -140,7 +148,7 @@ public final class FrontendMain {
     return NodeStatus.withoutLog(
             node.name(),
             "frontend",
-            readiness.ready() ? "ready" : "starting",
+            readiness.state(),
             node.config().cluster(),
             orders.leader(),
             ProcessHandle.current().pid(),

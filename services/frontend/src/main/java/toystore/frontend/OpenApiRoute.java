@@ -27,17 +27,21 @@ final class OpenApiRoute implements Handler {
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/yaml");
   private static final Header BY_ACCEPT = HeaderValues.createCached(HeaderNames.VARY, "Accept");
 
-  private record Document(byte[] yaml, byte[] json) {}
+  private record Document(String prefix, byte[] yaml, byte[] json) {}
 
   private @Nullable Document document;
 
-  private synchronized Document document() throws IOException {
+  private synchronized Document document(String prefix) throws IOException {
     Document known = document;
-    if (known == null) {
+    if (known == null || !known.prefix().equals(prefix)) {
       try (InputStream in = OpenApiRoute.class.getResourceAsStream("openapi.yaml")) {
-        byte[] yaml = Objects.requireNonNull(in, "openapi.yaml is in the jar").readAllBytes();
-        Object content = new Yaml().load(new String(yaml, UTF_8));
-        known = new Document(yaml, Json.toJson(content));
+        byte[] file = Objects.requireNonNull(in, "openapi.yaml is in the jar").readAllBytes();
+        String yaml = new String(file, UTF_8);
+        if (!prefix.isEmpty()) {
+          yaml = yaml.replace("- url: /\n", "- url: " + prefix + "\n");
+        }
+        Object content = new Yaml().load(yaml);
+        known = new Document(prefix, yaml.getBytes(UTF_8), Json.toJson(content));
       }
       document = known;
     }
@@ -47,7 +51,8 @@ final class OpenApiRoute implements Handler {
   @Override
   public void handle(ServerRequest request, ServerResponse response) throws IOException {
     boolean json = ListField.names(request.headers(), HeaderNames.ACCEPT, "application/json");
-    byte[] body = json ? document().json() : document().yaml();
+    Document found = document(PathPrefix.of(request));
+    byte[] body = json ? found.json() : found.yaml();
     response.header(BY_ACCEPT).header(HeaderNames.ETAG, ContentTag.of(body));
     ApiResponses.send(request, response, 200, json ? HeaderValues.CONTENT_TYPE_JSON : YAML, body);
   }

@@ -2,16 +2,20 @@ package toystore.frontend;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import toystore.client.Deadline;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
 import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.codec.Json;
@@ -29,13 +33,16 @@ final class OrderReader {
 
   private final NodeCaller caller;
   private final Supplier<StoreConfig> settings;
+  private final Predicate<Node> silent;
   private final Duration timeout;
   private final AtomicInteger nextFirst = new AtomicInteger();
 
   /**
    * @param settings returns the present settings, whose order replicas can change
+   * @param silent returns whether a replica has not answered lately. It is then asked last
    */
-  OrderReader(NodeCaller caller, Supplier<StoreConfig> settings) {
+  OrderReader(NodeCaller caller, Supplier<StoreConfig> settings, Predicate<Node> silent) {
+    this.silent = silent;
     this.caller = caller;
     this.settings = settings;
     this.timeout = settings.get().http().requestDeadline();
@@ -64,11 +71,10 @@ final class OrderReader {
    */
   NodeReply get(String path) throws InterruptedException {
     Deadline deadline = Deadline.in(timeout);
-    List<String> urls = settings.get().urls(Role.ORDER);
+    List<String> urls = nextUrls();
     Throwable last = null;
-    int first = nextFirst.getAndIncrement() & Integer.MAX_VALUE;
     for (int i = 0; !deadline.passed(); i++) {
-      String url = urls.get(Math.floorMod(first + i, urls.size())) + path;
+      String url = urls.get(i % urls.size()) + path;
       Duration attemptTimeout =
           ATTEMPT_TIMEOUT.compareTo(deadline.left()) < 0 ? ATTEMPT_TIMEOUT : deadline.left();
       CompletableFuture<NodeReply> call = caller.call(url, null, attemptTimeout);
@@ -87,5 +93,18 @@ final class OrderReader {
       }
     }
     throw new ApiException(503, "no order replica can answer now", last);
+  }
+
+  /** The replicas in the order in which one read asks them. Those that answer take turns. */
+  private List<String> nextUrls() {
+    StoreConfig config = settings.get();
+    List<String> answering = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (Node node : config.nodes(Role.ORDER)) {
+      (silent.test(node) ? others : answering).add(config.url(node));
+    }
+    Collections.rotate(answering, nextFirst.getAndDecrement());
+    answering.addAll(others);
+    return answering;
   }
 }

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import toystore.node.rpc.LeaderClient;
+import toystore.protocol.message.NodeStatus;
 
 /**
  * Checks periodically whether purchases are possible. Purchases are possible when the leader of the
@@ -18,6 +19,7 @@ final class PurchaseReadiness implements AutoCloseable {
   private final LeaderClient orders;
   private final ScheduledThreadPoolExecutor timer;
   private volatile boolean ready;
+  private volatile boolean wasReady;
 
   PurchaseReadiness(LeaderClient catalog, LeaderClient orders) {
     this.catalog = catalog;
@@ -42,6 +44,7 @@ final class PurchaseReadiness implements AutoCloseable {
     if (found != ready) {
       // toyctl requests the status when the log grows, so the status must change first.
       ready = found;
+      wasReady = true;
       LOG.log(
           Level.INFO,
           found
@@ -56,6 +59,11 @@ final class PurchaseReadiness implements AutoCloseable {
 
   boolean ready() {
     return ready;
+  }
+
+  /** The state in the status of the front end. */
+  String state() {
+    return ready() ? "ready" : wasReady ? NodeStatus.WAITING : "starting";
   }
 
   @Override

@@ -90,12 +90,8 @@ final class QueryRoutes {
     }
     String next = nextPage(page, limit);
     if (next != null) {
-      response.header(
-          HeaderNames.LINK,
-          "<"
-              + next
-              + (RequestParameters.wantsFullView(request) ? "&view=full" : "")
-              + ">; rel=\"next\"");
+      PathPrefix.linkToNext(
+          request, response, next + (RequestParameters.wantsFullView(request) ? "&view=full" : ""));
     }
     send(request, response, page);
   }

@@ -28,42 +28,38 @@ final class StoreReader implements StreamSources {
   /** How long each node may take to report its status. A page shows a failure within 2 s. */
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(800);
 
-  /** Callers that ask for the status of all nodes within this time can get the same answer. */
-  private static final Duration SHARED_STATUS = Duration.ofMillis(100);
-
+  private final ClusterReader nodes;
   private final OrderReader orders;
   private final RestoreReader restores;
   private final LeaderClient catalog;
   private final Duration timeout;
-  private final SharedRead<ClusterState> cluster;
+
+  StoreReader(ClusterReader nodes, OrderReader orders, LeaderClient catalog, Duration timeout) {
+    this.nodes = nodes;
+    this.orders = orders;
+    this.restores = new RestoreReader(orders);
+    this.catalog = catalog;
+    this.timeout = timeout;
+  }
 
   /**
-   * Creates a reader.
+   * Creates the reader of the statuses of all nodes.
    *
    * @param self the name of this front end
    * @param settings returns the present settings, whose nodes can change
    */
-  StoreReader(
-      String self,
-      Supplier<StoreConfig> settings,
-      NodeCaller caller,
-      OrderReader orders,
-      LeaderClient catalog) {
-    this.orders = orders;
-    this.restores = new RestoreReader(orders);
-    this.catalog = catalog;
+  static ClusterReader nodes(String self, Supplier<StoreConfig> settings, NodeCaller caller) {
     StoreConfig config = settings.get();
-    this.timeout = config.http().requestDeadline();
-    ClusterReader nodes =
-        new ClusterReader(
-            settings,
-            new StatusClient(
-                config,
-                (node, limit) ->
-                    caller.send(
-                        config.url(node) + ApiPaths.STATUS, null, limit, SilentNodePolicy.NONE)));
-    this.cluster =
-        new SharedRead<>("ask-all-nodes", SHARED_STATUS, () -> nodes.read(self, STATUS_TIMEOUT));
+    StatusClient.StatusCall call =
+        (node, limit) ->
+            caller.send(config.url(node) + ApiPaths.STATUS, null, limit, SilentNodePolicy.NONE);
+    return new ClusterReader(settings, new StatusClient(config, call), self, STATUS_TIMEOUT);
+  }
+
+  /** The last verdict as 1 or 0, or NaN before the first one. */
+  double canBuy() {
+    ClusterState state = nodes.latest();
+    return state == null ? Double.NaN : Boolean.TRUE.equals(state.verdict().canBuy()) ? 1 : 0;
   }
 
   @Override
@@ -98,6 +94,11 @@ final class StoreReader implements StreamSources {
 
   @Override
   public ClusterState cluster() throws Exception {
-    return cluster.get();
+    return nodes.read();
+  }
+
+  @Override
+  public ClusterState glanceAtCluster() throws Exception {
+    return nodes.glance();
   }
 }

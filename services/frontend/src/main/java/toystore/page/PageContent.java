@@ -30,6 +30,7 @@ final class PageContent {
   static final List<String> OWN_FILES =
       List.of(
           "actions.js",
+          "address.js",
           "basket.js",
           "charts.js",
           "checkout.js",

@@ -12,7 +12,8 @@ info:
     `error`. Later versions can add fields and headers, so clients must ignore those that they do
     not know.
 
-    Each path that allows GET also allows HEAD and OPTIONS.
+    Each path that allows GET also allows HEAD and OPTIONS. A reverse proxy that offers the API below
+    a path names this path in the header `X-Forwarded-Prefix`, and links then begin with it.
   license:
     name: Apache License 2.0
     identifier: Apache-2.0
@@ -355,6 +356,7 @@ paths:
                 anyOf:
                   - {pattern: '^</orders\?after=[0-9]+&limit=[0-9]+>; rel="next"$'}
                   - {pattern: '^</orders\?after=[0-9]+&limit=[0-9]+&view=full>; rel="next"$'}
+                  - {description: Behind a proxy., pattern: '^</[^>]+/orders\?[^>]+>; rel="next"$'}
             Restored:
               description: |
                 The last restore whose `first_order` is at most `after`; see `GET /restores`.
@@ -820,7 +822,11 @@ paths:
         - name: topics
           in: query
           description: The topics, separated by commas. Without it, all topics.
-          schema: {type: string, pattern: "^(products|cluster|orders)(,(products|cluster|orders))*$"}
+          schema:
+            type: string
+            anyOf:
+              - {pattern: "^(products|cluster|orders)(,(products|cluster|orders))*$"}
+              - {pattern: "^((products|cluster|orders),)*verdict(,(products|cluster|orders))*$"}
           example: products,orders
       responses:
         "200": {$ref: "#/components/responses/Events"}
@@ -1216,9 +1222,12 @@ components:
           schema: {$ref: "#/components/schemas/Problem"}
     Events:
       description: |
-        Server-sent events. The stream ends only if the client is too slow, if its next order is
-        archived, or if the front end stops.
+        Server-sent events; the schema describes one of them. The stream ends only if the client is
+        too slow, if its next order is archived, or if the front end stops.
       headers:
+        X-Accel-Buffering:
+          description: Tells nginx to pass each event on at once.
+          schema: {const: "no"}
         Cache-Control:
           description: Forbids caches to store the stream.
           required: true
@@ -1226,7 +1235,7 @@ components:
         X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
       content:
         text/event-stream:
-          schema: {type: string}
+          schema: {$ref: "#/components/schemas/StreamEvent"}
 
   schemas:
     Restore:
@@ -1390,20 +1399,203 @@ components:
         restock: {type: boolean}
         reason: {type: [string, "null"]}
         remaining: {$ref: "#/components/schemas/Remaining"}
+    FeedEventId: {description: An opaque text for `after` and `Last-Event-ID`., type: string}
     FeedEvent:
+      oneOf:
+        - {$ref: "#/components/schemas/CheckoutChanged"}
+        - {$ref: "#/components/schemas/OrderPlaced"}
+        - {$ref: "#/components/schemas/OrderCancelled"}
+    CheckoutChanged:
+      description: The data are the checkout after the change.
       type: object
       required: [id, type, data]
       properties:
-        id: {description: An opaque text for `after` and `Last-Event-ID`., type: string}
+        id: {$ref: "#/components/schemas/FeedEventId"}
         type:
           enum: [checkout.reserved, checkout.extended, checkout.confirmed, checkout.released,
-            checkout.expired, order.placed, order.cancelled]
-        data:
-          description: The checkout after the change, the full view of the order, or the cancellation.
-          oneOf:
-            - {$ref: "#/components/schemas/Checkout"}
-            - {$ref: "#/components/schemas/Order"}
-            - {$ref: "#/components/schemas/Cancellation"}
+            checkout.expired]
+        data: {$ref: "#/components/schemas/Checkout"}
+    OrderPlaced:
+      description: The data are the full view of the order.
+      type: object
+      required: [id, type, data]
+      properties:
+        id: {$ref: "#/components/schemas/FeedEventId"}
+        type: {const: order.placed}
+        data: {$ref: "#/components/schemas/Order"}
+    OrderCancelled:
+      description: The data are the cancellation.
+      type: object
+      required: [id, type, data]
+      properties:
+        id: {$ref: "#/components/schemas/FeedEventId"}
+        type: {const: order.cancelled}
+        data: {$ref: "#/components/schemas/Cancellation"}
+
+    StreamEvent:
+      description: |
+        A server-sent event, after its `data` were parsed as JSON. Clients must ignore events whose
+        names they do not know.
+      oneOf:
+        - description: The first event of `/streams/orders`, with the position of the client.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: start}
+            data:
+              type: object
+              required: [after]
+              properties:
+                after: {type: integer, minimum: -1}
+                restored_ms: {type: integer, description: The `time_ms` of the last restore.}
+        - description: A restore that has lost orders which the client of `/streams/orders` has read.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: restored}
+            data: {$ref: "#/components/schemas/Restore"}
+        - description: An order in `/streams/orders`.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: order}
+            data: {$ref: "#/components/schemas/Order"}
+        - description: The products that have changed, or with `all` the beginning of a new list.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: products}
+            data:
+              type: object
+              required: [all, products]
+              properties:
+                all: {type: boolean}
+                products:
+                  type: array
+                  items:
+                    type: object
+                    required: [name, price, quantity, version]
+                    properties:
+                      name: {$ref: "#/components/schemas/Name"}
+                      price: {$ref: "#/components/schemas/Price"}
+                      quantity: {type: integer, minimum: 0}
+                      version: {type: integer, minimum: 0}
+        - description: The number of all orders, and the newest 20.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: orders}
+            data:
+              type: object
+              required: [time_ms, count, latest]
+              properties:
+                time_ms: {$ref: "#/components/schemas/Time"}
+                count: {type: integer, minimum: 0}
+                latest: {type: array, items: {$ref: "#/components/schemas/Order"}}
+        - description: Whether people can buy.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: verdict}
+            data: {$ref: "#/components/schemas/Verdict"}
+        - description: The state of all nodes.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: cluster}
+            data: {$ref: "#/components/schemas/Cluster"}
+        - description: The counters of the last five minutes.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: history}
+            data:
+              type: object
+              required: [samples]
+              properties:
+                samples:
+                  type: array
+                  items:
+                    type: object
+                    required: [time_ms, orders, purchases]
+                    properties:
+                      time_ms: {$ref: "#/components/schemas/Time"}
+                      orders: {type: integer, minimum: 0}
+                      purchases:
+                        type: [object, "null"]
+                        required: [count, total_ms]
+                        properties: {count: {type: integer}, total_ms: {type: number}}
+        - description: What has happened to the nodes.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: changes}
+            data:
+              type: object
+              required: [all, changes]
+              properties:
+                all: {type: boolean}
+                changes:
+                  type: array
+                  items:
+                    type: object
+                    required: [time_ms, kind, node, text]
+                    properties:
+                      time_ms: {$ref: "#/components/schemas/Time"}
+                      kind: {enum: [leader, no-leader, unreachable, starting, ready, restock]}
+                      node: {type: string}
+                      text: {type: string}
+        - description: A change of a checkout in `/streams/events`.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event:
+              enum: [checkout.reserved, checkout.extended, checkout.confirmed, checkout.released,
+                checkout.expired]
+            data: {$ref: "#/components/schemas/CheckoutChanged"}
+        - description: An order in `/streams/events`.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: order.placed}
+            data: {$ref: "#/components/schemas/OrderPlaced"}
+        - description: A cancellation in `/streams/events`.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: order.cancelled}
+            data: {$ref: "#/components/schemas/OrderCancelled"}
+        - description: Sent by `/streams` after a second without an event.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: alive}
+            data: {type: object}
+        - description: The last event of a stream.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: end}
+            data:
+              type: object
+              required: [code, message]
+              properties:
+                code: {enum: [slow, archived, stopping]}
+                message: {type: string}
 
     RefusalReason:
       description: |
@@ -1434,7 +1626,7 @@ components:
       type: object
       required: [error]
       properties:
-        error:
+        error: &error
           type: object
           required: [code, message, request_id]
           properties:
@@ -1454,10 +1646,13 @@ components:
               type: string
             request_id: {$ref: "#/components/schemas/RequestId"}
     Problem:
-      description: The body of an error response in the format of RFC 9457.
+      description: |
+        The body of an error response in the format of RFC 9457. It also has the field of the other
+        format, so that a client can read `error` in both.
       type: object
-      required: [type, title, status, detail, request_id]
+      required: [type, title, status, detail, request_id, error]
       properties:
+        error: *error
         type: {const: "about:blank"}
         title:
           description: The name of the HTTP status.
@@ -1478,16 +1673,25 @@ components:
           type: string
         request_id: {$ref: "#/components/schemas/RequestId"}
 
+    Verdict:
+      description: Whether a purchase can succeed now.
+      type: object
+      required: [can_buy, reason]
+      properties:
+        can_buy: {type: boolean}
+        reason: {description: "What is missing, or null if people can buy.", type: [string, "null"]}
     Cluster:
       type: object
-      required: [cluster, observer, time_ms, health, groups, nodes]
+      required: [cluster, observer, time_ms, verdict, health, groups, nodes]
       properties:
         cluster: {description: The name of the store., type: string}
         observer: {description: The node that asked all nodes., type: string}
         time_ms: {$ref: "#/components/schemas/Time"}
+        verdict: {$ref: "#/components/schemas/Verdict"}
         health:
           description: |
-            `degraded` means that a node is not ready, and `no-quorum` that a group has no leader.
+            `degraded` means that people can buy although a node is not ready. With `no-quorum`,
+            nobody can buy, because the order replicas or the catalog have no leader that is ready.
           enum: [healthy, degraded, no-quorum]
         groups:
           description: The order replicas and the catalog replicas.
@@ -1516,13 +1720,16 @@ components:
           type: array
           items:
             type: object
-            required: [node, group, url, state, error, answer_ms, clock_ahead_ms, lag, last_answer,
-              status]
+            required: [node, group, url, state, late, error, answer_ms, clock_ahead_ms, lag,
+              last_answer, status]
             properties:
               node: {type: string}
               group: {enum: [order, catalog, frontend]}
               url: {type: string, format: uri}
-              state: {enum: [ready, starting, unreachable]}
+              state: {enum: [ready, starting, waiting, unreachable]}
+              late:
+                description: Whether the node has not answered yet, so that its facts are old.
+                type: boolean
               error: {description: Why the node did not answer., type: [string, "null"]}
               answer_ms: {type: number}
               clock_ahead_ms: {type: [integer, "null"]}
@@ -1530,7 +1737,7 @@ components:
                 description: The number of committed log entries that the node lacks.
                 type: [integer, "null"]
               last_answer:
-                description: What the node had when it last answered. Null while it answers.
+                description: What the node had when it last answered. Null while it answers in time.
                 type: [object, "null"]
                 required: [time_ms, applied_index, orders]
                 properties:
@@ -1550,7 +1757,9 @@ components:
       properties:
         node: {type: string}
         role: {enum: [leader, follower, catalog, frontend]}
-        state: {enum: [ready, starting]}
+        state:
+          description: A node is `waiting` if it has been ready, and now waits for a leader.
+          enum: [ready, starting, waiting]
         cluster: {type: string}
         leader: {type: [string, "null"]}
         term: {type: [integer, "null"]}
@@ -1569,7 +1778,7 @@ components:
             required: [node, lag, answer_age_ms, round_trip_ms]
             properties:
               node: {type: string}
-              lag: {type: integer}
+              lag: {anyOf: [{type: integer}, {type: "null"}]}
               answer_age_ms: {type: [integer, "null"]}
               round_trip_ms: {type: [number, "null"]}
         pid: {type: integer}
@@ -1578,6 +1787,7 @@ components:
         details:
           description: Facts for people who observe the store. They can change with each version.
           type: object
+          additionalProperties: true
     Time:
       description: A wall-clock time in milliseconds since 1970.
       type: integer

@@ -3,6 +3,7 @@
 // console shows no buttons and sends no request.
 
 import {h} from './preact.js';
+import {addressOf} from './address.js';
 import {recall, remember} from './storage.js';
 
 const TOKEN = 'toystore.actions-token';
@@ -47,7 +48,7 @@ export class Actions {
   }
 
   async #send(options) {
-    const response = await fetch('/actions', {
+    const response = await fetch(addressOf('/actions'), {
       ...options,
       headers: {Authorization: `Bearer ${this.#token}`, 'Content-Type': 'application/json'},
     });
@@ -83,16 +84,16 @@ function Buttons({target, name, node, actions}) {
   }, label));
 }
 
-export function NodeActions({node, actions}) {
-  const target = actions.nodes.get(node);
-  return target ? h('div', {class: 'actions'}, h('span', {class: 'note'}, target.condition), h(Buttons, {target, name: node, node, actions})) : null;
-}
-
-export function StoreActions({actions}) {
-  const {store, message} = actions;
+/** All buttons. They come before everything whose size changes, so that they never move. */
+export function DemoActions({actions}) {
+  const {nodes, store, message} = actions;
+  const cell = (title, target, node) => h('li', {key: title},
+    h('p', {title: target.condition}, h('strong', {}, title), ' ', h('span', {class: 'note'}, target.condition)),
+    h('div', {class: 'actions'}, h(Buttons, {target, name: node, node, actions})));
   return store || message
-    ? h('section', {class: 'actions demo', 'aria-label': 'Demo'},
-      h('strong', {}, 'Demo'), store && [h('span', {}, store.condition), h(Buttons, {target: store, actions})],
-      h('span', {role: 'status'}, message))
+    ? h('section', {class: 'demo', 'aria-label': 'Demo'},
+      h('ul', {}, [...nodes.values()].map((node) => cell(node.name, node, node.name)),
+        store && cell('Demo', store)),
+      h('p', {role: 'status'}, message))
     : null;
 }

@@ -3,6 +3,7 @@
 // A step is saved before it is sent, and any open tab repeats it until the store answers. Repeating
 // is safe: a reservation keeps its key and its body, and a checkout ends only once.
 
+import {addressOf} from './address.js';
 import {customer, keepReceipt} from './customer.js';
 import {isUndecided, MAX_ANSWER_MS, newKey} from './purchase.js';
 import {load, save} from './saved.js';
@@ -119,7 +120,7 @@ async function send() {
 async function request({key, step, body, reservation}) {
   const path = reservation ? `/checkouts/${reservation.id}${step ? `/${step}` : ''}` : '/checkouts';
   try {
-    const response = await fetch(path, {
+    const response = await fetch(addressOf(path), {
       signal: AbortSignal.timeout(MAX_ANSWER_MS),
       ...(step && {
         method: 'POST',

@@ -1,7 +1,7 @@
 // The console: who leads, what each replica has, and what happened.
 
 import {h, render} from './preact.js';
-import {Actions, StoreActions} from './actions.js';
+import {Actions, DemoActions} from './actions.js';
 import {Chart} from './charts.js';
 import {PageHead, Panel} from './elements.js';
 import {listen} from './events.js';
@@ -25,6 +25,9 @@ const state = {
 };
 
 function show() {
+  if (state.cluster) {
+    document.title = `${headline(state.cluster, state.connected)} – console of the toy store`;
+  }
   render(h(Page), document.getElementById('page'));
 }
 
@@ -34,14 +37,12 @@ function Page() {
   return [
     h(PageHead, {current: '/console', connected}),
     h('main', {class: 'console', 'data-stale': connected === false},
-      h(StoreActions, {actions}),
-      cluster && connected === false && h('p', {class: 'stale'},
-        `The front end does not answer. This page shows the state of ${timeOfDay(cluster.time_ms)}.`),
+      h(DemoActions, {actions}),
       cluster ? [
-        h(Summary, {cluster, changes: state.changes, history, nowMs}),
-        h(OrderReplicas, {cluster, history, strip: state.strip, actions}),
+        h(Summary, {cluster, changes: state.changes, history, nowMs, connected}),
+        h(OrderReplicas, {cluster, history, strip: state.strip}),
         h(Rates, {cluster, history}),
-        h('div', {class: 'columns'}, h(Changes), h(OtherNodes, {cluster, actions})),
+        h('div', {class: 'columns'}, h(Changes), h(OtherNodes, {cluster})),
       ] : h('h1', {}, connected === false ? 'No connection to the store' : 'Asking the nodes…')),
   ];
 }
@@ -87,7 +88,6 @@ function updateCluster(cluster) {
   state.clockAheadMs = cluster.time_ms - Date.now();
   state.history.add(cluster);
   state.strip = strip(state.history, cluster.time_ms, state.strip);
-  document.title = `${headline(cluster)} – console of the toy store`;
   show();
 }
 

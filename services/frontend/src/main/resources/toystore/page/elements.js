@@ -1,13 +1,14 @@
 // Parts that both pages use.
 
 import {h} from './preact.js';
+import {addressOf} from './address.js';
 
 // For the files with checked types: tsc cannot find Preact, which the front end serves from a jar.
 export {h};
 
 /** The head of a page: the name of the store, the links, and whether the page is up to date. */
 export function PageHead({current, connected}) {
-  const link = (path, text) => h('a', {href: path, 'aria-current': path === current ? 'page' : null}, text);
+  const link = (path, text) => h('a', {href: addressOf(path), 'aria-current': path === current ? 'page' : null}, text);
   return h('header', {class: 'head'},
     h('nav', {'aria-label': 'Pages'},
       h('span', {class: 'brand'}, 'toy store'), link('/', 'Store'), link('/console', 'Console')),

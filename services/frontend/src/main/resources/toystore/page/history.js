@@ -100,7 +100,7 @@ export class ClusterHistory {
     if (node.state !== 'ready' || behind) {
       log.missing ??= {
         from: log.orders, to: this.orders, sinceMs: last?.time_ms ?? nowMs,
-        exact: Boolean(node.status) || log.orders === this.orders,
+        exact: (Boolean(node.status) && !node.late) || log.orders === this.orders,
       };
       log.missing.from ??= log.orders;
       if (log.missing.from === log.orders) {

@@ -1,37 +1,38 @@
 // The nodes of the store, each with its own answer.
 
 import {h} from './preact.js';
-import {NodeActions} from './actions.js';
 import {Panel} from './elements.js';
 import {counted, duration, quantity, timeOfDay} from './format.js';
 import {groupOf, orderReplicas} from './history.js';
 import {LogStrip, StripLegend} from './logs.js';
 
-export function OrderReplicas({cluster, history, strip, actions}) {
+export function OrderReplicas({cluster, history, strip}) {
   const group = groupOf(cluster, 'order');
   const replicas = orderReplicas(cluster);
   const leader = replicas.find((node) => node.node === group.leader);
   return h(Panel, {title: 'The order log on each replica', id: 'replicas'},
     h(StripLegend, {...strip, head: history.orders}),
     h('ul', {class: 'replicas'}, replicas.map((node) =>
-      h('li', {key: node.node, 'data-node': node.node, 'data-state': node.state},
-        h('div', {class: 'name'}, h('h3', {}, node.node), h('span', {class: 'role', 'data-leads': node === leader}, roleOf(node, leader))),
+      h('li', {key: node.node, 'data-node': node.node, 'data-state': node.late ? 'late' : node.state},
+        h('div', {class: 'name'}, h('h3', {}, node.node), h('span', {class: 'role', 'data-leads': node === leader}, roleOf(node, node === leader))),
         h(LogStrip, {...strip, log: history.logs.get(node.node), head: history.orders, leads: node === leader}),
         h('p', {class: 'view'}, viewOf(node)),
-        h(LogFacts, {node, leader}),
-        h(NodeActions, {node: node.node, actions})))),
+        h(LogFacts, {node, leader})))),
     h('p', {class: 'note transfer'}, `${transfer(group)} A log entry contains one or more orders, or marks that a new leader began.`));
 }
 
-function roleOf(node, leader) {
-  if (node.state === 'unreachable') {
-    return 'no answer';
+function roleOf({state, late, group}, leads) {
+  if (late || state === 'unreachable') {
+    return late ? 'answer is late' : 'no answer';
   }
-  return node === leader ? 'leader' : node.state === 'starting' ? 'starting' : 'follower';
+  return state !== 'ready' ? state : group === 'frontend' ? 'front end' : leads ? 'leader' : 'follower';
 }
 
 /** What the node itself says about the leadership. */
-function viewOf({status, error, node, last_answer: last}) {
+function viewOf({status, error, node, late, last_answer: last}) {
+  if (late) {
+    return `These facts are from its last answer at ${timeOfDay(last.time_ms)}`;
+  }
   if (!status) {
     return `${last ? `It last answered at ${timeOfDay(last.time_ms)}` : 'It has not answered this front end yet'}: ${error}`;
   }
@@ -72,13 +73,12 @@ function transfer({preferred, leader, transfer: {possible, reason}}) {
       : `${rule} That is ${preferred}, but it cannot lead now: ${reason}.`;
 }
 
-export function OtherNodes({cluster, actions}) {
+export function OtherNodes({cluster}) {
   return h(Panel, {title: 'Stock and cache', id: 'others'},
     h('ul', {class: 'others'}, cluster.nodes.filter((node) => node.group !== 'order').map((node) =>
-      h('li', {key: node.node, 'data-node': node.node, 'data-state': node.state},
-        h('div', {class: 'name'}, h('h3', {}, node.node), h('span', {class: 'role'}, node.state === 'unreachable' ? 'no answer' : node.group === 'frontend' ? 'front end' : node.state === 'starting' ? 'starting' : node.status.leader === node.node ? 'leader' : 'follower')),
-        h('p', {}, node.status ? (node.group === 'frontend' ? cacheText(node.status.details?.cache) : catalogText(node.status)) : node.error),
-        h(NodeActions, {node: node.node, actions})))));
+      h('li', {key: node.node, 'data-node': node.node, 'data-state': node.late ? 'late' : node.state},
+        h('div', {class: 'name'}, h('h3', {}, node.node), h('span', {class: 'role'}, roleOf(node, node.status?.leader === node.node))),
+        h('p', {}, node.status ? (node.group === 'frontend' ? cacheText(node.status.details?.cache) : catalogText(node.status)) : node.error)))));
 }
 
 function cacheText(cache) {

@@ -1,5 +1,6 @@
 // Buys a product, whatever happens on the way.
 
+import {addressOf} from './address.js';
 import {recall, remember} from './storage.js';
 
 const FIRST_PAUSE_MS = 300;
@@ -41,7 +42,7 @@ export const isUndecided = ({status}) => status >= 500 || status === 408 || stat
 
 async function attempt({key, name, quantity, customer}) {
   try {
-    const response = await fetch('/orders', {
+    const response = await fetch(addressOf('/orders'), {
       method: 'POST',
       headers: {'Content-Type': 'application/json', 'Idempotency-Key': key},
       body: JSON.stringify({name, quantity, customer}),
@@ -77,7 +78,7 @@ export const detailsOf = async (number) =>
 
 async function dataAt(path) {
   try {
-    const response = await fetch(path);
+    const response = await fetch(addressOf(path));
     return response.ok ? (await response.json()).data : {};
   } catch {
     return {};

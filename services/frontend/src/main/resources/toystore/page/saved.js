@@ -1,7 +1,9 @@
 // What the browser keeps of its customer, for all tabs and beyond a restart. If the browser's
 // storage is blocked or full, the values exist until the page is closed.
 
-const PREFIX = 'toystore.shop.';
+import {STORE_PATH} from './address.js';
+
+const PREFIX = `${STORE_PATH}toystore.shop.`;
 
 /** @type {Map<string, string>} */
 const unsaved = new Map();

@@ -1,6 +1,7 @@
 // The store's page: products with live stock, a basket, purchases with their receipts, and a look-up of orders.
 
 import {h, render} from './preact.js';
+import {addressOf} from './address.js';
 import {Basket} from './basket.js';
 import {addToBasket, basket, isFixed, watchBasket} from './checkout.js';
 import {customer, keepReceipt, receipts} from './customer.js';
@@ -14,6 +15,7 @@ const FILTER_FROM = 15;
 
 const state = {
   connected: null,
+  verdict: null,
   products: new Map(),
   /** The largest stock of any product that this page has seen: the full length of the bars. */
   fullStock: 1,
@@ -32,10 +34,20 @@ function Page() {
     h(PageHead, {current: '/', connected: state.connected}),
     h('main', {class: 'store'},
       h('h1', {class: 'hidden'}, 'Store'),
+      h(Verdict),
       h(Products),
       h('aside', {'aria-label': 'Orders'}, h(Basket, {products: state.products}), h(Receipts), h(OrderSearch))),
     h('p', {class: 'hidden', 'aria-live': 'polite'}, state.announcement),
   ];
+}
+
+function Verdict() {
+  const {verdict, connected} = state;
+  const open = connected === false ? false : verdict?.can_buy;
+  const text = connected === false ? 'You cannot buy now: the store does not answer.'
+    : !verdict ? 'Asking the store…'
+      : open ? 'You can buy.' : `Nobody can buy now: ${verdict.reason}.`;
+  return h('p', {class: 'verdict', role: 'status', 'data-can-buy': open, title: text}, text);
 }
 
 function Products() {
@@ -43,7 +55,8 @@ function Products() {
   const products = [...state.products.values()].filter((p) => p.name.toLowerCase().includes(wanted));
   return h(Panel, {
     title: 'Products', id: 'products',
-    note: state.products.size ? 'The stock is live.' : 'Loading…',
+    note: !state.products.size ? 'Loading…'
+      : state.connected && state.verdict?.can_buy ? 'The stock is live.' : 'The stock may be out of date.',
   },
   state.products.size >= FILTER_FROM && h('input', {
     type: 'search', 'aria-label': 'Find a product', placeholder: 'Find a product', value: state.filter,
@@ -172,7 +185,7 @@ async function search(event) {
 
 async function find(number) {
   try {
-    const response = await fetch(`/orders/${number}`);
+    const response = await fetch(addressOf(`/orders/${number}`));
     if (response.ok) {
       const {data} = await response.json();
       return {text: `Order ${data.number}: ${quantity(data.quantity)} × ${data.name}`};
@@ -195,6 +208,7 @@ function updateProducts({all, products}) {
 }
 
 show();
-listen(['products'], {products: updateProducts}, (connected) => { state.connected = connected; show(); });
+listen(['products', 'verdict'], {products: updateProducts, verdict: (verdict) => { state.verdict = verdict; show(); }},
+  (connected) => { state.connected = connected; show(); });
 watchBasket(show);
 pendingPurchases().forEach(purchase);

@@ -1,12 +1,14 @@
 // A live stream of the store. The thread that opens it belongs to a page, or to all tabs together.
 
+import {addressOf} from './address.js';
+
 const RETRY_MS = 2000;
 /** The front end sends something every second, and a busy machine may delay it. */
 const MAX_SILENCE_MS = 2300;
 /** After this silence, the network may have lost the connection without telling the browser. */
 const MAX_LOST_MS = 10_000;
 const CHECK_MS = 200;
-const TYPES = ['products', 'history', 'cluster', 'changes', 'orders'];
+const TYPES = ['products', 'history', 'cluster', 'changes', 'orders', 'verdict'];
 
 /**
  * Opens a stream, and opens it again whenever it breaks.
@@ -35,7 +37,7 @@ export function openStream(topics, receive) {
   const open = () => {
     source?.close();
     openedMs = performance.now();
-    source = new EventSource(`/streams?topics=${topics.join(',')}`);
+    source = new EventSource(addressOf(`/streams?topics=${topics.join(',')}`));
     source.onopen = hear;
     source.onerror = () => report(false);
     source.addEventListener('alive', hear);

@@ -6,17 +6,16 @@ import {groupOf, orderReplicas} from './history.js';
 
 const RECENT_MS = 120_000;
 
-export function headline(cluster) {
-  const {leader} = groupOf(cluster, 'order');
-  return leader ? `${leader} leads` : 'No order replica leads';
-}
+export const headline = ({verdict}, connected) =>
+  (connected === false ? 'No connection to the store' : verdict.can_buy ? 'People can buy' : 'Nobody can buy');
 
-export function Summary({cluster, changes, history, nowMs}) {
+export function Summary({cluster, changes, history, nowMs, connected}) {
   const group = groupOf(cluster, 'order');
   const replicas = orderReplicas(cluster);
-  return h('section', {class: 'summary', 'data-health': cluster.health, 'aria-label': 'Summary'},
-    h('h1', {'aria-live': 'polite'}, headline(cluster)),
-    h('p', {class: 'lead'}, `The store copies each order to ${counted(replicas.length, 'replica')}. One of them, the leader, decides every purchase. A replica that was down receives the orders that it missed.`),
+  const stale = connected === false;
+  return h('section', {class: 'summary', 'data-can-buy': !stale && cluster.verdict.can_buy, 'aria-label': 'Summary'},
+    h('h1', {'aria-live': 'polite'}, headline(cluster, connected)),
+    h('p', {class: 'health'}, stale ? `The front end does not answer. This page shows the state of ${timeOfDay(cluster.time_ms)}.` : health(cluster, replicas)),
     h('dl', {class: 'answers'},
       h(Answer, {question: 'Leader now', ...leaderNow(group, replicas, nowMs)}),
       h(Answer, {question: 'Leader before', ...leaderBefore(group, replicas, history, changes, cluster)}),
@@ -25,7 +24,7 @@ export function Summary({cluster, changes, history, nowMs}) {
       views(group, replicas),
       cluster.nodes.filter((node) => node.group !== 'order' && node.state !== 'ready')
         .map((node) => h('li', {key: node.node, class: 'bad'}, `${node.node} ${condition(node)}.`))),
-    h('p', {class: 'health'}, health(cluster, replicas)));
+    h('p', {class: 'lead'}, `The store copies each order to ${counted(replicas.length, 'replica')}. One of them, the leader, decides every purchase. A replica that was down receives the orders that it missed.`));
 }
 
 /** An answer in a few words, and a sentence that explains it. `kind` selects the colour. */
@@ -53,9 +52,9 @@ function leaderBefore(group, replicas, history, changes, cluster) {
   if (!node) {
     return {answer: 'nobody', detail: 'The leader has not changed since the front end started.'};
   }
-  return node.state === 'unreachable'
-    ? {answer: before, kind: 'bad', detail: `${lastAnswer(node)} (${node.error}).`}
-    : {answer: before, detail: node.state === 'starting' ? 'It is starting again.' : 'It runs, and copies the orders of the leader.'};
+  return node.state === 'unreachable' || node.late
+    ? {answer: before, kind: 'bad', detail: `${lastAnswer(node)}${node.late ? '' : ` (${node.error})`}.`}
+    : {answer: before, detail: node.state === 'ready' ? 'It runs, and copies the orders of the leader.' : `It ${condition(node)}.`};
 }
 
 const lastAnswer = ({last_answer: last}) =>
@@ -106,20 +105,24 @@ function gap({node, state}, {orders, missing: {from, to, sinceMs, exact}}, head)
 
 /** Says who sees another leader. Nothing is said if everybody agrees. */
 function views(group, replicas) {
-  const others = replicas.filter((node) => node.status && (node.status.leader !== group.leader || node.status.term !== group.term));
+  const others = replicas.filter((node) => node.status && !node.late && (node.status.leader !== group.leader || node.status.term !== group.term));
   return group.agreed || !others.length ? null : h('li', {class: 'late'},
     others.map(({node, status}) => `${node} ${status.leader ? `sees ${status.leader} as the leader of term ${status.term}` : 'knows no leader'}`).join('; ') + '.');
 }
 
 const condition = (node) =>
-  node.state === 'unreachable' ? `does not answer (${node.error})` : 'is starting';
+  (node.state === 'unreachable' ? `does not answer (${node.error})` : node.state === 'waiting' ? 'waits for a leader' : 'is starting');
 
-function health(cluster, replicas) {
-  const ready = replicas.filter((node) => node.state === 'ready').map((node) => node.node);
-  const majority = Math.floor(replicas.length / 2) + 1;
-  const spare = ready.length - majority;
-  if (spare < 0) {
-    return `${ready.length ? `Only ${listed(ready)} can serve` : 'No order replica can serve'}. A majority needs ${majority} of ${replicas.length}.`;
+/** Says why nobody can buy, or else which failure would stop the purchases. */
+function health({verdict, nodes}, replicas) {
+  if (!verdict.can_buy) {
+    return `Purchases wait, because ${verdict.reason}.`;
   }
-  return `${ready.length} of ${replicas.length} order replicas are ready. ${spare ? `The store can lose ${counted(spare, 'more replica', 'more replicas')} without stopping.` : 'If one more fails, purchases stop.'}`;
+  const needed = ['order', 'catalog', 'frontend'].flatMap((name) => {
+    const members = nodes.filter(({group}) => group === name);
+    const ready = members.filter(({state}) => state === 'ready');
+    return ready.length <= (name === 'frontend' ? 1 : Math.floor(members.length / 2) + 1) ? ready.map(({node}) => node) : [];
+  });
+  return `${replicas.filter(({state}) => state === 'ready').length} of ${replicas.length} order replicas are ready. ${
+    needed.length ? `Purchases need ${listed(needed)}.` : 'Any one node can fail without stopping the purchases.'}`;
 }

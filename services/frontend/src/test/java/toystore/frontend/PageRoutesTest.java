@@ -91,7 +91,7 @@ class PageRoutesTest {
   @DisplayName("A browser gets the store's page and the files that the page names")
   void browserGetsThePage() throws Exception {
     HttpResponse<String> page = get("/", "Accept", BROWSER);
-    Matcher script = Pattern.compile("src=\"(/page/\\w+/store.js)\"").matcher(page.body());
+    Matcher script = Pattern.compile("src=\"\\.(/page/\\w+/store.js)\"").matcher(page.body());
 
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(page.headers().firstValue("Content-Type")).hasValue("text/html; charset=utf-8");

@@ -353,7 +353,8 @@ class ProductReaderTest {
   void onlyAnOldAnswerHasAnAgeHeader() throws Exception {
     StoreConfig config = config(LONG_DEADLINE, true).withPortBase(TestPorts.storeBase());
     ProductReader reader = reader(config);
-    QueryRoutes queries = new QueryRoutes(reader, new OrderReader(this::catalog, () -> config));
+    QueryRoutes queries =
+        new QueryRoutes(reader, new OrderReader(this::catalog, () -> config, _ -> false));
     Topology.Node self = config.node("frontend");
     try (NodeServer server =
             NodeServer.start(

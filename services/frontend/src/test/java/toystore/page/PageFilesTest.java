@@ -28,7 +28,7 @@ class PageFilesTest {
 
   /** Matches the addresses in an HTML document and the imports of a module. */
   private static final Pattern REFERENCE =
-      Pattern.compile("(?:src=|href=|from )[\"'](/page/[^\"']+|\\./[^\"']+)[\"']");
+      Pattern.compile("(?:src=|href=|from )[\"'](\\./[^\"']+)[\"']");
 
   private final PageFiles files = new PageFiles();
 

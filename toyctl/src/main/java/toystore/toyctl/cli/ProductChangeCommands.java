@@ -1,6 +1,5 @@
 package toystore.toyctl.cli;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.Instant;

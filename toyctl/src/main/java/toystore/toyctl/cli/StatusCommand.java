@@ -14,7 +14,7 @@ import toystore.toyctl.cluster.status.StatusReport;
 @Command(
     name = "status",
     description =
-        "Shows the state of every node. The exit code gives the state of the whole store.")
+        "Says whether people can buy, also in the exit code, and shows the state of every node.")
 final class StatusCommand implements Callable<Integer> {
   private final CommandContext context;
 
@@ -37,7 +37,9 @@ final class StatusCommand implements Callable<Integer> {
         .diagnosis(
             report,
             () ->
-                report.table(context.output().isWide()).render()
+                report.cluster().verdict().sentence()
+                    + "\n\n"
+                    + report.table(context.output().isWide()).render()
                     + "\n\n"
                     + report.health()
                     + (report.leader() == null

@@ -61,8 +61,8 @@ import toystore.toyctl.cluster.process.Distribution;
       " 5:timed out, may still finish",
       " 6:port or data directory in use",
       " 7:verification failed",
-      "10:degraded (status)",
-      "11:no quorum (status)"
+      "10:people can buy, but a node is not ready (status)",
+      "11:nobody can buy (status)"
     })
 public final class ToyctlMain {
   private static final String HELP = "help";

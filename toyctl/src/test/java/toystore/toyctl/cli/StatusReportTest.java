@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.cluster.NodeAnswer;
 import toystore.client.cluster.ProbeResult;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeDetails;
@@ -210,17 +212,41 @@ class StatusReportTest {
                     ? answered(s.node(), status("catalog-3", "catalog", "starting", 5))
                     : s);
 
-    assertThat(report.health()).isEqualTo(Health.DEGRADED);
+    assertThat(report.health()).as("it holds no stock yet").isEqualTo(Health.NO_QUORUM);
     assertThat(report.catalogLeader()).isEqualTo("catalog-3");
   }
 
   @Test
-  @DisplayName("If the only catalog is stopped, the store is degraded and has no catalog leader")
+  @DisplayName("If the only catalog is stopped, nobody can buy, and no catalog leads")
   void singleCatalogIsNoGroup() {
     StatusReport report = report(s -> is(s, "catalog") ? stopped(s) : s);
 
-    assertThat(report.health()).isEqualTo(Health.DEGRADED);
+    assertThat(report.health()).isEqualTo(Health.NO_QUORUM);
     assertThat(report.catalogLeader()).isNull();
+  }
+
+  @Test
+  @DisplayName("The verdict names what a purchase lacks")
+  void verdictNamesWhatIsMissing() {
+    StoreConfig grown = config.withCatalogReplicas(3).withFrontends(2);
+    Map.of(
+            "order-1 catalog frontend",
+            "People can buy.",
+            "frontend frontend-2",
+            "Nobody can buy: no front end answers.",
+            "order-3",
+            "Nobody can buy: the order replicas have no leader yet.",
+            "order-2 order-3 catalog catalog-3",
+            "Nobody can buy: 2 of 3 order replicas do not answer, and 2 of 3 catalog replicas do"
+                + " not answer.")
+        .forEach(
+            (names, sentence) -> {
+              List<String> down = List.of(names.split(" ", -1));
+              StatusReport report =
+                  report(grown, s -> down.contains(s.node().name()) ? stopped(s) : s);
+              assertThat(report.cluster().verdict().sentence()).isEqualTo(sentence);
+              assertThat(report.health().exitCode()).isEqualTo(sentence.startsWith("No") ? 11 : 10);
+            });
   }
 
   @Test
@@ -375,7 +401,9 @@ class StatusReportTest {
             case FRONTEND -> "frontend";
             case ORDER -> node.name().equals("order-3") ? "leader" : "follower";
           };
-      observations.add(change.apply(answered(node, status(node.name(), role, "ready", 4))));
+      String catalogLeader = config.nodes(Role.CATALOG).getFirst().name();
+      observations.add(
+          change.apply(answered(node, status(node.name(), role, "ready", 4, catalogLeader))));
     }
     return StatusReport.of(config, observations, null);
   }
@@ -386,6 +414,11 @@ class StatusReportTest {
   }
 
   private NodeStatus status(String node, String role, String state, long term) {
+    return status(node, role, state, term, "catalog-3");
+  }
+
+  private NodeStatus status(
+      String node, String role, String state, long term, String catalogLeader) {
     boolean order = node.startsWith("order");
     boolean catalog = node.startsWith("catalog");
     return new NodeStatus(
@@ -393,7 +426,7 @@ class StatusReportTest {
         role,
         state,
         config.cluster(),
-        catalog ? "catalog-3" : "order-3",
+        catalog ? catalogLeader : "order-3",
         order || catalog ? term : null,
         9L,
         9L,

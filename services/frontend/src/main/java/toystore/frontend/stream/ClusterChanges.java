@@ -121,11 +121,11 @@ final class ClusterChanges {
 
   /**
    * When the first member of a group answered. The observer can have waited for another member that
-   * hangs, while the members that answered have already elected a leader.
+   * is late, while the members that answered have already elected a leader.
    */
   private static long firstAnswerMs(ClusterState state, Role group) {
     return state.nodes().stream()
-        .filter(node -> node.group() == group)
+        .filter(node -> node.group() == group && !node.late())
         .mapToLong(
             node -> {
               NodeStatus status = node.status();

@@ -78,9 +78,10 @@ final class ClusterSource implements StateSource {
 
   /** Everything in a state that does not change by itself with time. */
   private static List<Object> facts(ClusterState state) {
-    List<Object> facts = new ArrayList<>(List.of(state.health(), state.groups()));
+    List<Object> facts = new ArrayList<>(List.of(state.verdict(), state.health(), state.groups()));
     for (ClusterState.Member node : state.nodes()) {
       facts.add(node.state());
+      facts.add(node.late());
       facts.add(String.valueOf(node.lag()));
       NodeStatus status = node.status();
       if (status != null) {

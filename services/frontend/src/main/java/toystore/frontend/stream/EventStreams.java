@@ -40,6 +40,9 @@ public final class EventStreams implements AutoCloseable {
   private static final Header NOT_STORED =
       HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
 
+  /** Without this header, nginx holds events back until its buffer is full. */
+  private static final Header NOT_BUFFERED = HeaderValues.createCached("X-Accel-Buffering", "no");
+
   private static final Duration PAGE_INTERVAL = Duration.ofMillis(250);
   private static final Duration CLUSTER_INTERVAL = Duration.ofMillis(500);
 
@@ -134,7 +137,8 @@ public final class EventStreams implements AutoCloseable {
         Topic.CLUSTER,
         CLUSTER_INTERVAL,
         IDLE_CLUSTER_INTERVAL,
-        new ClusterSource(sources::cluster));
+        new ClusterSource(sources::glanceAtCluster));
+    addFeed(Topic.VERDICT, CLUSTER_INTERVAL, null, new VerdictSource(sources::glanceAtCluster));
     addFeed(
         Topic.ORDERS,
         PAGE_INTERVAL,
@@ -246,7 +250,7 @@ public final class EventStreams implements AutoCloseable {
   }
 
   private void open(ServerRequest request, ServerResponse response, Sender sender) {
-    response.header(EVENTS).header(NOT_STORED);
+    response.header(EVENTS).header(NOT_STORED).header(NOT_BUFFERED);
     if (request.prologue().method().equals(Method.HEAD)) {
       response.send();
       return;

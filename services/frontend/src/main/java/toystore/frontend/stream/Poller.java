@@ -25,7 +25,10 @@ final class Poller implements AutoCloseable {
   /** Many clients that arrive together share one run of the task. */
   private static final long MIN_PAUSE_MS = 20;
 
-  /** A task that takes long runs rarely, so that it uses at most a tenth of the time. */
+  /**
+   * A task that takes long runs rarely, so that it uses at most a tenth of the time. One long run
+   * does not count: the task has waited for a silent node or an election, and news will follow.
+   */
   private static final int PAUSE_FACTOR = 9;
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
@@ -38,6 +41,7 @@ final class Poller implements AutoCloseable {
   private final Semaphore wakeUps = new Semaphore(0);
   private @Nullable Thread thread;
   private boolean failing;
+  private long previousRunNanos;
   private volatile boolean closed;
 
   /**
@@ -114,7 +118,9 @@ final class Poller implements AutoCloseable {
   }
 
   private long pauseMs(long tookNanos) {
-    long slow = failing ? 0 : TimeUnit.NANOSECONDS.toMillis(tookNanos) * PAUSE_FACTOR;
+    long usualNanos = Math.min(tookNanos, previousRunNanos);
+    previousRunNanos = failing ? 0 : tookNanos;
+    long slow = failing ? 0 : TimeUnit.NANOSECONDS.toMillis(usualNanos) * PAUSE_FACTOR;
     return Math.max(interval.toMillis(), Math.min(slow, MAX_PAUSE.toMillis()));
   }
 

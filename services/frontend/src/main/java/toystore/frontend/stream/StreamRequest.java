@@ -19,7 +19,8 @@ final class StreamRequest {
   enum Topic {
     PRODUCTS,
     CLUSTER,
-    ORDERS;
+    ORDERS,
+    VERDICT;
 
     @Override
     public String toString() {
@@ -86,7 +87,7 @@ final class StreamRequest {
               .orElseThrow(
                   () ->
                       ApiException.badRequest(
-                          "topics must be a list of products, cluster and orders")));
+                          "topics must be a list of products, cluster, orders and verdict")));
     }
     return topics;
   }

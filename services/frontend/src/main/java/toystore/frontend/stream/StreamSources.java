@@ -31,4 +31,9 @@ public interface StreamSources {
 
   /** Asks all nodes for their status. */
   ClusterState cluster() throws Exception;
+
+  /** Like {@link #cluster}, but does not wait for a node that is late. */
+  default ClusterState glanceAtCluster() throws Exception {
+    return cluster();
+  }
 }

@@ -380,7 +380,7 @@ class EventStreamsTest {
     "/streams/orders, Last-Event-ID, 1.5, 400, Last-Event-ID must be a whole number of at least 0",
     "/streams/orders?after=1, Last-Event-ID, 9, 400, there is no order 9 yet; the last order is 2",
     "/streams?topics=fish, Accept, text/event-stream, 400, 'topics must be a list of products,"
-        + " cluster and orders'",
+        + " cluster, orders and verdict'",
     "/streams, Accept, application/json, 406, 'a stream is sent as text/event-stream, which Accept"
         + " excludes'",
     "/streams/orders, Accept, text/html, 406, 'a stream is sent as text/event-stream, which Accept"

@@ -20,6 +20,7 @@ public record ClusterState(
     String cluster,
     String observer,
     long timeMs,
+    Verdict verdict,
     Health health,
     List<Group> groups,
     List<Member> nodes) {
@@ -33,15 +34,15 @@ public record ClusterState(
     /** All nodes are ready and each group has a leader. */
     @JsonProperty("healthy")
     HEALTHY,
-    /**
-     * Each group has a leader, but at least one node is not ready. A catalog of one node needs no
-     * leader.
-     */
+    /** People can buy, but at least one node is not ready. */
     @JsonProperty("degraded")
     DEGRADED,
-    /** A group has no leader. */
+    /** A group has no leader that is ready. The only catalog is a group too. */
     @JsonProperty("no-quorum")
-    NO_QUORUM
+    NO_QUORUM,
+    /** No front end reaches the leaders. A front end never reports this. */
+    @JsonProperty("no-front-end")
+    NO_FRONT_END
   }
 
   /** Whether a node answers. */
@@ -50,6 +51,9 @@ public record ClusterState(
     READY,
     @JsonProperty("starting")
     STARTING,
+    /** The node has been ready, and waits for a leader. */
+    @JsonProperty("waiting")
+    WAITING,
     /** The node sent no valid answer in time. Its process might run nevertheless. */
     @JsonProperty("unreachable")
     UNREACHABLE
@@ -82,6 +86,7 @@ public record ClusterState(
   /**
    * One node.
    *
+   * @param late whether the node has not answered yet, so that all facts are from its last answer
    * @param error why there is no status, or null if there is one
    * @param answerMs how long the node took to answer, or how long the observer waited, in
    *     milliseconds
@@ -98,6 +103,7 @@ public record ClusterState(
       Role group,
       String url,
       Condition state,
+      boolean late,
       @Nullable String error,
       double answerMs,
       @Nullable Long clockAheadMs,

@@ -1,5 +1,7 @@
 package toystore.client.cluster;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +32,9 @@ final class ClusterStateBuilder {
     this.config = config;
     this.answers = answers;
     this.lastAnswers = lastAnswers;
-    LeaderFinder.among(answersOf(Role.ORDER).stream().map(NodeAnswer::result), Role.ORDER)
+    LeaderFinder.among(claims(Role.ORDER), Role.ORDER)
         .ifPresent(leader -> leaders.put(Role.ORDER, leader));
-    LeaderFinder.claimed(answersOf(Role.CATALOG).stream().map(NodeAnswer::result))
+    LeaderFinder.claimed(claims(Role.CATALOG))
         .ifPresent(leader -> leaders.put(Role.CATALOG, leader));
   }
 
@@ -40,32 +42,102 @@ final class ClusterStateBuilder {
     return answers.stream().filter(answer -> answer.node().role() == role).toList();
   }
 
+  /** The answers of a group, without the late ones from before an election. */
+  private Stream<ProbeResult> claims(Role role) {
+    long newest = answersOf(role).stream().mapToLong(ClusterStateBuilder::term).max().orElse(-1);
+    return answersOf(role).stream()
+        .filter(answer -> !answer.late() || term(answer) == newest)
+        .map(NodeAnswer::result);
+  }
+
+  private static long term(NodeAnswer answer) {
+    NodeStatus status = answer.status();
+    return status == null ? -1 : LeaderFinder.term(status);
+  }
+
   ClusterState build(String observer, long timeMs) {
+    // An observing front end has just reached the leaders itself, whatever its status says.
+    boolean atFrontEnd =
+        answersOf(Role.FRONTEND).stream().anyMatch(answer -> answer.node().name().equals(observer));
+    List<Role> lacking = REPLICATED.stream().filter(role -> !hasReadyLeader(role)).toList();
+    Health health;
+    if (!lacking.isEmpty()) {
+      health = Health.NO_QUORUM;
+    } else if (atFrontEnd || answersOf(Role.FRONTEND).stream().anyMatch(this::isReady)) {
+      health = answers.stream().allMatch(this::isReady) ? Health.HEALTHY : Health.DEGRADED;
+    } else {
+      health = Health.NO_FRONT_END;
+      lacking = List.of(Role.FRONTEND);
+    }
     return new ClusterState(
         config.cluster(),
         observer,
         timeMs,
-        health(),
+        verdict(lacking, atFrontEnd),
+        health,
         REPLICATED.stream().map(this::group).toList(),
         answers.stream().map(this::member).toList());
   }
 
-  private Health health() {
-    boolean singleCatalog = config.nodes(Role.CATALOG).size() == 1;
-    if (!leaders.containsKey(Role.ORDER)
-        || (!singleCatalog && !leaders.containsKey(Role.CATALOG))) {
-      return Health.NO_QUORUM;
+  /**
+   * A leader steps down when it loses its majority. Counting the answers instead would be wrong if
+   * only the observer cannot reach the followers.
+   */
+  private boolean hasReadyLeader(Role role) {
+    NodeStatus leader = leaders.get(role);
+    return leader != null && leader.ready();
+  }
+
+  private Verdict verdict(List<Role> lacking, boolean atFrontEnd) {
+    if (lacking.isEmpty()) {
+      return Verdict.YES;
     }
-    return answers.stream().allMatch(answer -> condition(answer) == Condition.READY)
-        ? Health.HEALTHY
-        : Health.DEGRADED;
+    boolean untrusted =
+        answers.stream()
+            .anyMatch(
+                answer ->
+                    answer.result() instanceof ProbeResult.Silent silent && silent.untrusted());
+    return untrusted && !atFrontEnd
+        ? new Verdict(null, "some nodes cannot be asked because of a certificate")
+        : new Verdict(false, lacking.stream().map(this::lack).collect(joining(", and ")));
+  }
+
+  /** Says why the nodes of a role do not do their part of a purchase. */
+  private String lack(Role role) {
+    List<NodeAnswer> members = answersOf(role);
+    long answering = members.stream().filter(answer -> answer.status() != null).count();
+    if (members.size() == 1) {
+      return members.getFirst().node().name()
+          + (answering == 0 ? " does not answer" : " is not ready");
+    }
+    if (role == Role.FRONTEND) {
+      return answering == 0 ? "no front end answers" : "no front end is ready";
+    }
+    String replicas = role == Role.ORDER ? "order replicas" : "catalog replicas";
+    long silent = members.size() - answering;
+    return answering > members.size() / 2
+        ? "the " + replicas + " have no leader yet"
+        : silent
+            + " of "
+            + members.size()
+            + " "
+            + replicas
+            + (silent == 1 ? " does" : " do")
+            + " not answer";
+  }
+
+  private boolean isReady(NodeAnswer answer) {
+    return condition(answer) == Condition.READY;
   }
 
   private static Condition condition(NodeAnswer answer) {
     NodeStatus status = answer.status();
-    return status == null
-        ? Condition.UNREACHABLE
-        : status.ready() ? Condition.READY : Condition.STARTING;
+    if (status == null) {
+      return Condition.UNREACHABLE;
+    }
+    return status.ready()
+        ? Condition.READY
+        : status.state().equals(NodeStatus.WAITING) ? Condition.WAITING : Condition.STARTING;
   }
 
   private Group group(Role role) {
@@ -76,6 +148,7 @@ final class ClusterStateBuilder {
     }
     boolean agreed =
         answersOf(role).stream()
+            .filter(answer -> !answer.late())
             .map(NodeAnswer::status)
             .flatMap(Stream::ofNullable)
             .allMatch(
@@ -95,12 +168,14 @@ final class ClusterStateBuilder {
   }
 
   private Member member(NodeAnswer answer) {
-    LastAnswer last = answer.status() == null ? lastAnswers.get(answer.node().name()) : null;
+    LastAnswer last =
+        answer.status() == null || answer.late() ? lastAnswers.get(answer.node().name()) : null;
     return new Member(
         answer.node().name(),
         answer.node().role(),
         config.url(answer.node()),
         condition(answer),
+        answer.late(),
         switch (answer.result()) {
           case ProbeResult.Answered _ -> null;
           case ProbeResult.Refused _ -> refusal(answer.node(), last != null);

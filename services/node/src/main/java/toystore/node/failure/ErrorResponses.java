@@ -1,6 +1,5 @@
 package toystore.node.failure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HttpException;
 import java.io.IOException;
@@ -40,9 +39,12 @@ public final class ErrorResponses {
       return body;
     }
     try {
-      JsonNode tree = Json.tree(body);
-      ((ObjectNode) (tree.has("error") ? tree.get("error") : tree))
-          .setAll((ObjectNode) Json.tree(Json.toJson(refusal)));
+      ObjectNode tree = (ObjectNode) Json.tree(body);
+      ObjectNode fields = (ObjectNode) Json.tree(Json.toJson(refusal));
+      tree.withObjectProperty("error").setAll(fields);
+      if (tree.has("detail")) {
+        tree.setAll(fields);
+      }
       return Json.toJson(tree);
     } catch (IOException e) {
       throw new UncheckedIOException("this node has written the JSON", e);

@@ -20,6 +20,7 @@ final class ReplicaStatus {
   private final CatchUpMonitor catchUp;
   private final ReplicaEvents events;
   private final DiskUsage disk;
+  private volatile boolean wasReady;
 
   ReplicaStatus(
       Node node, ReplicatedLog log, CatchUpMonitor catchUp, ReplicaEvents events, DiskUsage disk) {
@@ -41,10 +42,13 @@ final class ReplicaStatus {
     LogStatus now = log.status();
     GroupContact contact = log.contact();
     boolean ready = open && catchUp.caughtUp() && now.leader() != null;
+    if (ready) {
+      wasReady = true;
+    }
     return new NodeStatus(
         node.name(),
         now.leads() ? leaderRole : followerRole,
-        ready ? "ready" : "starting",
+        ready ? "ready" : wasReady ? NodeStatus.WAITING : "starting",
         node.config().cluster(),
         now.leader(),
         now.term(),

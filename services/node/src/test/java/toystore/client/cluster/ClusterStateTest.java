@@ -10,7 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -66,13 +71,16 @@ class ClusterStateTest {
    * @param hanging the name of a node that answers only after {@code end}
    */
   private ClusterReader reader(
-      Map<String, NodeStatus> statuses, String hanging, CountDownLatch end) {
+      Map<String, NodeStatus> statuses,
+      Supplier<String> hanging,
+      CountDownLatch end,
+      Duration limit) {
     return new ClusterReader(
         () -> config,
         new StatusClient(
             config,
-            (node, limit) -> {
-              if (node.name().equals(hanging)) {
+            (node, _) -> {
+              if (node.name().equals(hanging.get())) {
                 end.await();
               }
               NodeStatus status = statuses.get(node.name());
@@ -80,14 +88,16 @@ class ClusterStateTest {
                 throw new ConnectException("refused");
               }
               return new NodeReply(200, Json.toJson(status), null);
-            }));
+            }),
+        "test",
+        limit);
   }
 
   private ClusterState read(Map<String, NodeStatus> statuses, String hanging)
       throws InterruptedException {
     CountDownLatch end = new CountDownLatch(1);
     try {
-      return reader(statuses, hanging, end).read("test", LIMIT);
+      return reader(statuses, () -> hanging, end, LIMIT).read();
     } finally {
       end.countDown();
     }
@@ -98,9 +108,9 @@ class ClusterStateTest {
   void crashedLeaderIsDescribedByItsLastAnswer() throws InterruptedException {
     Map<String, NodeStatus> statuses = new HashMap<>();
     statuses.put("order-3", status("order-3", "order-3", 4));
-    ClusterReader reader = reader(statuses, "", new CountDownLatch(0));
+    ClusterReader reader = reader(statuses, () -> "", new CountDownLatch(0), LONG_LIMIT);
     long begunMs = System.currentTimeMillis();
-    ClusterState.Member leader = node(reader.read("test", LONG_LIMIT), "order-3");
+    ClusterState.Member leader = node(reader.read(), "order-3");
     assertThat(leader.state()).isEqualTo(Condition.READY);
     assertThat(leader.lastAnswer()).isNull();
     long answeredMs = System.currentTimeMillis();
@@ -108,7 +118,7 @@ class ClusterStateTest {
     statuses.clear();
     // This new leader has not heard from order-3 yet.
     statuses.put("order-2", status("order-2", "order-2", 5, null));
-    ClusterState.Member crashed = node(reader.read("test", LONG_LIMIT), "order-3");
+    ClusterState.Member crashed = node(reader.read(), "order-3");
 
     assertThat(crashed.lag()).isNull();
     assertThat(crashed.error()).isEqualTo("its process has ended");
@@ -152,6 +162,65 @@ class ClusterStateTest {
         .contains("\"health\":\"degraded\"")
         .contains("\"group\":\"order\"")
         .contains("\"state\":\"unreachable\"");
+  }
+
+  @Test
+  @DisplayName("A live view shows an election while the old leader is late, and marks that node")
+  void lateNodeDelaysNothing() throws InterruptedException {
+    Map<String, NodeStatus> statuses = new ConcurrentHashMap<>();
+    for (String node : List.of("order-1", "order-2", "order-3", "frontend")) {
+      statuses.put(node, status(node, "order-3", 4));
+    }
+    statuses.put("catalog", status("catalog", "catalog", 0));
+    AtomicReference<String> hanging = new AtomicReference<>("");
+    CountDownLatch end = new CountDownLatch(1);
+    // A reader that waited for this limit would never return.
+    ClusterReader reader = reader(statuses, hanging::get, end, Duration.ofDays(1));
+    assertThat(reader.read().health()).isEqualTo(Health.HEALTHY);
+
+    hanging.set("order-3");
+    statuses.put("order-2", status("order-2", null, 5));
+    ClusterState electing =
+        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).leader() == null);
+    assertThat(electing.verdict().sentence())
+        .isEqualTo("Nobody can buy: the order replicas have no leader yet.");
+    assertThat(node(electing, "order-3").late()).isTrue();
+    assertThat(node(electing, "order-3").lastAnswer()).isNotNull();
+    assertThat(reader.isSilent(config.node("order-3"))).isTrue();
+
+    statuses.put("order-1", status("order-1", "order-2", 5));
+    statuses.put("order-2", status("order-2", "order-2", 5));
+    ClusterState elected =
+        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).agreed());
+    assertThat(elected.verdict().sentence()).isEqualTo("People can buy.");
+
+    end.countDown();
+    Awaitility.await().until(() -> !node(reader.glance(), "order-3").late());
+  }
+
+  @Test
+  @DisplayName("Many callers share one open request to a node")
+  void callersShareARequest() throws InterruptedException {
+    AtomicInteger asked = new AtomicInteger();
+    CountDownLatch end = new CountDownLatch(1);
+    ClusterReader reader =
+        new ClusterReader(
+            () -> config,
+            new StatusClient(
+                config,
+                (node, _) -> {
+                  if (node.name().equals("order-3") && asked.incrementAndGet() > 1) {
+                    end.await();
+                  }
+                  throw new ConnectException("refused");
+                }),
+            "test",
+            Duration.ofDays(1));
+    for (int i = 0; i < 10; i++) {
+      var _ = reader.glance();
+    }
+    Awaitility.await().until(() -> asked.get() == 2);
+    end.countDown();
   }
 
   @Test

@@ -77,18 +77,17 @@ class ErrorFormatTest {
         .containsEntry("Content-Type", named ? "application/problem+json" : "application/json")
         .containsEntry("Vary", "Accept");
     String id = response.headers().get(ID);
+    String context = "\"requested\":\"Txu\",\"suggestion\":\"Tux\",\"request_id\":\"" + id + "\"";
+    String error = "\"error\":{\"code\":404,\"message\":\"product not found\"," + context + "}}";
     assertThat(response.body())
         .isEqualTo(
             named
                 ? "{\"type\":\"about:blank\",\"title\":\"Not Found\",\"status\":404,"
-                    + "\"detail\":\"product not found\",\"requested\":\"Txu\","
-                    + "\"suggestion\":\"Tux\",\"request_id\":\""
-                    + id
-                    + "\"}"
-                : "{\"error\":{\"code\":404,\"message\":\"product not found\","
-                    + "\"requested\":\"Txu\",\"suggestion\":\"Tux\",\"request_id\":\""
-                    + id
-                    + "\"}}");
+                    + "\"detail\":\"product not found\","
+                    + context
+                    + ","
+                    + error
+                : "{" + error);
   }
 
   @Test

@@ -36,18 +36,15 @@ public record ApiProblem(
     @Override
     public void write(JsonGenerator out) throws IOException {
       out.writeStartObject();
-      out.writeObjectFieldStart("error");
-      out.writeNumberField("code", error.code);
-      out.writeStringField("message", error.message);
-      error.writeContext(out, requestId);
-      out.writeEndObject();
+      error.writeError(out, requestId);
       out.writeEndObject();
     }
   }
 
   /**
    * The body of an error response in the format of RFC 9457, for clients that accept {@code
-   * application/problem+json}. The last fields are the same as in {@link Body}.
+   * application/problem+json}. It also has the field {@code error} of {@link Body}, because
+   * generated clients have one type for both formats.
    *
    * @param title the name of the HTTP status
    */
@@ -61,8 +58,17 @@ public record ApiProblem(
       out.writeNumberField("status", problem.code);
       out.writeStringField("detail", problem.message);
       problem.writeContext(out, requestId);
+      problem.writeError(out, requestId);
       out.writeEndObject();
     }
+  }
+
+  private void writeError(JsonGenerator out, @Nullable String requestId) throws IOException {
+    out.writeObjectFieldStart("error");
+    out.writeNumberField("code", code);
+    out.writeStringField("message", message);
+    writeContext(out, requestId);
+    out.writeEndObject();
   }
 
   private void writeContext(JsonGenerator out, @Nullable String requestId) throws IOException {

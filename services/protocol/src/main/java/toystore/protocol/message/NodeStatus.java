@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The response of a node to {@code GET /status}. Fields that do not apply to the node are null.
  *
  * @param role "leader" or "follower" for an order replica, otherwise "catalog" or "frontend"
- * @param state "starting" or "ready"
+ * @param state "starting", "ready", or {@link #WAITING}
  * @param leader the name of the leader of the node's group or, for a front end, of the order
  *     leader; null if unknown
  * @param commitIndex the highest Raft index that this node knows to be committed
@@ -37,6 +37,9 @@ public record NodeStatus(
     double uptimeS,
     long clockMs,
     NodeDetails details) {
+
+  /** The state of a node that has been ready, and now waits for a leader. */
+  public static final String WAITING = "waiting";
 
   /** A status without details. */
   public NodeStatus(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.protocol.api.Refusal;
+import toystore.tests.http.EventReader;
 
 /** A running front end behaves as its OpenAPI document says, and the document omits nothing. */
 @ExtendWith(SharedStore.class)
@@ -92,6 +95,9 @@ class ApiContractTest {
       GET /products/{name} 410 | /products/Yak
       POST /orders 410 | /orders | Idempotency-Key: a | {"name":"Yak","quantity":1}
       GET /orders 200 | /orders?limit=1
+      GET /orders 200 | /orders?limit=1 | X-Forwarded-Prefix: /a/shop/
+      GET /orders 400 | /orders?limit=1 | X-Forwarded-Prefix: //other.example
+      GET /orders 400 | /orders?limit=1 | X-Forwarded-Prefix: /a>; rel=x
       GET /orders 304 | /orders?newest=1 | If-None-Match: *
       GET /orders 400 | /orders?newest=1&limit=1
       GET /orders/{number} 200 | /orders/0
@@ -334,12 +340,36 @@ class ApiContractTest {
 
   @Test
   @DisplayName("Each response has a documented status, headers and body")
-  void responsesAreAsDocumented(TestStore store) throws IOException {
+  void responsesAreAsDocumented(TestStore store) throws IOException, InterruptedException {
     changeGnu(store, "\"action\":\"add\",\"price\":2.5,\"quantity\":9,\"restock\":\"never\"");
     try {
-      checkExamples(store, prepareSale(store));
+      Map<String, String> values = prepareSale(store);
+      String beforeSale = store.get(store.frontEnd() + "/events?after=now").header("Link");
+      checkExamples(store, values);
+      checkEvents(
+          store,
+          "/streams" + beforeSale.substring(1, beforeSale.indexOf('>')),
+          "checkout.reserved checkout.confirmed checkout.released order.placed order.cancelled");
+      checkEvents(store, "/streams/orders?after=-1&view=full", "start order");
+      checkEvents(store, "/streams", "products orders verdict cluster history changes");
     } finally {
       changeGnu(store, "\"action\":\"retire\"");
+    }
+  }
+
+  /** Reads a stream until it has sent an event with each of these names. */
+  private static void checkEvents(TestStore store, String path, String names)
+      throws IOException, InterruptedException {
+    ApiDocument document = ApiDocument.read(store);
+    Set<String> missing = new TreeSet<>(List.of(names.split(" ", -1)));
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        EventReader stream = new EventReader(http, store.frontEnd() + path)) {
+      assertThat(stream.response().headers().firstValue("X-Accel-Buffering")).hasValue("no");
+      while (!missing.isEmpty()) {
+        EventReader.Event event = Objects.requireNonNull(stream.next(), "the stream has ended");
+        document.checkEvent(event);
+        missing.remove(event.name());
+      }
     }
   }
 

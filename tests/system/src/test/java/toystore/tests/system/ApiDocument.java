@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import toystore.protocol.codec.Json;
+import toystore.tests.http.EventReader;
 
 /**
  * The description of the API that a running front end sends, and a check of responses against it.
@@ -140,6 +141,14 @@ final class ApiDocument {
           type.endsWith("json") ? answer.json() : TextNode.valueOf(answer.body()),
           what);
     }
+  }
+
+  /** Fails if the document does not describe an event of a stream. */
+  void checkEvent(EventReader.Event event) throws IOException {
+    ObjectNode parsed = Json.mapper().createObjectNode();
+    parsed.put("id", event.id()).put("event", event.name());
+    parsed.set("data", Json.mapper().readTree(event.data()));
+    checkSchema(document.at("/components/schemas/StreamEvent"), parsed, event.toString());
   }
 
   /** Fails if the document does not allow the body of a request. */

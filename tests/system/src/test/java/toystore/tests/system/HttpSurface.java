@@ -29,14 +29,16 @@ final class HttpSurface {
   private static final Set<String> PROSE = Set.of("description", "summary");
 
   /**
-   * Schemas that have gained an alternative for {@code view=full} or for the action {@code adjust}.
-   * Their first alternative must be the released one.
+   * Schemas that have gained an alternative, such as one for {@code view=full}. Their first
+   * alternative must be the released one.
    */
   private static final Set<String> WIDENED =
       Set.of(
           "/orders get responses 200 headers Link schema",
           "/products/{name} get responses 200 headers ETag schema",
           "/product-changes get responses 200 content application/json schema properties data items properties quantity",
+          "/streams get parameters[topics] schema",
+          "schemas NodeStatus properties peers items properties lag",
           "schemas ProductChange properties quantity");
 
   /** The target of each request to the front end. A request with a body has the method POST. */

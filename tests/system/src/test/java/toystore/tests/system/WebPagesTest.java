@@ -47,6 +47,14 @@ class WebPagesTest {
       window.SharedWorker = refuse;
       """;
 
+  /** Offers one button to the console, as the server of a demo does. */
+  private static final String DEMO =
+      """
+      window.fetch = async () => Response.json({data: {
+        nodes: [{name: 'order-1', condition: 'running', actions: [{id: 'kill', label: 'Kill'}]}],
+        store: {condition: 'no load', actions: []}}});
+      """;
+
   private static TestBrowser browser;
   private static TestStore store;
 
@@ -364,18 +372,18 @@ class WebPagesTest {
   @DisplayName("The console shows who led, who leads now, and what the killed leader missed")
   void consoleShowsTheCrashOfTheLeader() {
     Page page = open("/console");
-    Locator headline = page.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setLevel(1));
+    Locator leader = answer(page, "Leader now");
     Locator replica = page.locator("[data-node=" + TestStore.LEADER + "]");
-    assertThat(headline).hasText(TestStore.LEADER + " leads");
+    assertThat(leader).hasText(TestStore.LEADER);
 
     store.kill(TestStore.LEADER);
-    assertThat(headline).hasText(Pattern.compile("order-[12] leads"));
+    assertThat(leader).hasText(Pattern.compile("order-[12]"));
     for (int i = 0; i < MISSED; i++) {
       store.buy("Whale", 1);
     }
 
     Locator summary = page.getByLabel("Summary");
-    assertThat(answer(page, "Leader now")).hasText(Pattern.compile("order-[12]"));
+    assertThat(page.locator("h1")).hasText("People can buy");
     assertThat(answer(page, "Leader before")).hasText(TestStore.LEADER);
     assertThat(answer(page, "Missed orders"))
         .hasText(TestStore.LEADER + " has missed " + MISSED + " orders");
@@ -392,9 +400,38 @@ class WebPagesTest {
     assertThat(summary).containsText(TestStore.LEADER + " had missed " + MISSED + " orders");
     assertThat(replica.locator("rect.late").first()).isAttached();
     assertThat(replica.locator("rect.missing")).hasCount(0);
-    assertThat(headline).hasText(TestStore.LEADER + " leads");
+    assertThat(leader).hasText(TestStore.LEADER);
     TestBrowser.screenshot(page, "console-leader-back");
     assertThat(browser.takeErrors()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("While the only catalog is silent, both pages say so first, and no button moves")
+  void pagesSayThatNobodyCanBuy() {
+    Page shop = open("/");
+    Page console =
+        browser.open(store.frontEnd() + "/console#token=t", TestBrowser.View.LIGHT, DEMO);
+    assertThat(shop.locator(".verdict")).hasText("You can buy.");
+    assertThat(shop.getByText("The stock is live.")).isVisible();
+    assertThat(console.locator("h1")).hasText("People can buy");
+    List<Locator> buttons = List.of(button(shop, "Buy Tux"), button(console, "Kill order-1"));
+    List<Double> before = buttons.stream().map(button -> button.boundingBox().y).toList();
+    long pid = store.status("catalog").get("pid").asLong();
+    TestStore.signal(pid, "STOP");
+    try {
+      assertThat(shop.locator(".verdict")).hasText("Nobody can buy now: catalog does not answer.");
+      assertThat(shop.getByText("The stock may be out of date.")).isVisible();
+      assertThat(console.locator("h1")).hasText("Nobody can buy");
+      assertThat(console.locator(".health")).containsText("catalog does not answer");
+      assertThat(console.locator("[data-node=frontend] .role")).hasText("waiting");
+      assertThat(buttons.stream().map(button -> button.boundingBox().y)).isEqualTo(before);
+      TestBrowser.screenshot(shop, "store-nobody-can-buy");
+      TestBrowser.screenshot(console, "console-nobody-can-buy");
+    } finally {
+      TestStore.signal(pid, "CONT");
+    }
+    assertThat(shop.locator(".verdict")).hasText("You can buy.");
+    List.of(shop, console).forEach(page -> page.context().close());
   }
 
   /** The front end has watched the nodes before, so a new page also knows what happened. */

@@ -139,6 +139,12 @@ public final class TopCommand implements Callable<Integer> {
           load.ordersPerSecond(),
           load.lag());
     }
-    return report.health() + ", " + purchases + " purchases per second\n\n" + table.render();
+    return report.cluster().verdict().sentence()
+        + "\n"
+        + report.health()
+        + ", "
+        + purchases
+        + " purchases per second\n\n"
+        + table.render();
   }
 }

@@ -50,6 +50,9 @@ public record NodeObservation(
           : StatusReport.State.CRASHED;
     }
     return switch (answer.result()) {
+      case ProbeResult.Answered answered
+          when answered.status().state().equals(NodeStatus.WAITING) ->
+          StatusReport.State.WAITING;
       case ProbeResult.Answered answered ->
           answered.status().ready() ? StatusReport.State.READY : StatusReport.State.STARTING;
       // The process is alive but does not listen on its port yet.
@@ -81,11 +84,8 @@ public record NodeObservation(
     return alive || untrusted() || (run == null && answer.status() != null);
   }
 
-  /** The status that the node reported, or null if the node is neither ready nor starting. */
+  /** The status that the node reported, or null if the node does not run. */
   @Nullable NodeStatus status() {
-    StatusReport.State state = state();
-    return state == StatusReport.State.READY || state == StatusReport.State.STARTING
-        ? answer.status()
-        : null;
+    return state().isRunning() ? answer.status() : null;
   }
 }

@@ -46,13 +46,12 @@ public record StatusReport(
   public enum Health {
     /** All nodes are ready and each group has a leader. */
     HEALTHY(ExitCode.OK),
-    /**
-     * Each group has a leader, but at least one node is not ready. A catalog of one node needs no
-     * leader.
-     */
+    /** People can buy, but at least one node is not ready. */
     DEGRADED(ExitCode.DEGRADED),
-    /** At least one node is running, but a group has no leader. */
+    /** At least one node is running, but a group has no leader that is ready. */
     NO_QUORUM(ExitCode.NO_QUORUM),
+    /** Each group has a leader, but no front end is ready. */
+    NO_FRONT_END(ExitCode.NO_QUORUM),
     /** Certificates keep toyctl from asking enough nodes. Their open connections may still work. */
     INVALID_CERTIFICATES(ExitCode.STATE_UNKNOWN),
     /** No node is running. */
@@ -79,11 +78,17 @@ public record StatusReport(
   public enum State {
     READY,
     STARTING,
+    /** The node has been ready, and waits for a leader. */
+    WAITING,
     /** The node does not answer, but its process might be alive. */
     UNREACHABLE,
     STOPPED,
     /** The process has ended although no user stopped it. */
     CRASHED;
+
+    boolean isRunning() {
+      return this == READY || this == STARTING || this == WAITING;
+    }
 
     @JsonValue
     @Override
@@ -99,8 +104,8 @@ public record StatusReport(
    * @param uptimeS the number of seconds since the process started
    * @param restarts the number of times that the supervisor has restarted the node since a user
    *     started the node
-   * @param reason why the node crashed or what it waits for, or null if the node is neither crashed
-   *     nor starting
+   * @param reason why the node crashed or what it waits for, or null if the node is not crashed,
+   *     starting or waiting
    * @param clockAheadS how many seconds the wall clock of the node is ahead of the median clock of
    *     all nodes; negative if the wall clock is behind
    */
@@ -211,11 +216,7 @@ public record StatusReport(
   }
 
   boolean isRunning(String node) {
-    return nodes.stream()
-        .anyMatch(
-            view ->
-                view.node.equals(node)
-                    && (view.state == State.READY || view.state == State.STARTING));
+    return nodes.stream().anyMatch(view -> view.node.equals(node) && view.state.isRunning());
   }
 
   /**

@@ -73,11 +73,12 @@ final class StatusReportBuilder {
     if (observations.stream().noneMatch(NodeObservation::running)) {
       return Health.DOWN;
     }
+    if (cluster.verdict().canBuy() == null) {
+      return Health.INVALID_CERTIFICATES;
+    }
     return switch (cluster.health()) {
-      case NO_QUORUM ->
-          observations.stream().anyMatch(NodeObservation::untrusted)
-              ? Health.INVALID_CERTIFICATES
-              : Health.NO_QUORUM;
+      case NO_QUORUM -> Health.NO_QUORUM;
+      case NO_FRONT_END -> Health.NO_FRONT_END;
       case DEGRADED -> Health.DEGRADED;
       case HEALTHY -> Health.HEALTHY;
     };

@@ -1,0 +1,217 @@
+package toystore.tests.system;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import toystore.client.StoreAccess;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.tests.http.EventReader;
+import toystore.tests.ports.TestPorts;
+import toystore.toyctl.cluster.process.DetachedProcess;
+
+/** Runs the manual's configuration of nginx before two front ends with certificates. */
+@Tag("slow")
+class ReverseProxyTest {
+  private static final Pattern CONFIGURATION = Pattern.compile("(?s)```nginx\n(.*?)```");
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  /** Lets nginx run as any user, with all its files in one directory. */
+  private static final String MAIN_FILE =
+      """
+      daemon off; master_process off; pid nginx.pid; events {}
+      http {
+        access_log off; client_body_temp_path body; proxy_temp_path proxy;
+        fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;
+        MANUAL
+      }
+      """;
+
+  private static TestStore store;
+  private static Process nginx;
+  private static StoreAccess access;
+  private static String token;
+  private static String encrypted;
+
+  /** The same server without TLS, because the browser does not trust the store's authority. */
+  private static String plain;
+
+  @BeforeAll
+  static void start() throws IOException {
+    Optional<Path> program = DetachedProcess.find("nginx", System.getenv("PATH") + ":/usr/sbin");
+    assumeThat(program).as("nginx").isPresent();
+    store = TestStore.prepare();
+    Path certificates = store.directory().resolve("certificates");
+    Files.writeString(
+        store.directory().resolve("store.yaml"),
+        "frontends: 2\nsecurity: {anonymous: buy, certificates: '" + certificates + "'}");
+    toyctl("certs init");
+    toyctl("certs issue frontend frontend-2 --host shop.example");
+    token = toyctl("token create shop --role sell").strip();
+    access = new StoreAccess(certificates.resolve("ca.pem"), token);
+    toyctl("up --skip-cache");
+
+    String encryptedAddress = "127.0.0.1:" + TestPorts.next();
+    String plainAddress = "127.0.0.1:" + TestPorts.next();
+    encrypted = "https://" + encryptedAddress + "/store/";
+    plain = "http://" + plainAddress + "/store/";
+    Matcher manual =
+        CONFIGURATION.matcher(Files.readString(SourceTree.HOME.resolve("docs/operations.md")));
+    assertThat(manual.find()).isTrue();
+    String configuration =
+        manual
+            .group(1)
+            .replace(
+                "listen 443 ssl", "listen " + encryptedAddress + " ssl; listen " + plainAddress)
+            .replace("10.0.0.1:12503", URI.create(store.frontEnd(1)).getAuthority())
+            .replace("10.0.0.2:12503", URI.create(store.frontEnd(2)).getAuthority())
+            .replace("/etc/nginx/shop.example.pem", certificates + "/frontend.pem")
+            .replace("/etc/nginx/toystore-ca.pem", certificates + "/ca.pem");
+    assertThat(configuration).doesNotContain("10.0.0.", "/etc/", "listen 443");
+    Path file =
+        Files.writeString(
+            store.directory().resolve("nginx.conf"), MAIN_FILE.replace("MANUAL", configuration));
+    nginx =
+        new ProcessBuilder(
+                program.orElseThrow().toString(),
+                "-e",
+                "stderr",
+                "-p",
+                store.directory().toString(),
+                "-c",
+                file.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(store.directory().resolve("nginx.log").toFile())
+            .start();
+    Awaitility.await()
+        .atMost(LIMIT)
+        .failFast(() -> assertThat(nginx.isAlive()).as(nginxLog()).isTrue())
+        .ignoreExceptions()
+        .until(() -> store.get(plain + "products").status() == 200);
+  }
+
+  private static String nginxLog() throws IOException {
+    return Files.readString(store.directory().resolve("nginx.log"));
+  }
+
+  private static String toyctl(String command) {
+    String settings = " --config " + store.directory().resolve("store.yaml");
+    return store.toyctl().run((command + settings).split(" ", -1)).succeeded().out();
+  }
+
+  @AfterAll
+  static void stop() throws InterruptedException {
+    // Both are null if the tests were skipped.
+    if (nginx != null) {
+      nginx.destroyForcibly().waitFor();
+    }
+    if (store != null) {
+      store.close();
+    }
+  }
+
+  private static ToyStore client() {
+    return new ToyStore(List.of(encrypted), LIMIT, access);
+  }
+
+  private static TestStore.Answer get(URI address) {
+    return store.send(HttpRequest.newBuilder(address).header("Authorization", "Bearer " + token));
+  }
+
+  @Test
+  @DisplayName("The links of all lists and the server of the API's description have the prefix")
+  void linksHaveThePrefix() throws InterruptedException {
+    long order;
+    try (ToyStore client = client()) {
+      order = client.buy("Tux", 3).orderNumber();
+      for (String key : List.of("a", "b")) {
+        client.sales().create(Basket.of(new Basket.Line("Tux", 1)), key);
+        client.sales().cancel(order, 1, false, null, key);
+      }
+    }
+    for (String list :
+        List.of(
+            "orders?",
+            "events?",
+            "checkouts?state=reserved&",
+            "orders/" + order + "/cancellations?")) {
+      URI first = URI.create(plain + list + "limit=1");
+      String link = get(first).header("Link");
+      assertThat(link).as(list).startsWith("</store/");
+      assertThat(get(first.resolve(link.substring(1, link.indexOf('>')))).status()).isEqualTo(200);
+    }
+    assertThat(store.get(plain + "openapi").body()).contains("servers:\n  - url: /store\n");
+  }
+
+  @Test
+  @DisplayName("A single event passes the proxy")
+  void eventsAreNotBuffered() throws Exception {
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        ToyStore client = client();
+        EventReader stream = new EventReader(http, plain + "streams/orders")) {
+      var _ = stream.next("start");
+      long order = client.buy("Fox", 1).orderNumber();
+      assertThat(stream.next("order")).contains("\"number\":" + order + ",");
+    }
+  }
+
+  @Test
+  @DisplayName("The proxy avoids a dead front end, and the Java client outlasts the loss of both")
+  void deadFrontEnds() throws Exception {
+    store.kill("frontend");
+    for (int i = 0; i < 4; i++) {
+      assertThat(store.get(plain + "products/Tux").status()).as(nginxLog()).isEqualTo(200);
+    }
+    store.kill("frontend-2");
+    assertThat(store.get(plain + "products/Tux").status()).isEqualTo(502);
+
+    Thread restart = Thread.ofVirtual().start(() -> toyctl("start frontend"));
+    try (ToyStore client = client()) {
+      assertThat(client.buy("Whale", 1).orderNumber()).isNotNegative();
+      assertThat(client.product("Whale").orElseThrow().quantity()).isEqualTo(99);
+    } finally {
+      restart.join();
+    }
+  }
+
+  @Test
+  @DisplayName("Both pages work below the prefix")
+  void pagesWork() {
+    PlaywrightAssertions.setDefaultAssertionTimeout((double) LIMIT.toMillis());
+    try (TestBrowser browser = TestBrowser.launch()) {
+      Page page = browser.open(plain, TestBrowser.View.LIGHT);
+      page.getByLabel("Buy Lego").click();
+      assertThat(page.locator(".receipts")).containsText("placed by");
+      page.getByLabel("Add Lego").click();
+      page.getByText("Reserve", new Page.GetByTextOptions().setExact(true)).click();
+      assertThat(page.locator("[data-product=Lego]")).containsText("98 in stock");
+      assertThat(page.evaluate("Object.keys(localStorage).every(key => key.startsWith('store/'))"))
+          .as("another store of this site has its own basket")
+          .isEqualTo(true);
+
+      page.getByText("Console").click();
+      assertThat(page.locator("h1")).hasText("People can buy");
+      assertThat(browser.takeErrors()).isEmpty();
+    }
+  }
+}
