@@ -25,7 +25,8 @@ import toystore.protocol.message.NodeStatus;
  * A process that answers status requests like a node. Tests set system properties in its JVM
  * options to make it fail: {@code fake.exit} (it ends at once with this exit code), {@code
  * fake.stubborn} (it ignores SIGTERM), {@code fake.starting} (it never becomes ready), {@code
- * fake.answers} (it lacks entries of its group, and ends after this number of answers).
+ * fake.answers} (it lacks entries of its group, and ends after this number of answers). If its
+ * directory has the file "electing", it deletes the file and knows no leader in one answer.
  */
 public final class FakeNode {
   private FakeNode() {}
@@ -61,12 +62,14 @@ public final class FakeNode {
     }
     HttpServer server =
         HttpServer.create(new InetSocketAddress(self.host(), config.httpPort(self)), 0);
-    byte[] status = Json.toJson(status(config, self));
+
     AtomicInteger answersLeft =
         new AtomicInteger(Integer.getInteger("fake.answers", Integer.MAX_VALUE));
     server.createContext(
         ApiPaths.STATUS,
         exchange -> {
+          boolean electing = data != null && Files.deleteIfExists(Path.of(data, name, "electing"));
+          byte[] status = Json.toJson(status(config, self, electing));
           exchange.sendResponseHeaders(200, status.length);
           exchange.getResponseBody().write(status);
           exchange.close();
@@ -99,16 +102,18 @@ public final class FakeNode {
         });
   }
 
-  private static NodeStatus status(StoreConfig config, Topology.Node self) {
+  private static NodeStatus status(StoreConfig config, Topology.Node self, boolean electing) {
     boolean order = self.role() == Role.ORDER;
     boolean hasLog = self.role() != Role.FRONTEND;
-    boolean leads = self.name().equals("order-3");
+    boolean leads = self.name().equals("order-3") && !electing;
     return new NodeStatus(
         self.name(),
         order ? (leads ? "leader" : "follower") : self.role().name().toLowerCase(Locale.ROOT),
-        Boolean.getBoolean("fake.starting") ? "starting" : "ready",
+        Boolean.getBoolean("fake.starting") ? "starting" : electing ? NodeStatus.WAITING : "ready",
         config.cluster(),
-        self.role() == Role.CATALOG ? config.nodes(Role.CATALOG).getFirst().name() : "order-3",
+        self.role() == Role.CATALOG
+            ? config.nodes(Role.CATALOG).getFirst().name()
+            : electing ? null : "order-3",
         hasLog ? 1L : null,
         hasLog ? 9L : null,
         hasLog ? (Integer.getInteger("fake.answers") == null ? 9L : 1L) : null,

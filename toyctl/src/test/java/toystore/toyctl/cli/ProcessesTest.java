@@ -427,6 +427,18 @@ class ProcessesTest {
   }
 
   @Test
+  @DisplayName(
+      "status looks again if it meets an election, as when the preferred replica takes over")
+  void statusWaitsOutAnElection() throws IOException {
+    cli.succeeds("up");
+    for (String node : List.of("order-1", "order-3")) {
+      Path electing = Files.createFile(cli.data.resolve(node).resolve("electing"));
+      assertThat(cli.run("status").out()).contains("healthy; order-3 leads");
+      assertThat(electing).doesNotExist();
+    }
+  }
+
+  @Test
   @DisplayName("If a port is in use, up starts nothing")
   void portInUsePreventsTheStart() throws IOException {
     int raft = cli.config().raftPort(cli.config().node("order-2"));

@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import toystore.client.cluster.ClusterState;
+import toystore.client.cluster.ClusterState.Condition;
 import toystore.client.cluster.NodeAnswer;
 import toystore.client.cluster.NodeSettings;
 import toystore.client.cluster.ProbeResult;
@@ -31,6 +33,11 @@ public final class StatusReader {
 
   /** The first encrypted connection of a process takes long on a busy machine. */
   private static final Duration ENCRYPTED_PROBE_TIMEOUT = Duration.ofSeconds(3);
+
+  /** How long an inspection looks again while an election runs, and the pause between two looks. */
+  private static final Duration ELECTION = Duration.ofSeconds(2);
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final StoreConfig config;
   private final Path data;
@@ -72,6 +79,12 @@ public final class StatusReader {
   /** Does the same as {@link #read}, and also checks the settings and certificates of the nodes. */
   public Inspection inspect() throws InterruptedException {
     Map<Node, NodeObservation> observed = ParallelTasks.forEach(config.nodes(), this::observe);
+    long begun = System.nanoTime();
+    while (isElecting(report(observed.values()).cluster())
+        && System.nanoTime() - begun < ELECTION.toNanos()) {
+      Thread.sleep(PAUSE);
+      observed = ParallelTasks.forEach(config.nodes(), this::observe);
+    }
     Map<Node, ProbeResult> probes = new LinkedHashMap<>();
     observed.forEach((node, observation) -> probes.put(node, observation.answer().result()));
     StatusReport report = report(observed.values());
@@ -85,6 +98,13 @@ public final class StatusReader {
     certificates.forEach(finding -> warnings.add(finding.details()));
     foreign.find(timeout).ifPresent(problem -> warnings.add(problem.why()));
     return new Inspection(report.withWarnings(warnings), running, certificates);
+  }
+
+  /** Whether all nodes are up and only disagree about a leader, as in each planned transfer. */
+  private static boolean isElecting(ClusterState state) {
+    return state.nodes().stream()
+            .allMatch(node -> node.state() == Condition.READY || node.state() == Condition.WAITING)
+        && state.health() != ClusterState.Health.HEALTHY;
   }
 
   private NodeObservation observe(Node node) throws InterruptedException {
