@@ -1594,7 +1594,7 @@ components:
               type: object
               required: [code, message]
               properties:
-                code: {enum: [slow, archived, stopping]}
+                code: {enum: [slow, archived, restored, stopping]}
                 message: {type: string}
 
     RefusalReason:

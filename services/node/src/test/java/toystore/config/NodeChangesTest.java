@@ -49,6 +49,19 @@ class NodeChangesTest {
   }
 
   @Test
+  @DisplayName("Lost nodes stay known through files and merges, and a file without them is read")
+  void lostNodesAreKept() throws IOException {
+    Node lost = StoreConfig.load(null).node("order-3");
+    Files.writeString(NodeChanges.file(data), "{\"added\": [], \"removed\": []}");
+    NodeChanges.removing(lost).recordIn(data);
+    assertThat(Files.readString(NodeChanges.file(data))).doesNotContain("lost");
+
+    NodeChanges.losing(List.of(lost)).recordIn(data);
+    assertThat(NodeChanges.removing(lost).and(NodeChanges.read(data)).lostNodes())
+        .containsExactly(lost);
+  }
+
+  @Test
   @DisplayName("The setting catalog.replicas does not make up for a removed replica")
   void removedCatalogStaysAway() throws IOException {
     StoreConfig three = StoreConfig.load(null).withCatalogReplicas(3);

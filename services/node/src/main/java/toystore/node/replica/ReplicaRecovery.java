@@ -130,7 +130,7 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
     }
   }
 
-  private static void replay(LogContent.EntrySource log, ReplicatedState state) throws IOException {
+  static void replay(LogContent.EntrySource log, ReplicatedState state) throws IOException {
     LogPosition applied = state.recoveredPosition();
     log.readTo(
         (position, command) -> {

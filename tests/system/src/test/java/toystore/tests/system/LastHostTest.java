@@ -3,7 +3,10 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -33,7 +36,9 @@ import toystore.client.ToyStore;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.message.MessageFrames;
 import toystore.tests.ports.TestPorts;
+import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
@@ -113,7 +118,8 @@ class LastHostTest {
     kill(1, 2, 3, 4);
   }
 
-  private void startStore(String engine) throws IOException, InterruptedException {
+  private void startStore(String engine, String... settings)
+      throws IOException, InterruptedException {
     new ToyctlInTest(List.of("--data=" + data(1)))
         .run(
             "config",
@@ -123,6 +129,7 @@ class LastHostTest {
             "--restock=never",
             "--engine=" + engine)
         .succeeded();
+    Files.write(temp.resolve("store.yaml"), List.of(settings), StandardOpenOption.APPEND);
     on(1, "certs", "init").succeeded();
     Files.writeString(temp.resolve("products.csv"), "name,price,quantity\nTux,1," + STOCKED + "\n");
     secret =
@@ -168,7 +175,7 @@ class LastHostTest {
   }
 
   private void keepEverything(String engine) throws IOException, InterruptedException {
-    startStore(engine);
+    startStore(engine, "storage: {flush-interval: 1h}");
     try (ToyStore client = client(SOON, SURVIVOR)) {
       var _ = client.buy("Tux", 1, "archived");
       var _ = client.buy("Tux", 1);
@@ -196,6 +203,8 @@ class LastHostTest {
       assertThat(client.sales().cancellations(1)).hasSize(1);
       assertThat(client.product("Tux").orElseThrow().quantity()).isEqualTo(STOCKED - 7);
 
+      assertThat(answerToMessageOf("frontend-2")).contains("not a valid");
+      assertThat(answerToMessageOf("frontend-3")).as("a node of a lost host").isEmpty();
       var _ =
           ParallelTasks.forEach(
               List.of(1, 3),
@@ -209,6 +218,16 @@ class LastHostTest {
     }
     assertThat(recover().get("lost")).as("a repetition").hasSize(6);
     assertThat(verify(1).get("sold").asLong()).isEqualTo(8);
+  }
+
+  private String answerToMessageOf(String node) throws IOException {
+    ByteArrayOutputStream message = new ByteArrayOutputStream();
+    message.writeBytes(MessageFrames.preamble());
+    message.writeBytes(MessageFrames.request("/purchases", new byte[0]));
+    return TlsProbe.exchange(
+        TlsProbe.with(new CertificateFiles(temp.resolve("certificates")), node),
+        new Socket(InetAddress.ofLiteral(address(SURVIVOR)), portBase + 2),
+        message.toByteArray());
   }
 
   /** The order replica gets its new log, but the catalog finds its directory in use. */

@@ -72,9 +72,17 @@ final class TlsProbe {
 
   /** Sends bytes with encryption. Returns the first bytes of the answer, or an empty string. */
   static String exchange(SSLContext context, int port, byte[] request) throws IOException {
-    try (Socket socket = connect(port);
+    return exchange(context, connect(port), request);
+  }
+
+  /** Does the same on a connection, which it closes. */
+  static String exchange(SSLContext context, Socket socket, byte[] request) throws IOException {
+    try (socket;
         SSLSocket encrypted =
-            (SSLSocket) context.getSocketFactory().createSocket(socket, "localhost", port, true)) {
+            (SSLSocket)
+                context
+                    .getSocketFactory()
+                    .createSocket(socket, "localhost", socket.getPort(), true)) {
       encrypted.setSoTimeout(TIMEOUT_MS);
       encrypted.getOutputStream().write(request);
       byte[] buffer = new byte[8 << 10];
