@@ -181,6 +181,15 @@ class HostCommandsTest {
         .contains("User=daemon", "/usr/bin/find \"" + inUnit.replace("$", "$$"))
         .contains("\nReadWritePaths=\"" + inUnit + "\"\n");
 
+    assertThat(service("install", options, "--user=daemon").err()).doesNotContain("no longer");
+    String[] copy = {
+      "--directory", units.toString(), "--data", directory.resolve("copy").toString()
+    };
+    assertThat(service("install", copy, "--user=daemon").err())
+        .contains("no longer starts", inUnit);
+    assertThat(service("uninstall", options).err()).contains("no longer starts", "copy");
+    assertThat(service("install", options, "--user=daemon").exitCode()).isZero();
+
     Path verifier = Path.of("/usr/bin/systemd-analyze");
     if (Files.isExecutable(verifier)) {
       // The distribution of this test has no bin/toyctl.

@@ -34,6 +34,18 @@ public final class ServiceCommand {
     Path file() {
       return directory.resolve(SystemdUnit.NAME);
     }
+
+    /** A host has one service, so a command for one store can end that of another. */
+    void warnOfOtherStore(CommandContext context) throws IOException {
+      if (Files.exists(file())) {
+        Path data = context.dataDirectory();
+        SystemdUnit.otherStore(
+                Files.readString(file()), Files.exists(data) ? data.toRealPath() : data)
+            .ifPresent(
+                other ->
+                    context.output().warn("the service no longer starts the store in " + other));
+      }
+    }
   }
 
   /** The JSON output. */
@@ -79,6 +91,7 @@ public final class ServiceCommand {
       if (config.security().encrypted()) {
         owned.add(config.security().certificateDirectory().toRealPath());
       }
+      unit.warnOfOtherStore(context);
       Files.writeString(
           unit.file(),
           new SystemdUnit(
@@ -135,6 +148,7 @@ public final class ServiceCommand {
             "systemd still starts the service; nothing was deleted",
             "systemctl disable --now toystore");
       }
+      unit.warnOfOtherStore(context);
       boolean deleted = Files.deleteIfExists(file);
       context
           .output()

@@ -2,6 +2,7 @@ package toystore.toyctl.cli.hosts;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 record SystemdUnit(
     Path home, Path javaHome, Path data, List<Path> owned, String user, List<String> options) {
   static final String NAME = "toystore.service";
+
+  private static final String DATA = "ReadWritePaths=";
 
   SystemdUnit {
     owned = List.copyOf(owned);
@@ -80,6 +83,15 @@ record SystemdUnit(
     WantedBy=multi-user.target
     """
         .formatted(user, word("JAVA_HOME=" + javaHome), ownership(), toyctl(), word(data));
+  }
+
+  /** The data directory in the text of a unit, as it is written there, unless it is this one. */
+  static Optional<String> otherStore(String text, Path data) {
+    return text.lines()
+        .filter(line -> line.startsWith(DATA))
+        .map(line -> line.substring(DATA.length()))
+        .filter(served -> !served.equals(word(data)))
+        .findFirst();
   }
 
   private String toyctl() {
