@@ -35,6 +35,7 @@ public record PemFile(@Nullable PrivateKey key, List<X509Certificate> certificat
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String PRIVATE_KEY = "PRIVATE KEY";
   private static final int LINE_LENGTH = 64;
+  private static final int MAX_BYTES = 1 << 20;
 
   public PemFile {
     certificates = List.copyOf(certificates);
@@ -51,6 +52,9 @@ public record PemFile(@Nullable PrivateKey key, List<X509Certificate> certificat
    * @throws IOException if the file is unreadable or invalid; the message names the file
    */
   public static PemFile read(Path file) throws IOException {
+    if (Files.size(file) > MAX_BYTES) {
+      throw new IOException(file + " is not a valid certificate file: it is larger than 1 MiB");
+    }
     try {
       return parse(Files.readString(file, ISO_8859_1));
     } catch (GeneralSecurityException | IllegalArgumentException e) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -239,6 +240,16 @@ class CertificatesTest {
     Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
     assertThatThrownBy(() -> ProcessCertificate.open(files, "copy"))
         .hasMessageContaining("chmod 600 " + copy);
+  }
+
+  @Test
+  @DisplayName("A file that is too large for certificates is refused unread, with the limit")
+  void hugeFileIsRefused() throws Exception {
+    Path huge = files.of("huge");
+    try (RandomAccessFile sparse = new RandomAccessFile(huge.toFile(), "rw")) {
+      sparse.setLength(3L << 30);
+    }
+    assertThatThrownBy(() -> PemFile.read(huge)).hasMessageContainingAll(huge.toString(), "1 MiB");
   }
 
   @Test
