@@ -957,6 +957,8 @@ components:
       description: |
         Needed only if the store encrypts its connections. `toyctl token create` creates a token.
         Without a valid token, the status is 401, and without the permission it is 403.
+        A front end that has not reached the order leader for ten seconds answers with status 503.
+        An `Idempotency-Key` belongs to the name of the token or certificate.
 
         Each of the roles `read`, `buy`, `sell` and `operate` includes those before it. `buy` places
         orders, creates checkouts, and uses each checkout whose id it knows. `sell` cancels orders,
