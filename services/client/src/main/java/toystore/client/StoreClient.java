@@ -149,7 +149,8 @@ public final class StoreClient {
         deadline);
   }
 
-  StoreResult<List<Restore>> restores(Deadline deadline) throws InterruptedException {
+  /** Reads the restores of the store, oldest first. */
+  public StoreResult<List<Restore>> restores(Deadline deadline) throws InterruptedException {
     return get(ApiPaths.RESTORES, new TypeReference<Data<List<Restore>>>() {}, deadline);
   }
 

@@ -76,6 +76,9 @@ async function attempt({key, name, quantity, customer}) {
 export const detailsOf = async (number) =>
   Object.assign(...await Promise.all([`/orders/${number}?view=full`, `/orders/${number}/origin`].map(dataAt)));
 
+/** @return {Promise<{first_order: number, time_ms: number}[]>} none if the store does not answer */
+export const readRestores = async () => Object.values(await dataAt('/restores'));
+
 async function dataAt(path) {
   try {
     const response = await fetch(addressOf(path));

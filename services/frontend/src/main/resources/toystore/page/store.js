@@ -8,7 +8,7 @@ import {customer, keepReceipt, receipts} from './customer.js';
 import {PageHead, Panel} from './elements.js';
 import {listen} from './events.js';
 import {counted, duration, price, quantity, sentence, timeOfDay} from './format.js';
-import {buy, detailsOf, newKey, pendingPurchases, problem} from './purchase.js';
+import {buy, detailsOf, newKey, pendingPurchases, problem, readRestores} from './purchase.js';
 
 const MAX_ROWS = 100;
 const FILTER_FROM = 15;
@@ -21,6 +21,7 @@ const state = {
   fullStock: 1,
   filter: '',
   purchases: [],
+  restores: [],
   found: null,
   announcement: '',
 };
@@ -142,6 +143,7 @@ function Receipts() {
 function Receipt({lines, total, time, origin, attempts, ms, replayed}) {
   const first = lines[0].order_number;
   const day = new Date(time).toDateString();
+  const lost = state.restores.some((restore) => first >= restore.first_order && time < restore.time_ms);
   return [
     h('div', {class: 'line'},
       h('strong', {}, lines.length === 1 ? `Order ${first}` : `Orders ${first} to ${lines.at(-1).order_number}`),
@@ -154,6 +156,7 @@ function Receipt({lines, total, time, origin, attempts, ms, replayed}) {
       origin?.log_index && [h('dt', {}, 'log index'), h('dd', {class: 'number'}, origin.log_index)],
       h('dt', {}, 'answered after'), h('dd', {class: 'number'}, duration(ms)),
       attempts > 1 && [h('dt', {}, 'attempts'), h('dd', {}, attempts)]),
+    lost && h('p', {class: 'problem'}, 'The store was restored from an earlier backup, and no longer has this order.'),
     replayed && h('p', {class: 'note'}, 'An earlier attempt had already placed this order. You bought it once.'),
   ];
 }
@@ -196,6 +199,17 @@ async function find(number) {
   }
 }
 
+/** @param {boolean} connected */
+async function setConnected(connected) {
+  const returned = connected && !state.connected;
+  state.connected = connected;
+  show();
+  if (returned) {
+    state.restores = await readRestores();
+    show();
+  }
+}
+
 function updateProducts({all, products}) {
   if (all) {
     state.products.clear();
@@ -209,6 +223,6 @@ function updateProducts({all, products}) {
 
 show();
 listen(['products', 'verdict'], {products: updateProducts, verdict: (verdict) => { state.verdict = verdict; show(); }},
-  (connected) => { state.connected = connected; show(); });
+  setConnected);
 watchBasket(show);
 pendingPurchases().forEach(purchase);

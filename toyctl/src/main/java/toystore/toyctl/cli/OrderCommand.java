@@ -2,6 +2,7 @@ package toystore.toyctl.cli;
 
 import static java.util.Objects.requireNonNullElse;
 
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,11 @@ import picocli.CommandLine.Parameters;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
+import toystore.config.logs.LogTime;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
+import toystore.protocol.api.Restore;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
 import toystore.toyctl.cli.context.WatchOption;
@@ -43,6 +46,27 @@ final class OrderCommand {
       table.row(order.number(), order.name(), order.quantity());
     }
     return table;
+  }
+
+  /** Tells somebody who continues after this order that a restore has given its number again. */
+  private static void warnOfRestores(
+      CommandContext context, ThrowingStoreClient store, @Nullable Long after)
+      throws InterruptedException {
+    if (after == null) {
+      return;
+    }
+    for (Restore restore : store.restores(context.timeout())) {
+      if (restore.concerns(after)) {
+        context
+            .output()
+            .warn(
+                "the store was restored at "
+                    + LogTime.text(Instant.ofEpochMilli(restore.timeMs()))
+                    + "; orders from "
+                    + restore.firstOrder()
+                    + " on that you read before then are lost");
+      }
+    }
   }
 
   /** {@code toyctl order get NUMBER} */
@@ -195,6 +219,7 @@ final class OrderCommand {
     public Integer call() throws InterruptedException {
       try (ApiHttpClient http = new ApiHttpClient()) {
         ThrowingStoreClient store = context.store(context.config(), http);
+        warnOfRestores(context, store, after);
         Long last = after;
         boolean first = true;
         List<?> page;
@@ -273,6 +298,7 @@ final class OrderCommand {
       Deadline deadline = Deadline.in(context.timeout());
       try (ApiHttpClient http = new ApiHttpClient()) {
         ThrowingStoreClient store = context.store(context.config(), http);
+        warnOfRestores(context, store, after);
         Long last = after;
         // The command requests one additional order, to learn whether more orders follow.
         while (orders.size() <= limit) {

@@ -20,6 +20,7 @@ import toystore.client.UndecidedPurchaseException;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Restore;
 import toystore.protocol.api.Spelling;
 import toystore.protocol.message.ProductChanges;
 
@@ -158,6 +159,15 @@ public final class ThrowingStoreClient {
 
   public Order order(long number, Duration limit) throws InterruptedException {
     return read("order " + number, (store, deadline) -> store.order(number, deadline), limit);
+  }
+
+  /** Reads the restores of the store. A front end of an older version knows none. */
+  public List<Restore> restores(Duration limit) throws InterruptedException {
+    return switch (client.readWithFailover(StoreClient::restores, Deadline.in(limit))) {
+      case StoreResult.Answered<List<Restore>>(var restores) -> restores;
+      case StoreResult.Refused<?> refused when refused.status() == NOT_FOUND -> List.of();
+      case StoreResult.Failed<?> failed -> throw failure("orders", failed, ExitCode.FAILED);
+    };
   }
 
   /** Reads one page of orders; see {@link StoreClient#orders}. */

@@ -132,6 +132,12 @@ class SaleOperationsTest {
     assertThat(store.get(store.frontEnd() + "/orders?after=1").header("Restored")).isEmpty();
     assertThat(store.get(store.frontEnd() + "/orders?after=2").header("Restored"))
         .isEqualTo("first_order=2, time_ms=" + restore.timeMs());
+    for (String command : List.of("list", "export")) {
+      assertThat(store.toyctl().run("order", command, "--after=1").err())
+          .doesNotContain("restored");
+      assertThat(store.toyctl().run("order", command, "--after=2").err())
+          .contains("restored at", "orders from 2 on");
+    }
     try (HttpClient http = HttpClient.newHttpClient();
         EventReader stream = new EventReader(http, store.frontEnd() + "/streams/orders?after=2")) {
       assertThat(stream.next()).extracting(EventReader.Event::name).isEqualTo("restored");

@@ -280,6 +280,14 @@ class WebPagesTest {
     button(page, "Find").click();
     assertThat(page.getByText("Order " + number + ": 2 × Tux")).isVisible();
     assertThat(browser.takeErrors()).isEmpty();
+
+    assertThat(receipt).not().containsText("restored");
+    String restores =
+        "{\"data\": [{\"first_order\": %s, \"time_ms\": %d}]}"
+            .formatted(number, System.currentTimeMillis());
+    page.route("**/restores", route -> route.fulfill(new Route.FulfillOptions().setBody(restores)));
+    page.reload();
+    assertThat(receipt).containsText("no longer has this order");
   }
 
   @Test
