@@ -5,9 +5,12 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -16,8 +19,8 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the requests of the leader from the transport to a follower, and corrects two mistakes of
- * Ratis 3.3.0.
+ * Passes the requests of the leader from the transport to a follower, and corrects three mistakes
+ * of Ratis 3.3.0.
  *
  * <p>A follower of Ratis first adopts the configurations in a request, and then removes the entries
  * that conflict with the request. In the second step, it forgets all configurations from the
@@ -27,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A follower that receives entries again forgets all configurations after them, although they
  * stay in its log. This class delivers such a request as a heartbeat.
+ *
+ * <p>The notice that a new member must fetch the state has the present members. Ratis would adopt
+ * them, and shut down at the next election timeout because they lack this member. This class
+ * removes them from the notice.
  */
 final class EntryReceiver implements InvocationHandler {
   private final RaftServer server;
@@ -58,7 +65,20 @@ final class EntryReceiver implements InvocationHandler {
       RatisStateMachine.entriesUsed(division, request.getEntriesList());
       return reply;
     }
+    if (method.getName().equals("installSnapshot")) {
+      return server.installSnapshot(
+          withoutEarlierMembers((InstallSnapshotRequestProto) arguments[0]));
+    }
     return RatisInternals.forward(server, method, arguments);
+  }
+
+  private InstallSnapshotRequestProto withoutEarlierMembers(InstallSnapshotRequestProto notice) {
+    RaftConfigurationProto members =
+        notice.getLastRaftConfigurationLogEntryProto().getConfigurationEntry();
+    boolean isListed =
+        Stream.concat(members.getPeersList().stream(), members.getOldPeersList().stream())
+            .anyMatch(peer -> peer.getId().equals(server.getId().toByteString()));
+    return isListed ? notice : notice.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
   }
 
   /** Synchronized, because a request on an abandoned connection can meet its repetition. */

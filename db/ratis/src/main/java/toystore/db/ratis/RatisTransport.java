@@ -109,7 +109,8 @@ final class RatisTransport extends GrpcFactory {
         voter,
         () -> {
           try {
-            return services().requestVote(request);
+            // A leader also tells a member to shut down that it is about to add.
+            return services().requestVote(request).toBuilder().setShouldShutdown(false).build();
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
               connections().requestFailed(voter);

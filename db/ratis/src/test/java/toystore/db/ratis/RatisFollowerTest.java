@@ -15,6 +15,7 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -126,6 +127,29 @@ class RatisFollowerTest {
             () ->
                 assertThat(((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration())
                     .isEqualTo(division.getRaftConf()));
+  }
+
+  @Test
+  @DisplayName(
+      "A new member does not adopt the members before it, with which Ratis would shut down")
+  void newMemberIgnoresEarlierMembers() throws IOException {
+    RaftConfigurationProto.Builder others = RaftConfigurationProto.newBuilder();
+    group.members().stream()
+        .skip(1)
+        .forEach(m -> others.addPeers(RatisMembership.peer(m).getRaftPeerProto()));
+
+    follower.installSnapshot(
+        InstallSnapshotRequestProto.newBuilder()
+            .setServerRequest(header())
+            .setLeaderTerm(1)
+            .setNotification(
+                InstallSnapshotRequestProto.NotificationProto.newBuilder()
+                    .setFirstAvailableTermIndex(TermIndex.valueOf(1, 5).toProto()))
+            .setLastRaftConfigurationLogEntryProto(
+                LogEntryProto.newBuilder().setTerm(1).setIndex(5).setConfigurationEntry(others))
+            .build());
+
+    assertThat(division.getRaftConf().getPeer(follower.getId())).isNotNull();
   }
 
   private Path current() {
