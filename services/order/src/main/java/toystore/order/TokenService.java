@@ -94,10 +94,37 @@ final class TokenService {
     if (!journal.tokens().takenOver()) {
       return new TokenMessages.Answer(journal.count() > 0, "", null);
     }
-    propose(poll.changes());
+    for (TokenChange noted : poll.changes()) {
+      proposeNoted(noted);
+    }
     TokenTable table = table();
     return new TokenMessages.Answer(
         true, table.tag(), table.tag().equals(poll.tag()) ? null : table.tokens());
+  }
+
+  /**
+   * Two clients with one name would share their keys, so only the id of such a change is logged.
+   */
+  private void proposeNoted(TokenChange change) throws Exception {
+    changing.lockInterruptibly();
+    try {
+      if (isLogged(change) || !takesUsedName(change)) {
+        propose(List.of(change));
+      } else {
+        LOG.log(
+            Level.WARNING,
+            "access token not added, because its name is taken: {0}",
+            change.added().getFirst().name());
+        propose(List.of(new TokenChange(change.id(), null, 0, List.of())));
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private boolean takesUsedName(TokenChange change) {
+    return change.ended() == null
+        && change.added().stream().anyMatch(token -> table().has(token.name()));
   }
 
   /** Why the log cannot take the tokens over now, or an empty text if it can. */
@@ -168,7 +195,7 @@ final class TokenService {
       if (ended != null && !table.has(ended)) {
         throw new ApiException(409, "there is no token with this name");
       }
-      if (ended == null && change.added().stream().anyMatch(token -> table.has(token.name()))) {
+      if (takesUsedName(change)) {
         throw new ApiException(409, "a token has this name already");
       }
       propose(List.of(change));

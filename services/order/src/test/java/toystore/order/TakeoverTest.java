@@ -115,6 +115,19 @@ class TakeoverTest {
   }
 
   @Test
+  @DisplayName("A token that a host has made without the log never shares the name of another one")
+  void notedTokenTakesNoName() throws Exception {
+    takeOver("a1");
+    List<TokenChange> noted = List.of(create("a2"), create("b1"), revoke("b"), create("b2"));
+    poll("one", noted);
+    assertThat(valid()).containsExactly("a1", "b2");
+
+    service.change(revoke("a"));
+    poll("one", noted);
+    assertThat(valid()).containsExactly("b2");
+  }
+
+  @Test
   @DisplayName("The log takes over the files of all front ends once, with the changes of each host")
   void filesAreTakenOverOnce() throws Exception {
     List<TokenChange> changes = List.of(revoke("b"), create("x1"), revoke("x"), create("x2"));

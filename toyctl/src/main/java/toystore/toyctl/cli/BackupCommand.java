@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,6 +16,8 @@ import toystore.client.ApiHttpClient;
 import toystore.config.StoreConfig;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.tls.CertificateFiles;
+import toystore.tls.TokenFile;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -270,6 +274,20 @@ final class BackupCommand {
     /** The JSON output. */
     record Restored(Backup backup, String data, List<String> replicas) {}
 
+    /**
+     * The restored log may never have seen this host's files of tokens, and then takes them over.
+     */
+    private static List<String> tokensAfterRestore(BackupFiles files, StoreConfig config)
+        throws IOException {
+      Set<String> names = new TreeSet<>(files.tokenNames());
+      if (config.security().encrypted()) {
+        new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens())
+            .read()
+            .forEach(token -> names.add(token.name()));
+      }
+      return List.copyOf(names);
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
       long begin = System.nanoTime();
@@ -293,10 +311,11 @@ final class BackupCommand {
         announce(files);
         Path settings =
             BackupSettings.forRestore(files, context.configFile(), context.output()::warn);
+        StoreConfig config = context.newStore(settings);
+        List<String> tokens = tokensAfterRestore(files, config);
         replicas =
-            new BackupRestorer(context.newStore(settings), settings, context.distribution())
-                .restore(files, data);
-        List<String> tokens = files.tokenNames();
+            new BackupRestorer(config, settings, context.distribution()).restore(files, data);
+
         if (!tokens.isEmpty()) {
           context
               .output()

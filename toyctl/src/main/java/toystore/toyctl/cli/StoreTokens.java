@@ -100,6 +100,11 @@ final class StoreTokens implements AutoCloseable {
           ExitCode.USAGE, name, "a token has this name already", "toyctl token replace " + name);
     }
     awaitLocalFrontEnds();
+    if (started && !log.awaitsTakeover()) {
+      context
+          .output()
+          .warn(whyFiles() + "; the token will not work if the store has one with this name");
+    }
     if (started && !otherHosts().isEmpty()) {
       context
           .output()
