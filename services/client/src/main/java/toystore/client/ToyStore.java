@@ -139,7 +139,12 @@ public final class ToyStore implements AutoCloseable {
       List<Order> page = orders(after < 0 ? null : after, limit);
       // The page is valid only if no restore came before its end.
       long beforeMs = knownMs;
-      for (Restore restore : restores()) {
+      List<Restore> restores = restores();
+      // A backup from before the known restore has replaced all that followed it.
+      boolean isUndone =
+          beforeMs != 0 && restores.stream().noneMatch(one -> one.timeMs() == beforeMs);
+      for (Restore listed : restores) {
+        Restore restore = isUndone ? new Restore(0, listed.timeMs()) : listed;
         if (restore.timeMs() > beforeMs) {
           knownMs = Math.max(knownMs, restore.timeMs());
           if (restore.concerns(after)) {

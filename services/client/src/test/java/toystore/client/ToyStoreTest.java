@@ -84,6 +84,9 @@ class ToyStoreTest {
       assertThat(first.restored()).isEqualTo(new Restore(4, 20));
       assertThat(first.orders()).containsExactly(new Order(4, "Tux", 1));
       assertThat(second.restored()).isNull();
+      assertThat(store.follow(new FollowedOrders.Position(1, 15), 1).restored())
+          .as("a later restore has undone the one that the reader knows")
+          .isEqualTo(new Restore(0, 20));
       assertThat(second.next()).isEqualTo(new FollowedOrders.Position(5, 30));
     }
   }

@@ -84,8 +84,9 @@ final class QueryRoutes {
     byte[] page = read(request, "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
     for (Restore restore : after < 0 ? List.<Restore>of() : restores.all()) {
       if (restore.concerns(after)) {
-        response.header(
-            RESTORED, "first_order=" + restore.firstOrder() + ", time_ms=" + restore.timeMs());
+        response
+            .headers()
+            .add(RESTORED, "first_order=" + restore.firstOrder() + ", time_ms=" + restore.timeMs());
       }
     }
     String next = nextPage(page, limit);

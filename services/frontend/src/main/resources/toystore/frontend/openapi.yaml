@@ -359,7 +359,7 @@ paths:
                   - {description: Behind a proxy., pattern: '^</[^>]+/orders\?[^>]+>; rel="next"$'}
             Restored:
               description: |
-                The last restore whose `first_order` is at most `after`; see `GET /restores`.
+                One header for each restore whose `first_order` is at most `after`; see `GET /restores`.
               schema: {type: string, pattern: '^first_order=[0-9]+, time_ms=[0-9]+$'}
             X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
           content:
