@@ -57,7 +57,7 @@ public final class NumberNotation {
     }
   }
 
-  private final boolean commasSeparate;
+  private final boolean prefersPoint;
 
   /** The decimal marks of the numbers that have one meaning. */
   private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
@@ -68,10 +68,10 @@ public final class NumberNotation {
   private @Nullable String currency;
 
   /**
-   * @param commasSeparate whether commas separate the columns, which suggests a decimal point
+   * @param prefersPoint whether {@code 1.200} is a decimal number unless it has a currency
    */
-  NumberNotation(boolean commasSeparate) {
-    this.commasSeparate = commasSeparate;
+  NumberNotation(boolean prefersPoint) {
+    this.prefersPoint = prefersPoint;
   }
 
   /**
@@ -134,7 +134,7 @@ public final class NumberNotation {
     boolean isUniform = !withoutMark.contains(column);
     boolean isPrice = column.equals(PRICE);
     if (marks.isEmpty()
-        ? isPrice && isUniform && commasSeparate && own == Mark.POINT
+        ? prefersPoint && currency == null && own == Mark.POINT
         : marks.size() == 1 && (isPrice || isUniform)) {
       return own.value(text);
     }

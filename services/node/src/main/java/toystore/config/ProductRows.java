@@ -55,7 +55,7 @@ final class ProductRows {
             .toList();
     this.table = CsvTable.find(fileName, text, wanted);
     this.maxQuantity = maxQuantity;
-    this.numbers = new NumberNotation(table.separator() == ',');
+    this.numbers = new NumberNotation(false);
     List<String> missing = wanted.stream().filter(title -> table.columns(title).isEmpty()).toList();
     if (!missing.isEmpty()) {
       throw invalid(

@@ -15,6 +15,9 @@ final class TotalsRows {
           "(?iu)'{0,64}((grand |sub-?)?totals?|sum|(gesamt|zwischen)?(summe|ergebnis)|gesamt|totale"
               + "|totaal|total g[eé]n[eé]ral|s[ou]m+a|razem|toplam|итого|всего|[合总總][计計]|합계) ?:?");
 
+  private static final Pattern WITH_WORD =
+      Pattern.compile("(?:.* )?" + WORD.pattern() + "(?: .*)?");
+
   private final List<Item> above = new ArrayList<>();
   private long cents;
   private long units;
@@ -30,6 +33,7 @@ final class TotalsRows {
     boolean needs =
         isMarkedWord
             || (isWordForTotal(row.name()) && sumsLastRows(row))
+            || (stocked >= 2 && row.quantity() == units && WITH_WORD.matcher(row.name()).matches())
             // The third of the rows 1,1 and 2,2 and 3,3 is no total.
             || (stocked >= 3 && row.price().cents() == cents && row.quantity() == units);
     above.add(row);

@@ -134,7 +134,7 @@ class ProductCsvTest {
         "name,price,quantity\\n\"T\"ux,1,2\\n | 2 | text follows a closing quotation mark",
         "name:price:quantity\\n | 1 | the first line must be name,price,quantity",
         "name,price,quantity\\nTux,cheap,2\\n | 2 | column 2 (price): 'cheap' is not a price",
-        "name,price,quantity\\nTux,1.999,2\\n | 2 | at most two decimal places",
+        "name,price,quantity\\nTux,0.999,2\\n | 2 | at most two decimal places",
         "name,price,quantity\\n"
             + "Tux,-1,2\\n"
             + " | 2 | column 2 (price): price must be from 0 to 10000000",

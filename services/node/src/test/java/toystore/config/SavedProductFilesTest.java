@@ -61,6 +61,8 @@ class SavedProductFilesTest {
           name;price;quantity/A;12;5/B;1.200;5            | 3 | '1.200' can mean 1200 or 1.2,
           name,price,quantity/A,12,5/B,1.200,5            | 3 | '1.200' can mean 1200 or 1.2,
           name;price;quantity/A;1.200;5/B;2,5;5/C;2.5;5   | 2 | '1.200' can mean 1200 or 1.2,
+          name,price,quantity/A,2.500,5/B,1.200,5         | 2 | '2.500' can mean 2500 or 2.5,
+          name,price,quantity/A,1,2/B,2,3/Total value,8,5 | 4 | 'Total value' looks like a row of totals
           name,price,quantity/A,2.50,1.000/B,3,35         | 2 | '1.000' can mean 1000 or 1,
           name,price,quantity/A,2,"1,000"                 | 2 | '1,000' can mean 1000 or 1,
           name;price;quantity/A;1.20,5;5                  | 2 | '1.20,5' is not a price
@@ -100,7 +102,7 @@ class SavedProductFilesTest {
           A,1,2/B,2,3/'Total,3,5    | Total        | 300
           A,1,1/B,2,2/C,3,3         | C            | 300
           A,4,9/Total Recall,4,9    | Total Recall | 400
-          A,12.500,1/B,1.200,1      | B            | 120
+          A,0.500,1/B,1.200,1       | B            | 120
           A,12.5,1/B,7,1/C,1.200,1  | C            | 120
           """)
   void lookalikesAreProducts(String rows, String name, long cents) throws IOException {
