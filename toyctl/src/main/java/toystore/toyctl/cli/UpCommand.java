@@ -213,7 +213,7 @@ final class UpCommand implements Callable<Integer> {
     if (cluster.hasCatalog()) {
       context
           .output()
-          .warn("a store that has products ignores --catalog; toyctl product import adds a file");
+          .warn("a store that has products ignores --catalog; 'toyctl product import' adds a file");
     }
     return new RunFiles(context.dataDirectory()).writeFirstProducts(text);
   }

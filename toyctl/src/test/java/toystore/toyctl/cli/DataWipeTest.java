@@ -126,13 +126,18 @@ class DataWipeTest {
     file("store.restoring-" + ended.pid() + "/order-1/orders.mv.db");
     file("store.restoring-" + ProcessHandle.current().pid() + "/order-1/orders.mv.db");
     file("store.restoring-notes");
+    long running = ProcessHandle.current().parent().orElseThrow().pid();
+    file("store.restoring-" + running + "/order-1/orders.mv.db");
     Path store = data.resolve("store");
 
     DataWipe.contents(store, new CliHarness(store, 14_500).config());
 
     assertThat(store).isEmptyDirectory();
     assertThat(data.resolve("store.restoring-" + ended.pid())).doesNotExist();
-    assertThat(data.resolve("store.restoring-" + ProcessHandle.current().pid())).exists();
+    assertThat(data.resolve("store.restoring-" + ProcessHandle.current().pid()))
+        .as("an earlier process with this id, as in a container")
+        .doesNotExist();
+    assertThat(data.resolve("store.restoring-" + running)).exists();
     assertThat(data.resolve("store.restoring-notes")).exists();
   }
 

@@ -127,7 +127,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     String task = node.argument("--recover");
     RecoveryFiles recoveryFiles = new RecoveryFiles(dataDirectory(node));
     if (task == null && recoveryFiles.hasPlan()) {
-      throw new StorageException(RecoveryFiles.UNFINISHED + ": toyctl recover");
+      throw new StorageException(RecoveryFiles.UNFINISHED + "; run 'toyctl recover' again");
     }
 
     Path raft = node.directory().resolve(LOG_DIRECTORY);

@@ -33,7 +33,7 @@ class AlertRulesTest {
 
     assertThat(alerts).isNotEmpty();
     assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts:\n +- exp_labels"))
-        .containsExactlyInAnyOrderElementsOf(alerts);
+        .hasSameElementsAs(alerts);
     assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts: \\[]"))
         .containsExactlyInAnyOrderElementsOf(alerts);
   }

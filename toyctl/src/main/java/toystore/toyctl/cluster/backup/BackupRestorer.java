@@ -65,7 +65,7 @@ public final class BackupRestorer {
    */
   public List<String> restore(BackupFiles backup, Path data)
       throws IOException, InterruptedException {
-    requireEmpty(data);
+    requireEmpty(data, backup);
     List<Node> replicas =
         NodePorts.local(config.nodes()).stream()
             .filter(node -> node.role() != Role.FRONTEND)
@@ -83,7 +83,11 @@ public final class BackupRestorer {
     boolean isNew = Files.notExists(data);
     try {
       Path work = prepare(backup, RestoreDirectory.wholeStore(data), replicas);
-      moveIn(work, data, () -> requireEmpty(data), () -> RestoreDirectory.moveEntries(work, data));
+      moveIn(
+          work,
+          data,
+          () -> requireEmpty(data, backup),
+          () -> RestoreDirectory.moveEntries(work, data));
       DurableFiles.syncDirectory(data.resolve(".."));
     } finally {
       if (isNew) {
@@ -302,7 +306,7 @@ public final class BackupRestorer {
   }
 
   /** The settings file and the keys may be in the directory, as on the volume of a container. */
-  private void requireEmpty(Path data) throws IOException {
+  private void requireEmpty(Path data, BackupFiles backup) throws IOException {
     var _ = ClusterFile.read(data);
     List<Path> kept =
         Stream.of(configFile == null ? "" : configFile.toString(), config.security().certificates())
@@ -318,7 +322,7 @@ public final class BackupRestorer {
           "the directory is not empty: it contains "
               + data.relativize(present.get())
               + ". A restore never replaces a store",
-          "toyctl --data OTHER_DIRECTORY backup restore");
+          "toyctl --data OTHER_DIRECTORY backup restore " + ShellWord.quoted(backup.directory()));
     }
   }
 

@@ -38,7 +38,8 @@ public final class RestoreDirectory {
   public static void deleteAbandoned(Path target) throws IOException {
     for (Path directory : all(target)) {
       long pid = Long.parseLong(name(directory).substring(prefix(target).length()));
-      if (ProcessHandle.of(pid).isEmpty()) {
+      // In a container, each run of toyctl has the same id.
+      if (pid == ProcessHandle.current().pid() || ProcessHandle.of(pid).isEmpty()) {
         DurableFiles.deleteTree(directory);
       }
     }
