@@ -145,6 +145,12 @@ class DeployedStoreTest {
       String secret = store.createToken(1, previous, "shop");
       String leaked = store.createToken(1, previous, "leaked");
       store.start(previous);
+      for (int host = 1; host <= 3; host++) {
+        // That release can refuse a valid token while its first request reads the file.
+        try (ToyStore first = store.client(secret, host)) {
+          assertThat(first.product("Tux")).isPresent();
+        }
+      }
       try (ToyStore client = store.client(secret, 1, 2);
           Buyers buyers = new Buyers(shop(client, false), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");

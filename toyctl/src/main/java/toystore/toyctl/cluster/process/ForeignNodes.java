@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import toystore.client.cluster.StatusClient;
+import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -92,7 +93,7 @@ public final class ForeignNodes {
   /** One computer can be several hosts of a store, each with a directory of its own. */
   private List<String> hostsOfTheDirectory() {
     List<String> hosts = config.nodes().stream().map(Node::host).distinct().toList();
-    return hosts.size() == 1
+    return hosts.size() == 1 && !Files.exists(NodeChanges.file(data))
         ? hosts
         : config.nodes().stream()
             .filter(node -> Files.exists(NodeLog.path(data, node.name())))
