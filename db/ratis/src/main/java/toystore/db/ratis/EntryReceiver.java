@@ -19,8 +19,8 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the requests of the leader from the transport to a follower, and corrects three mistakes
- * of Ratis 3.3.0.
+ * Passes the requests of the leader from the transport to a follower, and corrects mistakes of
+ * Ratis 3.3.0.
  *
  * <p>A follower of Ratis first adopts the configurations in a request, and then removes the entries
  * that conflict with the request. In the second step, it forgets all configurations from the
@@ -54,7 +54,8 @@ final class EntryReceiver implements InvocationHandler {
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     if (method.getName().equals("appendEntriesAsync")) {
-      AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[0];
+      AppendEntriesRequestProto request =
+          committingOnlyChecked((AppendEntriesRequestProto) arguments[0]);
 
       RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
       RaftServer.Division division = server.getDivision(group);
@@ -70,6 +71,19 @@ final class EntryReceiver implements InvocationHandler {
           withoutEarlierMembers((InstallSnapshotRequestProto) arguments[0]));
     }
     return RatisInternals.forward(server, method, arguments);
+  }
+
+  /**
+   * Ratis takes a request without a previous entry for one after entry 0. It would commit that
+   * entry unchecked, and then refuse for ever to replace it.
+   */
+  private static AppendEntriesRequestProto committingOnlyChecked(
+      AppendEntriesRequestProto request) {
+    return request.hasPreviousLog()
+        ? request
+        : request.toBuilder()
+            .setLeaderCommit(Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1L))
+            .build();
   }
 
   private InstallSnapshotRequestProto withoutEarlierMembers(InstallSnapshotRequestProto notice) {

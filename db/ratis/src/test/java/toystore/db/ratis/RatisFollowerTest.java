@@ -152,6 +152,23 @@ class RatisFollowerTest {
     assertThat(division.getRaftConf().getPeer(follower.getId())).isNotNull();
   }
 
+  @Test
+  @DisplayName(
+      "A heartbeat that names no entry does not commit the first entry of an earlier leader")
+  void heartbeatCommitsNoUncheckedEntry() throws IOException {
+    append(1, 0);
+    TestGroup.get(
+        follower.appendEntriesAsync(
+            AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setLeaderTerm(2)
+                .setLeaderCommit(5)
+                .build()));
+
+    assertThat(division.getRaftLog().getLastCommittedIndex()).isNegative();
+    append(2, 0);
+  }
+
   private Path current() {
     return division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
   }
