@@ -49,6 +49,9 @@ final class FakeStore implements FakeServer.Handler {
           ? new Reply(200, Map.of("data", product(name)), Map.of("ETag", "\"17\""))
           : Reply.problem(404, "product not found");
     }
+    if (path.equals(ApiPaths.RESTORES)) {
+      return Reply.data(List.of());
+    }
     if (path.equals(ApiPaths.PRODUCT_CHANGES)) {
       return Reply.problem(404, "product not found");
     }
