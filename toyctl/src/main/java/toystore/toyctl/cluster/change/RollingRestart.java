@@ -24,6 +24,11 @@ import toystore.toyctl.cluster.process.ReadyNode;
  * a node does not come back, the others continue to run.
  */
 public final class RollingRestart {
+  /** Nodes are not ready for a moment whenever a leader changes, also in a planned transfer. */
+  private static final Duration ELECTION_TIME = Duration.ofSeconds(3);
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
 
@@ -113,8 +118,13 @@ public final class RollingRestart {
 
   /** If one node is down already, its group might not work without another one. */
   private void requireReady(List<Node> wanted) throws InterruptedException {
-    List<String> missing =
-        Readiness.notReady(client, wanted, PROBE_TIMEOUT).stream().map(Node::name).toList();
+    Deadline deadline = Deadline.in(ELECTION_TIME);
+    List<Node> waiting = Readiness.notReady(client, wanted, PROBE_TIMEOUT);
+    while (!waiting.isEmpty() && !deadline.passed()) {
+      Thread.sleep(PAUSE);
+      waiting = Readiness.notReady(client, wanted, PROBE_TIMEOUT);
+    }
+    List<String> missing = waiting.stream().map(Node::name).toList();
     if (!missing.isEmpty()) {
       throw new ToyctlException(
           ExitCode.NOT_RUNNING,
