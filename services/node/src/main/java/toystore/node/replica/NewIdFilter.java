@@ -4,10 +4,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import toystore.db.storage.Database;
 import toystore.protocol.api.Uuids;
 
@@ -38,19 +36,6 @@ public final class NewIdFilter {
   public interface DescendingIds {
     /** Returns up to {@code limit} ids: the largest that are not greater than {@code id}. */
     List<UUID> upTo(UUID id, int limit);
-
-    /** Reads the ids of this reader and of another one. */
-    default DescendingIds and(DescendingIds other) {
-      // H2 compares ids as unsigned numbers, but UUID.compareTo does not.
-      Comparator<UUID> ascending =
-          Comparator.comparing(UUID::getMostSignificantBits, Long::compareUnsigned)
-              .thenComparing(UUID::getLeastSignificantBits, Long::compareUnsigned);
-      return (id, limit) ->
-          Stream.concat(upTo(id, limit).stream(), other.upTo(id, limit).stream())
-              .sorted(ascending.reversed())
-              .limit(limit)
-              .toList();
-    }
   }
 
   /**
@@ -112,10 +97,7 @@ public final class NewIdFilter {
     return filter;
   }
 
-  /**
-   * Loads the largest UUIDv7 ids of the file. Ids of other UUID versions are derived from
-   * idempotency keys and are skipped.
-   */
+  /** Loads the largest UUIDv7 ids of the file, and skips ids of other UUID versions. */
   private void load(DescendingIds file, int wanted) {
     UUID next = Uuids.smallestAt(END_MS);
     while (true) {

@@ -52,9 +52,15 @@ public final class ArchiveTables {
     }
   }
 
-  public static @Nullable ArchivedOrder byOrderId(Connection connection, UUID orderId)
+  public static @Nullable ArchivedOrder byNumber(Connection connection, long number)
       throws SQLException {
-    return ORDERS.find(connection, "WHERE order_id = ?", orderId);
+    return ORDERS.find(connection, "WHERE number = ?", number);
+  }
+
+  /** The first {@code limit} orders from a number on, in ascending order. */
+  public static List<ArchivedOrder> orders(Connection connection, long number, int limit)
+      throws SQLException {
+    return ORDERS.select(connection, "WHERE number >= ? ORDER BY number LIMIT ?", number, limit);
   }
 
   /** Returns those of the given holds to which an archived order refers. Reads all rows. */
@@ -68,13 +74,6 @@ public final class ArchiveTables {
       named.add(byDigest.get(order.holdDigest()));
     }
     return named;
-  }
-
-  /** Whether the index of order ids leads to each order of a range. */
-  public static boolean isIndexed(Connection connection, ArchivedRange range) throws SQLException {
-    Object ids = range.orders().stream().map(ArchivedOrder::orderId).toArray(UUID[]::new);
-    return new HashSet<>(ORDERS.select(connection, "WHERE order_id = ANY(?)", ids))
-        .containsAll(range.orders());
   }
 
   /** The first {@code limit} ranges that end after an order number, in ascending order. */

@@ -10,6 +10,7 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.DatabaseWork;
+import toystore.db.storage.IdIndex;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.replica.LogClock;
@@ -21,6 +22,7 @@ import toystore.order.sale.JournalTables;
 import toystore.order.sale.SaleRules;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.SaleRecord;
 
@@ -39,6 +41,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   private final LogClock clock = new LogClock();
   private final ApplyTimes applyTimes = new ApplyTimes();
   private final Journal journal;
+  private final IdIndex<PlacedOrder> orderIds;
   private final boolean restoring;
   private volatile Consumer<SaleRecord> onOwnRecord = _ -> {};
 
@@ -59,19 +62,22 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
       WriteBehind.FlushPolicy flushPolicy,
       MissedStateFetcher.Source<OrderPage.Key, OrderPage> otherReplicas) {
     this.database = database;
-    this.verification = new OrderVerification(database);
-    verification.verifyNewest();
+    OrderVerification.verifyNewest(database);
+    this.orderIds = OrderIds.open(database);
     this.journal = new Journal(database);
+    this.verification = new OrderVerification(database, orderIds, journal);
     this.restoring = otherReplicas instanceof OrderBackup;
     this.writer =
-        new WriteBehind<>(database, OrderTables.sink(journal), flushPolicy, this::persisted);
-    this.state = new OrderStateMachine(database, journal, writer.persisted());
+        new WriteBehind<>(
+            database, OrderTables.sink(journal, orderIds), flushPolicy, this::persisted);
+    this.state = new OrderStateMachine(database, journal, orderIds, writer.persisted());
     clock.observe(state.logTimeMs());
     this.ordersAtStart = state.prefix().orders();
     this.fetcher = new MissedStateFetcher<>(otherReplicas);
   }
 
   private void persisted(LogPosition position) {
+    orderIds.committed();
     state.persisted(position);
   }
 

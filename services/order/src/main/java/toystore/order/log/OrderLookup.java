@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
-import toystore.node.replica.NewIdFilter;
+import toystore.db.storage.IdIndex;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
 import toystore.protocol.api.ApiException;
@@ -24,27 +24,26 @@ import toystore.protocol.message.PlacedOrder;
 /**
  * Reads orders for any number of threads while the log applies entries. Each read first searches
  * the unwritten orders and then H2. If a row moves into H2 between the two searches, the read finds
- * the row twice. If the read searched H2 first, it could miss the row. For the same reason, a
- * search by order id looks at the archived orders last.
+ * the row twice. If the read searched H2 first, it could miss the row.
  */
 public final class OrderLookup {
   private final Database database;
   private final UnwrittenOrders unwritten;
-  private final NewIdFilter orderIds;
+  private final IdIndex<PlacedOrder> orderIds;
   private final LongSupplier orders;
   private final LongSupplier archived;
 
   /**
    * Creates a lookup.
    *
-   * @param orderIds the filter that recognises order ids which are certainly not in the log
+   * @param orderIds has each order before it leaves the unwritten ones
    * @param orders how many orders have been applied
    * @param archived how many orders have been archived. The number grows before H2 drops the rows
    */
   OrderLookup(
       Database database,
       UnwrittenOrders unwritten,
-      NewIdFilter orderIds,
+      IdIndex<PlacedOrder> orderIds,
       LongSupplier orders,
       LongSupplier archived) {
     this.database = database;
@@ -78,15 +77,13 @@ public final class OrderLookup {
 
   @Nullable PlacedOrder byOrderId(UUID orderId) {
     LoggedOrder row = unwritten.byOrderId(orderId);
-    return row != null ? row : database.read(c -> inFile(c, orderId)).orElse(null);
+    return row != null || !orderIds.mayContain(orderId)
+        ? row
+        : database.read(c -> inFile(c, orderId)).orElse(null);
   }
 
   private Optional<PlacedOrder> inFile(Connection connection, UUID orderId) throws SQLException {
-    LoggedOrder row = OrderTables.byOrderId(connection, orderId);
-    return Optional.ofNullable(
-        row != null || archived.getAsLong() == 0
-            ? row
-            : ArchiveTables.byOrderId(connection, orderId));
+    return orderIds.find(connection, orderId, 0, 1).stream().findFirst();
   }
 
   /**
@@ -95,7 +92,7 @@ public final class OrderLookup {
    */
   @Nullable PlacedOrder byOrderIdForLog(UUID orderId) {
     LoggedOrder row = unwritten.byOrderId(orderId);
-    return row != null || orderIds.isNew(orderId)
+    return row != null || !orderIds.mayContain(orderId)
         ? row
         : database.readForLog(c -> inFile(c, orderId)).orElse(null);
   }
@@ -191,7 +188,7 @@ public final class OrderLookup {
       LoggedOrder row = unwritten.byOrderId(orderId);
       if (row != null) {
         found.put(orderId, row);
-      } else if (!orderIds.isNew(orderId)) {
+      } else if (orderIds.mayContain(orderId)) {
         perhapsInFile.add(orderId);
       }
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
-import toystore.node.replica.NewIdFilter;
+import toystore.db.storage.IdIndex;
 import toystore.order.archive.ArchivedRange;
 import toystore.order.sale.Journal;
 import toystore.order.sale.SaleRules;
@@ -30,15 +30,8 @@ import toystore.protocol.sale.SaleRecord;
  * {@link #logTimeMs} and {@link #lookup}.
  */
 final class OrderStateMachine implements OrderNumbering.LogView {
-  /**
-   * The number of order ids that are kept in memory. Under full load, this many orders arrive in a
-   * second or two.
-   */
-  private static final int RECENT_IDS = 16_384;
-
   private final Database database;
   private final UnwrittenOrders unwritten = new UnwrittenOrders();
-  private final NewIdFilter orderIds;
   private final OrderLookup lookup;
   private final RunningHash hasher = new RunningHash();
   private final Tombstones tombstones;
@@ -55,16 +48,12 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    *
    * @param applied the log position whose state the file contains
    */
-  OrderStateMachine(Database database, Journal journal, LogPosition applied) {
+  OrderStateMachine(
+      Database database, Journal journal, IdIndex<PlacedOrder> orderIds, LogPosition applied) {
     this.journal = journal;
     this.applied = applied;
     this.database = database;
     this.archived = database.readForLog(OrderTables::archived);
-    NewIdFilter.DescendingIds ids = NewIdFilter.in(database, "orders", "order_id");
-    if (archived.orders() > 0) {
-      ids = ids.and(NewIdFilter.in(database, "archived_orders", "order_id"));
-    }
-    this.orderIds = NewIdFilter.beyond(ids, RECENT_IDS);
     OrderRowChange.Time time = database.readForLog(OrderTables::time);
     this.logTimeMs = time.nowMs();
     this.tombstones = new Tombstones(database, time.prunedBeforeMs());
@@ -177,7 +166,6 @@ final class OrderStateMachine implements OrderNumbering.LogView {
 
   private void append(LoggedOrder row, List<OrderRowChange> changes) {
     unwritten.add(row);
-    orderIds.add(row.orderId());
     prefix = LogPrefix.upTo(row);
     changes.add(new OrderRowChange.Placed(row));
   }
@@ -299,7 +287,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   private void drop(ArchivedRange range, List<OrderRowChange> changes) {
     if (range.first() == 0) {
       // Readers use the tables as soon as an order counts as archived.
-      var _ = database.write(OrderTables::createArchive).join();
+      OrderIds.createArchive(database);
     }
     range.orders().forEach(order -> changes.add(new OrderRowChange.Remains(order)));
     changes.add(new OrderRowChange.Dropped(range));
@@ -349,7 +337,6 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           throw new IOException("order " + row.number() + " does not continue this replica's log");
         }
         after = LogPrefix.upTo(row);
-        orderIds.add(row.orderId());
         changes.add(new OrderRowChange.Placed(row));
       }
     }
@@ -385,7 +372,6 @@ final class OrderStateMachine implements OrderNumbering.LogView {
                   + range.first()
                   + " on do not continue this replica's log");
         }
-        range.orders().forEach(order -> orderIds.add(order.orderId()));
         drop(range, changes);
         dropped = LogPrefix.upTo(range);
       }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.IdIndex;
 import toystore.db.storage.Migrations;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.RecordTable;
@@ -25,6 +26,7 @@ import toystore.order.sale.Journal;
 import toystore.order.sale.JournalRows;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
 
 /** The SQL of the order log. */
 public final class OrderTables {
@@ -43,7 +45,8 @@ public final class OrderTables {
               "V2__holds_by_order.sql",
               "V3__log_terms.sql",
               ARCHIVE,
-              "V5__journal.sql"),
+              "V5__journal.sql",
+              "V6__id_indexes.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */
@@ -63,12 +66,22 @@ public final class OrderTables {
 
   private OrderTables() {}
 
-  /** Writes the changes of orders and of this journal. */
-  static WriteBehind.Sink<OrderRowChange> sink(Journal journal) {
+  /** Writes the changes of orders and of this journal, and indexes the new orders. */
+  static WriteBehind.Sink<OrderRowChange> sink(Journal journal, IdIndex<PlacedOrder> orderIds) {
     return new WriteBehind.Sink<>() {
       @Override
       public void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
         journal.write(transaction, OrderTables.write(transaction, changes));
+        List<PlacedOrder> orders = new ArrayList<>();
+        for (OrderRowChange change : changes) {
+          if (change instanceof OrderRowChange.Placed placed) {
+            orders.add(placed.row());
+          } else if (change instanceof OrderRowChange.Remains remains) {
+            // A replica that catches up may never have had the full order.
+            orders.add(remains.order());
+          }
+        }
+        orderIds.add(transaction, orders);
       }
 
       @Override
@@ -202,10 +215,6 @@ public final class OrderTables {
     return ORDERS.find(connection, "WHERE number = ?", number);
   }
 
-  static @Nullable LoggedOrder byOrderId(Connection connection, UUID orderId) throws SQLException {
-    return ORDERS.find(connection, "WHERE order_id = ?", orderId);
-  }
-
   /** Returns those of the given holds to which an order refers. Reads all rows. */
   static Set<UUID> holdsWithOrder(Connection connection, Set<UUID> holds) throws SQLException {
     Set<UUID> named = new HashSet<>();
@@ -239,12 +248,5 @@ public final class OrderTables {
   static List<LoggedOrder> after(Connection connection, long number, int limit)
       throws SQLException {
     return ORDERS.select(connection, "WHERE number > ? ORDER BY number LIMIT ?", number, limit);
-  }
-
-  /**
-   * The rows that H2 finds for these ids through the index of order ids. The rows are not sorted.
-   */
-  static List<LoggedOrder> byOrderIds(Connection connection, UUID[] orderIds) throws SQLException {
-    return ORDERS.select(connection, "WHERE order_id = ANY(?)", (Object) orderIds);
   }
 }

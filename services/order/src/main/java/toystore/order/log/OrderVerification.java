@@ -4,19 +4,19 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
+import toystore.db.storage.IdIndex;
 import toystore.order.archive.ArchiveTables;
 import toystore.order.archive.ArchivedRange;
-import toystore.order.sale.JournalTables;
+import toystore.order.sale.Journal;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
 
 /**
  * Checks the rows of the order log against their running hash: the newest rows at each start, and
@@ -39,9 +39,13 @@ public final class OrderVerification {
   private static final int JOURNAL_SCRUB = 2;
 
   private final Database database;
+  private final IdIndex<PlacedOrder> orderIds;
+  private final Journal journal;
 
-  OrderVerification(Database database) {
+  OrderVerification(Database database, IdIndex<PlacedOrder> orderIds, Journal journal) {
     this.database = database;
+    this.orderIds = orderIds;
+    this.journal = journal;
   }
 
   /**
@@ -50,11 +54,11 @@ public final class OrderVerification {
    * @throws DamagedFileException if a row is missing or was changed; the message contains the
    *     number of the first such row
    */
-  void verifyNewest() {
+  static void verifyNewest(Database database) {
     LogPrefix reached =
         database.readForLog(
             connection ->
-                verify(connection, start(connection, MAX_ROWS_AT_START), Integer.MAX_VALUE, false));
+                verify(connection, start(connection, MAX_ROWS_AT_START), Integer.MAX_VALUE, null));
     database.write(transaction -> mark(transaction, AT_START, reached)).join();
   }
 
@@ -76,13 +80,14 @@ public final class OrderVerification {
           while (reached.orders() < archived && reached.orders() - from.orders() < rows) {
             reached = verifyRange(connection, reached.orders());
           }
-          return verify(connection, reached, (int) (rows - reached.orders() + from.orders()), true);
+          return verify(
+              connection, reached, (int) (rows - reached.orders() + from.orders()), orderIds);
         });
   }
 
-  /** Checks the next records of the journal; see {@link JournalTables#check}. */
+  /** Checks the next records of the journal; see {@link Journal#check}. */
   long scrubJournal(long from, int records) {
-    return database.read(connection -> JournalTables.check(connection, from, records));
+    return journal.check(from, records);
   }
 
   long journalScrubbed() {
@@ -97,7 +102,7 @@ public final class OrderVerification {
   }
 
   /** Checks the archived range that contains an order. */
-  private static LogPrefix verifyRange(Connection connection, long number) throws SQLException {
+  private LogPrefix verifyRange(Connection connection, long number) throws SQLException {
     ArchivedRange range = ArchiveTables.ranges(connection, number, 1).getFirst();
     if (range.first() > number || range.end() <= number || !range.isIntact()) {
       throw new DamagedFileException(
@@ -105,12 +110,7 @@ public final class OrderVerification {
               + number
               + " on do not match their checksum: the file is damaged");
     }
-    if (!ArchiveTables.isIndexed(connection, range)) {
-      throw new DamagedFileException(
-          "the index of order ids lacks an archived order from "
-              + number
-              + " on: the file is damaged");
-    }
+    verifyIndex(connection, orderIds, range.orders());
     return LogPrefix.upTo(range);
   }
 
@@ -178,11 +178,12 @@ public final class OrderVerification {
    * Recomputes the hashes of the rows that follow a verified prefix.
    *
    * @param maxRows the number of rows after which the check stops, rounded up to whole pages
-   * @param withIndex whether to check the index of order ids as well
+   * @param orderIds the index to check as well, or null
    * @return the verified prefix, including the rows that this call has checked
    */
   private static LogPrefix verify(
-      Connection connection, LogPrefix from, int maxRows, boolean withIndex) throws SQLException {
+      Connection connection, LogPrefix from, int maxRows, @Nullable IdIndex<PlacedOrder> orderIds)
+      throws SQLException {
     RunningHash hasher = new RunningHash();
     LogPrefix reached = from;
     while (reached.orders() - from.orders() < maxRows) {
@@ -195,8 +196,8 @@ public final class OrderVerification {
         verifyRow(hasher, reached, row);
         reached = LogPrefix.upTo(row);
       }
-      if (withIndex) {
-        verifyIndex(connection, rows);
+      if (orderIds != null) {
+        verifyIndex(connection, orderIds, rows);
       }
     }
     return reached;
@@ -215,17 +216,13 @@ public final class OrderVerification {
 
   /**
    * Checks that the index of order ids leads to each row. If the index lacked an entry, a repeated
-   * purchase would create a second order. This method uses one query for a whole page, because
-   * hundreds of small queries a second would keep the JIT compilers of each process busy.
-   *
-   * @param rows at most 65,536, the maximum length of an array in H2
+   * purchase would create a second order. The second of two orders with one id also fails here.
    */
-  private static void verifyIndex(Connection connection, List<LoggedOrder> rows)
+  private static void verifyIndex(
+      Connection connection, IdIndex<PlacedOrder> orderIds, List<? extends PlacedOrder> rows)
       throws SQLException {
-    UUID[] ids = rows.stream().map(LoggedOrder::orderId).toArray(UUID[]::new);
-    Set<LoggedOrder> found = new HashSet<>(OrderTables.byOrderIds(connection, ids));
-    for (LoggedOrder row : rows) {
-      if (!found.contains(row)) {
+    for (PlacedOrder row : rows) {
+      if (!orderIds.leadsTo(connection, row)) {
         throw new DamagedFileException(
             "the index of order ids lacks order " + row.number() + ": the file is damaged");
       }

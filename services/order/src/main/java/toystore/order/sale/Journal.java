@@ -51,6 +51,7 @@ public final class Journal {
   private final BitSet mayHaveValue = new BitSet(FILTER_BITS);
 
   private final Database database;
+  private final JournalLists lists;
   private final Map<Long, SaleRecord> records = new ConcurrentHashMap<>();
   private final Map<Long, SaleRecord> latest = new ConcurrentHashMap<>();
   private final Map<UUID, JournalRows> values = new ConcurrentHashMap<>();
@@ -72,6 +73,7 @@ public final class Journal {
 
   public Journal(Database database) {
     this.database = database;
+    this.lists = new JournalLists(database);
     this.last = database.readForLog(JournalTables::last).orElse(null);
     this.open = new AtomicLong(database.readForLog(JournalTables::countOpen));
     List<UUID> names = database.readForLog(c -> JournalTables.namesOfValues(c, MAX_FILTERED));
@@ -120,11 +122,18 @@ public final class Journal {
     inTransaction = rows;
     if (!rows.isEmpty()) {
       JournalTables.write(transaction, rows);
+      lists.write(transaction, rows);
     }
+  }
+
+  /** Checks written records; see {@link JournalTables#check}. */
+  public long check(long from, int count) {
+    return database.read(connection -> JournalTables.check(connection, lists, from, count));
   }
 
   /** Frees the memory of the last {@link #write}, after its commit. */
   public void committed() {
+    lists.committed();
     for (JournalRows rows : inTransaction) {
       SaleRecord record = rows.record();
       rows.values().keySet().forEach(name -> values.remove(name, rows));
@@ -253,7 +262,9 @@ public final class Journal {
               new JournalTables.Named(name, after + 1),
               new JournalTables.Named(name, Long.MAX_VALUE))
           .forEach(row -> numbers.add(row.number()));
-      numbers.addAll(read(c -> JournalTables.list(c, name, after, limit)));
+      if (lists.mayContain(name)) {
+        numbers.addAll(read(c -> lists.list(c, name, after, limit)));
+      }
       return numbers.stream().limit(limit).toList();
     }
 

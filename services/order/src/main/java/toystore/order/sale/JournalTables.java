@@ -51,7 +51,6 @@ public final class JournalTables {
   private static final RecordTable<Placement> PLACEMENTS =
       new RecordTable<>("journal_orders", Placement.class);
   private static final RecordTable<Named> VALUES = new RecordTable<>("journal_values", Named.class);
-  private static final RecordTable<Named> LISTS = new RecordTable<>("journal_lists", Named.class);
 
   /** H2 keeps a whole result in memory, and this many of the largest records have 5 MB. */
   private static final int RECORDS_PER_QUERY = 8;
@@ -68,7 +67,6 @@ public final class JournalTables {
   static void write(Connection transaction, List<JournalRows> added) throws SQLException {
     List<Stored> records = new ArrayList<>();
     List<Placement> placements = new ArrayList<>();
-    List<Named> listed = new ArrayList<>();
     Map<UUID, Named> values = new LinkedHashMap<>();
     List<Latest> ends = new ArrayList<>();
     List<Latest> afterEnds = new ArrayList<>();
@@ -78,7 +76,6 @@ public final class JournalTables {
       SaleRecord record = rows.record();
       records.add(new Stored(record.number(), CborWriter.bytes(record)));
       rows.values().forEach((name, value) -> values.put(name, new Named(name, value)));
-      rows.lists().forEach(name -> listed.add(new Named(name, record.number())));
       if (record.ordersAfter() > record.orders()) {
         placements.add(new Placement(record.ordersAfter(), record.number()));
       }
@@ -101,7 +98,6 @@ public final class JournalTables {
     }
     JOURNAL.insert(transaction, records);
     PLACEMENTS.insert(transaction, placements);
-    LISTS.insert(transaction, listed);
     VALUES.merge(transaction, values.values());
     ENDED.insert(transaction, ends);
     ENDED.merge(transaction, afterEnds);
@@ -184,20 +180,6 @@ public final class JournalTables {
     return VALUES.select(connection, "LIMIT ?", limit).stream().map(Named::name).toList();
   }
 
-  static List<Long> list(Connection connection, UUID name, long after, int limit)
-      throws SQLException {
-    return LISTS
-        .select(
-            connection,
-            "WHERE name = ? AND number > ? ORDER BY name, number LIMIT ?",
-            name,
-            after,
-            limit)
-        .stream()
-        .map(Named::number)
-        .toList();
-  }
-
   static List<Open> open(Connection connection, long after, int limit) throws SQLException {
     return OPEN.select(connection, "WHERE number > ? ORDER BY number LIMIT ?", after, limit);
   }
@@ -222,7 +204,8 @@ public final class JournalTables {
    * Checks about this many records against their running hash, and that their keys and checkouts
    * lead to them. Returns the number of the next record, or 0 after the last one.
    */
-  public static long check(Connection connection, long from, int count) throws SQLException {
+  static long check(Connection connection, JournalLists lists, long from, int count)
+      throws SQLException {
     SaleChain chain =
         new SaleChain(
             from, record(connection, from - 1).map(SaleRecord::hash).orElse(RunningHash.START));
@@ -237,7 +220,7 @@ public final class JournalTables {
         } catch (IOException e) {
           throw damaged(String.valueOf(e.getMessage()));
         }
-        if (!isIndexed(connection, record)) {
+        if (!isIndexed(connection, lists, record)) {
           throw damaged("the indexes of the journal lack record " + record.number());
         }
       }
@@ -245,9 +228,10 @@ public final class JournalTables {
     return chain.next();
   }
 
-  private static boolean isIndexed(Connection connection, SaleRecord record) throws SQLException {
+  private static boolean isIndexed(Connection connection, JournalLists lists, SaleRecord record)
+      throws SQLException {
     SaleRecord.Key key = record.key();
-    if (key != null && !list(connection, key.id(), -1, 1).contains(record.number())) {
+    if (key != null && !lists.list(connection, key.id(), -1, 1).contains(record.number())) {
       return false;
     }
     CheckoutRow checkout = record.checkout();

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,7 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.order.sale.JournalRows;
 import toystore.order.sale.SaleStep;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
@@ -105,6 +107,47 @@ class JournalReplicaTest {
 
   private static SaleStep step(SaleRequest request) {
     return new SaleStep(request, null, null);
+  }
+
+  @Test
+  @DisplayName("A list continues after any number, in a file from before the index of names too")
+  void pagesThroughLists() {
+    OrderLog old = leader();
+    List<Long> numbers = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      var done = (SaleAnswer.Done) sell(old, 0, basket(1, 60, "a"), basket(1, 60, "b"));
+      numbers.add(done.checkout().number());
+    }
+    old.persist().join();
+    Objects.requireNonNull(databases.get("leader"))
+        .write(
+            transaction -> {
+              try (var statement = transaction.createStatement()) {
+                return statement.execute(
+                    """
+                    ALTER TABLE journal_lists RENAME TO copy;
+                    CREATE TABLE journal_lists(name UUID, number BIGINT, PRIMARY KEY(name, number));
+                    INSERT INTO journal_lists SELECT * FROM copy ORDER BY _ROWID_;
+                    DELETE FROM schema_version WHERE version = 6
+                    """);
+              }
+            })
+        .join();
+
+    OrderLog log = leader();
+    for (boolean written : List.of(true, false)) {
+      numbers.add(((SaleAnswer.Done) sell(log, 0, basket(1, 60, "a"))).checkout().number());
+      if (written) {
+        log.persist().join();
+      }
+    }
+
+    for (long number = -1; number <= log.journal().count(); number++) {
+      long after = number;
+      assertThat(log.journal().list(JournalRows.withCustomer("a"), after, 3))
+          .isEqualTo(numbers.stream().filter(next -> next > after).limit(3).toList());
+    }
+    assertThat(log.verification().scrubJournal(0, 1_000)).isZero();
   }
 
   @Test

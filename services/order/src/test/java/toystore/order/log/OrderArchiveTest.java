@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -315,6 +316,29 @@ class OrderArchiveTest {
   }
 
   @Test
+  @DisplayName("A file from before the index of ids gets one for its archived and other orders")
+  void indexesAnOlderFile() {
+    Copy old = open("leader");
+    old.place(3_000);
+    var _ = old.archive(900);
+    old.execute(
+        """
+        DROP TABLE order_id_hashes;
+        DELETE FROM schema_version WHERE version = 6;
+        CREATE UNIQUE INDEX orders_by_id ON orders(order_id);
+        CREATE UNIQUE INDEX archived_orders_by_id ON archived_orders(order_id)
+        """);
+
+    Copy copy = old.restart();
+
+    assertThat(entries.stream().map(entry -> copy.log.lookup().byOrderId(entry.orderId())))
+        .map(order -> Objects.requireNonNull(order).number())
+        .isEqualTo(LongStream.range(0, 3_000).boxed().toList());
+    String indexes = "SELECT COUNT(*) FROM information_schema.indexes WHERE index_name LIKE '%ID'";
+    assertThat(copy.database.<Long>read(c -> Database.queryNumber(c, indexes))).isZero();
+  }
+
+  @Test
   @DisplayName("A replica reports a damaged row instead of archiving it")
   void doesNotArchiveADamagedRow() {
     Copy copy = open("leader");
@@ -342,6 +366,6 @@ class OrderArchiveTest {
 
     assertThatThrownBy(() -> Database.open(file, PREVIOUS, SIZES, after.fatal::add))
         .isExactlyInstanceOf(StorageException.class)
-        .hasMessageContaining("schema version 5");
+        .hasMessageContaining("schema version 6");
   }
 }

@@ -21,9 +21,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.h2.engine.SessionLocal;
-import org.h2.index.Index;
-import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,24 +116,6 @@ class OrderLogTest {
                 try (var statement = connection.createStatement()) {
                   return statement.executeUpdate(sql);
                 }
-              })
-          .join();
-    }
-
-    /**
-     * Removes the index entry of a row but keeps the row. A lost H2 page could have the same
-     * effect.
-     */
-    void removeFromIndex(long number) {
-      database
-          .write(
-              connection -> {
-                SessionLocal session =
-                    (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-                Index index =
-                    session.getDatabase().getMainSchema().findIndex(session, "ORDERS_BY_ID");
-                index.remove(session, index.getTable().getRow(session, number));
-                return index;
               })
           .join();
     }
@@ -350,8 +329,7 @@ class OrderLogTest {
   }
 
   @Test
-  @DisplayName(
-      "The migration of a file of the first schema drops the index by hold and keeps the rows")
+  @DisplayName("The migration of a file of the first schema drops its indexes and keeps the rows")
   void migratesAFileOfTheFirstSchema() {
     Migrations before = new Migrations(OrderTables.class, List.of("V1__order_log.sql"));
     Database old =
@@ -369,9 +347,8 @@ class OrderLogTest {
     old.close();
 
     Open upgraded = open("old", NEVER, NO_OTHER_REPLICA);
-    assertThat(indexes(upgraded.database))
-        .contains("ORDERS_BY_ID")
-        .doesNotContain("ORDERS_BY_HOLD");
+    assertThat(indexes(upgraded.database)).doesNotContain("ORDERS_BY_ID", "ORDERS_BY_HOLD");
+    assertThat(upgraded.log.lookup().byOrderId(entry.orderId())).isEqualTo(row);
     assertThat(upgraded.log.lookup().after(-1, 9)).containsExactly(row);
     assertThat(upgraded.resolve(new Hold.InDoubt(entry.holdId(), null)).settled())
         .containsExactly(entry.holdId());
@@ -792,11 +769,14 @@ class OrderLogTest {
   @Test
   @DisplayName("The scrub finds a row that the index of order ids has lost")
   void theScrubFindsALostIndexEntry() {
-    for (int i = 0; i < 5; i++) {
+    for (int i = 0; i < 3; i++) {
       orders().placeOne(fresh());
     }
     orders().write();
-    orders().removeFromIndex(3);
+    String hash = orders().log.head().hash();
+    List<OrderRowChange> unindexed =
+        List.of(new OrderRowChange.Placed(fresh().order(new RunningHash(), 3, hash, NOW, 9)));
+    orders().database.write(transaction -> OrderTables.write(transaction, unindexed)).join();
 
     try (OrderLogScrub scrub =
         new OrderLogScrub(orders().log.verification(), 5, Duration.ofSeconds(1), found -> {})) {

@@ -6,6 +6,8 @@ import java.util.UUID;
 public interface PlacedOrder {
   long number();
 
+  UUID orderId();
+
   /** The version of the product after the hold of this order. */
   long productVersion();
 

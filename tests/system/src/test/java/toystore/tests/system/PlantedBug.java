@@ -10,19 +10,9 @@ enum PlantedBug {
   FORGOTTEN_ORDER_IDS(
       PlantedFault.in(
               "order/log/UnwrittenOrders.java", "return byOrderId.get(orderId);", "return null;")
-          .and("order/log/OrderTables.java", "WHERE order_id = ?", "WHERE FALSE AND order_id = ?")
-          .and(
-              "order/log/OrderTables.java",
-              "WHERE order_id = ANY",
-              "WHERE FALSE AND order_id = ANY")
-          // The verification of rows also searches by order id, and would halt the node before a
-          // client
-          // notices the bug.
-          .and("order/log/OrderVerification.java", "!found.contains(row)", "false")
-          .and(
-              "order/log/V1__order_log.sql",
-              "UNIQUE INDEX IF NOT EXISTS orders_by_id",
-              "INDEX IF NOT EXISTS orders_by_id")),
+          .and("db/storage/IdIndex.java", "!chains.positions(hash(id), 0, 1).isEmpty()", "false")
+          // The scrub would halt the node before a client notices the bug.
+          .and("order/log/OrderVerification.java", "!orderIds.leadsTo(connection, row)", "false")),
 
   /** A late log entry can still use a hold whose stock was released. */
   MISSING_TOMBSTONE(

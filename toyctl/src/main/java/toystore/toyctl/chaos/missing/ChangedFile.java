@@ -4,7 +4,6 @@ import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
@@ -73,6 +72,7 @@ sealed interface ChangedFile {
     NOTHING,
     NULL,
     TRUE,
+    FALSE,
     FIRST_PARAMETER;
 
     private void writeTo(CodeBuilder code, TypeKind type) {
@@ -80,6 +80,7 @@ sealed interface ChangedFile {
         case NOTHING -> {}
         case NULL -> code.aconst_null();
         case TRUE -> code.iconst_1();
+        case FALSE -> code.iconst_0();
         case FIRST_PARAMETER -> code.loadLocal(type, code.parameterSlot(0));
       }
       code.return_(type);
@@ -136,18 +137,6 @@ sealed interface ChangedFile {
 
     private boolean isChanged(MethodModel candidate) {
       return candidate.methodName().equalsString(method);
-    }
-  }
-
-  /** A text file in which one text replaces another. */
-  record Text(String path, String before, String after) implements ChangedFile {
-    @Override
-    public byte[] change(byte[] original, Path signal) {
-      String text = new String(original, UTF_8);
-      if (!text.contains(before)) {
-        throw new IllegalStateException(path + " does not contain " + before);
-      }
-      return text.replace(before, after).getBytes(UTF_8);
     }
   }
 }

@@ -7,7 +7,6 @@ import java.util.Locale;
 import toystore.config.Role;
 import toystore.toyctl.chaos.missing.ChangedFile.Method;
 import toystore.toyctl.chaos.missing.ChangedFile.Result;
-import toystore.toyctl.chaos.missing.ChangedFile.Text;
 
 /** A part of the store without which the store breaks a promise. */
 public enum MissingPart {
@@ -37,11 +36,9 @@ public enum MissingPart {
       "P2 once: a purchase happens at most once",
       "the same key was answered with order \\d+ and with order \\d+",
       new Method("toystore.order.log.UnwrittenOrders", "byOrderId", Result.NULL),
-      new Method("toystore.order.log.OrderTables", "byOrderId", Result.NULL),
-      new Text(
-          "toystore/order/log/V1__order_log.sql",
-          "UNIQUE INDEX IF NOT EXISTS orders_by_id",
-          "INDEX IF NOT EXISTS orders_by_id")),
+      new Method("toystore.db.storage.IdIndex", "mayContain", Result.FALSE),
+      // Otherwise the scrub would find the second order, and halt the node.
+      new Method("toystore.db.storage.IdIndex", "leadsTo", Result.TRUE)),
 
   LEASE(
       Role.FRONTEND,

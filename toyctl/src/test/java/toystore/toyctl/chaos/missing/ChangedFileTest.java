@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.toyctl.chaos.missing.ChangedFile.Method;
 import toystore.toyctl.chaos.missing.ChangedFile.Result;
-import toystore.toyctl.chaos.missing.ChangedFile.Text;
 
 class ChangedFileTest {
   @TempDir private Path directory = Path.of("");
@@ -65,13 +64,11 @@ class ChangedFileTest {
   }
 
   @Test
-  @DisplayName("A change of a method or text that no longer exists fails and names it")
+  @DisplayName("A change of a method that no longer exists fails and names it")
   void refusesToChangeWhatDoesNotExist() {
     Method method = new Method(Doubling.class.getName(), "halve", Result.NOTHING);
-    Text text = new Text(method.path(), "no such text", "");
 
     assertThatThrownBy(() -> method.writeTo(directory)).hasMessageContaining("halve");
-    assertThatThrownBy(() -> text.writeTo(directory)).hasMessageContaining("no such text");
     assertThat(directory).isEmptyDirectory();
   }
 }
