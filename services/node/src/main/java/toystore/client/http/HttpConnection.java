@@ -28,7 +28,12 @@ public final class HttpConnection extends PersistentConnection {
    * @param connectMs the time limit for looking up the host and for connecting, in milliseconds
    */
   public HttpConnection(NodeAddress address, int connectMs) throws IOException {
-    super(address, connectMs);
+    this(address, connectMs, connectMs);
+  }
+
+  /** Opens a connection with a separate time limit for each message of the TLS handshake. */
+  public HttpConnection(NodeAddress address, int connectMs, int handshakeMs) throws IOException {
+    super(address, connectMs, handshakeMs);
   }
 
   /**
@@ -45,16 +50,8 @@ public final class HttpConnection extends PersistentConnection {
     return reusable;
   }
 
-  /**
-   * Sends a request and reads the answer.
-   *
-   * @throws StaleException if the peer closed the connection without sending a byte of the answer
-   * @throws IOException if no valid answer arrived in time
-   */
   @Override
-  public NodeReply exchange(byte[] request, Deadline deadline, SilentNodePolicy silence)
-      throws IOException {
-    write(request);
+  public NodeReply receive(Deadline deadline, SilentNodePolicy silence) throws IOException {
     int have = 0;
     int headEnd = -1;
     while (headEnd < 0) {

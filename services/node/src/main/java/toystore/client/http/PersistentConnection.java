@@ -27,6 +27,15 @@ public abstract class PersistentConnection implements Closeable {
     }
   }
 
+  /** The caller gave up before the first byte of the answer, which can still be received. */
+  public static final class UnansweredException extends SocketTimeoutException {
+    private static final long serialVersionUID = 1L;
+
+    UnansweredException(SocketTimeoutException timeout) {
+      super(timeout.getMessage());
+    }
+  }
+
   /** The connection below the encryption. Closing it also ends a write that is blocked. */
   private final Socket socket;
 
@@ -40,17 +49,19 @@ public abstract class PersistentConnection implements Closeable {
   public volatile long markNanos;
 
   /** Whether another request can be sent on this connection. */
-  public boolean reusable;
+  public boolean reusable = true;
 
   /**
    * Opens a connection to a node.
    *
    * @param connectMs the time limit for looking up the host and for connecting, in milliseconds
+   * @param handshakeMs the time limit for each message of the TLS handshake
    */
-  protected PersistentConnection(NodeAddress address, int connectMs) throws IOException {
+  protected PersistentConnection(NodeAddress address, int connectMs, int handshakeMs)
+      throws IOException {
     this.socket = address.connect(connectMs);
     try {
-      Socket stream = address.encrypt(socket, connectMs);
+      Socket stream = address.encrypt(socket, handshakeMs);
       this.in = stream.getInputStream();
       this.out = stream.getOutputStream();
     } catch (IOException e) {
@@ -66,8 +77,14 @@ public abstract class PersistentConnection implements Closeable {
    * @throws StaleException if the peer closed the connection without sending a byte of the answer
    * @throws IOException if no valid answer arrived in time
    */
-  public abstract NodeReply exchange(byte[] request, Deadline deadline, SilentNodePolicy silence)
-      throws IOException;
+  public NodeReply exchange(byte[] request, Deadline deadline, SilentNodePolicy silence)
+      throws IOException {
+    write(request);
+    return receive(deadline, silence);
+  }
+
+  /** Reads the answer to the last request, also after an {@link UnansweredException}. */
+  public abstract NodeReply receive(Deadline deadline, SilentNodePolicy silence) throws IOException;
 
   /** Sends the bytes of a request. */
   protected void write(byte[] request) throws StaleException {
@@ -103,7 +120,7 @@ public abstract class PersistentConnection implements Closeable {
         return read;
       } catch (SocketTimeoutException e) {
         if (deadline.passed() || !silence.keepWaiting().getAsBoolean()) {
-          throw e;
+          throw first ? new UnansweredException(e) : e;
         }
       } catch (SocketException | SSLException e) {
         throw first ? new StaleException("the peer reset the connection before it answered", e) : e;

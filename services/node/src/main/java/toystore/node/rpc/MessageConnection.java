@@ -20,15 +20,18 @@ final class MessageConnection extends PersistentConnection {
    *
    * @param connectMs the time limit for looking up the host and for connecting, in milliseconds
    */
-  MessageConnection(NodeAddress address, int connectMs) throws IOException {
-    super(address, connectMs);
+  MessageConnection(NodeAddress address, int connectMs, int handshakeMs) throws IOException {
+    super(address, connectMs, handshakeMs);
   }
 
   @Override
-  public NodeReply exchange(byte[] request, Deadline deadline, SilentNodePolicy silence)
-      throws IOException {
-    write(preambleSent ? request : withPreamble(request));
+  protected void write(byte[] request) throws StaleException {
+    super.write(preambleSent ? request : withPreamble(request));
     preambleSent = true;
+  }
+
+  @Override
+  public NodeReply receive(Deadline deadline, SilentNodePolicy silence) throws IOException {
     byte[] answer = buffer;
     int received = 0;
     int expected = MessageFrames.LENGTH;

@@ -21,7 +21,7 @@ public interface NodeCaller {
   /**
    * Sends a message, or an HTTP GET request if the body is null. If no response arrives, the future
    * fails with an {@link java.io.IOException}, and the other node may or may not have executed the
-   * call. Cancelling the future closes the connection.
+   * call. Cancelling the future ends the wait.
    */
   CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout);
 

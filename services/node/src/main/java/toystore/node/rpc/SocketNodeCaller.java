@@ -95,7 +95,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private void closeOverdue() {
     long now = System.nanoTime();
     for (PersistentConnection connection : busy) {
-      if (connection.markNanos - now < 0) {
+      // A read ends by itself at the deadline, and its connection may still be of use.
+      if (now - connection.markNanos > TimeUnit.MILLISECONDS.toNanos(GUARD_INTERVAL_MS)) {
         connection.close();
       }
     }
@@ -147,7 +148,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
         }
       }
     }
-    throw new IOException("no time is left for a call to " + url);
+    throw new SocketTimeoutException("no time is left for a call to " + url);
   }
 
   private NodeReply exchange(
@@ -159,55 +160,45 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
       throws IOException {
     connection.markNanos = deadline.nanoTime();
     busy.add(connection);
-    boolean keep = false;
+    boolean late = false;
     try {
-      NodeReply reply = connection.exchange(request, deadline, silence);
-      keep = connection.reusable && !closed;
-      return reply;
+      return connection.exchange(request, deadline, silence);
+    } catch (PersistentConnection.UnansweredException e) {
+      late = true;
+      throw e;
     } finally {
       busy.remove(connection);
-      if (keep) {
-        pool.putBack(connection);
+      if (late) {
+        pool.putBackLate(connection);
       } else {
-        connection.close();
+        pool.putBack(connection);
       }
     }
   }
 
-  /** Connects on another thread, so that the policy can end the wait for a silent host. */
+  /** The pool connects on another thread, so that the policy can end the wait for a silent host. */
   private PersistentConnection open(
       ConnectionPool pool, Deadline deadline, SilentNodePolicy silence) throws IOException {
-    if (closed) {
-      throw new IOException("the connections to other nodes are closed");
+    while (!closed) {
+      await(pool.grow((int) connectMs), deadline, silence);
+      PersistentConnection connection = pool.take();
+      if (connection != null) {
+        return connection;
+      }
     }
-    CompletableFuture<PersistentConnection> opened = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .name("connect")
-        .start(
-            () -> {
-              try {
-                opened.complete(pool.open((int) Math.min(connectMs, deadline.left().toMillis())));
-              } catch (IOException | RuntimeException | Error e) {
-                opened.completeExceptionally(e);
-              }
-            });
-    try {
-      return await(opened, silence);
-    } catch (IOException | RuntimeException e) {
-      opened.thenAccept(PersistentConnection::close);
-      throw e;
-    }
+    throw new IOException("the connections to other nodes are closed");
   }
 
-  /** Needs no deadline, because each step of connecting has a time limit. */
-  private static PersistentConnection await(
-      CompletableFuture<PersistentConnection> opened, SilentNodePolicy silence) throws IOException {
-    while (true) {
+  private static void await(
+      CompletableFuture<Void> opened, Deadline deadline, SilentNodePolicy silence)
+      throws IOException {
+    while (!deadline.passed()) {
       try {
-        return opened.get(silence.interval().toMillis(), TimeUnit.MILLISECONDS);
+        opened.get(deadline.atMost(silence.interval()).toNanos(), TimeUnit.NANOSECONDS);
+        return;
       } catch (TimeoutException _) {
         if (!silence.keepWaiting().getAsBoolean()) {
-          throw new SocketTimeoutException("the node does not accept a connection");
+          break;
         }
       } catch (ExecutionException e) {
         throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
@@ -216,6 +207,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
         throw new InterruptedIOException("interrupted while connecting");
       }
     }
+    throw new SocketTimeoutException("the node does not accept a connection");
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -309,6 +311,46 @@ class SocketNodeCallerTest {
       assertThatThrownBy(() -> caller.send(url, null, Duration.ofMinutes(1), silence))
           .isInstanceOf(IOException.class);
       assertThat(checks).hasValue(3);
+    }
+  }
+
+  @Test
+  @DisplayName("Calls that give up on a slow handshake do not begin further handshakes")
+  void impatientCallsShareOneHandshake() throws IOException {
+    try (ServerSocket slow = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String url = "https://127.0.0.1:" + slow.getLocalPort() + "/status";
+      for (int i = 0; i < 5; i++) {
+        assertThatThrownBy(
+                () -> caller.send(url, null, Duration.ofMillis(50), SilentNodePolicy.NONE))
+            .isInstanceOf(SocketTimeoutException.class);
+      }
+      try (Socket _ = slow.accept()) {
+        slow.setSoTimeout(1);
+        assertThatThrownBy(slow::accept).isInstanceOf(SocketTimeoutException.class);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("A late answer is dropped, and its connection serves later calls")
+  void lateAnswerKeepsTheConnection() throws Exception {
+    try (ServerSocket slow = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String url = "http://127.0.0.1:" + slow.getLocalPort() + "/x";
+      CompletableFuture<NodeReply> impatient = caller.call(url, new byte[1], Duration.ofSeconds(1));
+      assertThatThrownBy(() -> get(impatient)).hasCauseInstanceOf(SocketTimeoutException.class);
+
+      // Nobody answers on any other connection.
+      var _ =
+          serve(
+              slow,
+              new NodeReply(200, new byte[] {1}, null),
+              new NodeReply(200, new byte[] {2}, null));
+      NodeReply next =
+          Awaitility.await()
+              .ignoreExceptions()
+              .until(
+                  () -> get(caller.call(url, new byte[1], Duration.ofSeconds(1))), NodeReply::ok);
+      assertThat(next.body()).containsExactly(2);
     }
   }
 

@@ -16,6 +16,7 @@ import toystore.protocol.message.NodeReply;
 
 /** The kind of request that a benchmark sends. */
 public enum BenchRequest {
+  /** A purchase with a new key. */
   PURCHASE,
   READ,
   /**
@@ -45,21 +46,31 @@ public enum BenchRequest {
                   .toArray(Basket.Line[]::new));
       return wire -> checkOut(wire, frontEnd, basket);
     }
-    byte[] request =
-        this == PURCHASE
-            ? post(frontEnd, ApiPaths.ORDERS, "", StoreClient.purchaseBody(products.get(index), 1))
-            : head("GET", frontEnd, StoreClient.productPath(products.get(index)), "");
+    if (this == PURCHASE) {
+      byte[] body = StoreClient.purchaseBody(products.get(index), 1);
+      return wire ->
+          wire.exchange(post(frontEnd, ApiPaths.ORDERS, keyHeader(newKey()), body)).status();
+    }
+    byte[] request = head("GET", frontEnd, StoreClient.productPath(products.get(index)), "");
     return wire -> wire.exchange(request).status();
   }
 
+  private static String newKey() {
+    return Long.toHexString(ThreadLocalRandom.current().nextLong());
+  }
+
+  private static String keyHeader(String key) {
+    return ApiPaths.IDEMPOTENCY_KEY + ": " + key + "\r\n";
+  }
+
   private static int checkOut(Wire wire, URI frontEnd, Basket basket) throws IOException {
-    String key = Long.toHexString(ThreadLocalRandom.current().nextLong());
+    String key = newKey();
     NodeReply reserved =
         wire.exchange(
             post(
                 frontEnd,
                 ApiPaths.CHECKOUTS,
-                ApiPaths.IDEMPOTENCY_KEY + ": " + key + "\r\n",
+                keyHeader(key),
                 Json.toJson(basket.forCustomer(key).withReference(key))));
     if (!reserved.ok()) {
       return reserved.status();

@@ -7,8 +7,10 @@ import java.util.Map;
 import toystore.client.ApiHttpClient;
 import toystore.client.cluster.ProbeResult;
 import toystore.client.cluster.StatusClient;
+import toystore.client.http.SilentNodePolicy;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ArchivedOrders;
@@ -25,9 +27,27 @@ public final class NodeClient {
   private final StatusClient statuses;
 
   public NodeClient(ApiHttpClient http, StoreConfig config) {
+    this(http, config, new StatusClient(config));
+  }
+
+  private NodeClient(ApiHttpClient http, StoreConfig config, StatusClient statuses) {
     this.http = http;
     this.config = config;
-    this.statuses = new StatusClient(config);
+    this.statuses = statuses;
+  }
+
+  /**
+   * A client for polls. Its status requests reuse connections, which spares the nodes handshakes.
+   */
+  public NodeClient polling(NodeCaller caller) {
+    return new NodeClient(
+        http,
+        config,
+        new StatusClient(
+            config,
+            (node, limit) ->
+                caller.send(
+                    config.url(node) + ApiPaths.STATUS, null, limit, SilentNodePolicy.NONE)));
   }
 
   /**

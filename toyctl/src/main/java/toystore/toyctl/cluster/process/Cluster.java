@@ -17,6 +17,7 @@ import toystore.client.cluster.ProbeResult;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.node.rpc.SocketNodeCaller;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.ExitCode;
@@ -41,7 +42,7 @@ public final class Cluster {
   private final RunFiles runs;
   private final EndedProcesses endedProcesses;
   private final NodeClient client;
-  private final WaitMonitor monitor;
+  private final Consumer<String> notices;
   private final NodeStopper stopper;
   private final Supplier<NodeLauncher> launcher;
   private final SupervisorProcess supervisor;
@@ -66,7 +67,7 @@ public final class Cluster {
     this.runs = new RunFiles(data);
     this.endedProcesses = new EndedProcesses(data, runs);
     this.client = client;
-    this.monitor = new WaitMonitor(config, runs, client, notices);
+    this.notices = notices;
     this.stopper = new NodeStopper(runs);
     this.launcher = launcher;
     this.supervisor = new SupervisorProcess(runs, launcher);
@@ -220,8 +221,12 @@ public final class Cluster {
    */
   public Map<Node, NodeStatus> awaitReady(
       List<Node> nodes, List<NodeProcess> started, Deadline deadline) throws InterruptedException {
-    return new ReadinessWait(config, endedProcesses, client, stopper, monitor)
-        .await(nodes, started, deadline);
+    try (SocketNodeCaller caller = new SocketNodeCaller(PROBE_TIMEOUT)) {
+      NodeClient polls = client.polling(caller);
+      return new ReadinessWait(
+              config, endedProcesses, polls, stopper, new WaitMonitor(config, runs, polls, notices))
+          .await(nodes, started, deadline);
+    }
   }
 
   /** Throws an exception with the reason if the process of a node of this host has ended. */
@@ -237,11 +242,14 @@ public final class Cluster {
     List<ReadyNode> readyNodes = new ArrayList<>();
     for (Map.Entry<Node, NodeStatus> entry : statuses.entrySet()) {
       Node node = entry.getKey();
-      NodeStatus status =
-          node.role() != Role.FRONTEND
-              ? new CatchUpWait(config, endedProcesses, client)
-                  .await(node, entry.getValue(), deadline)
-              : entry.getValue();
+      NodeStatus status = entry.getValue();
+      if (node.role() != Role.FRONTEND) {
+        try (SocketNodeCaller caller = new SocketNodeCaller(PROBE_TIMEOUT)) {
+          status =
+              new CatchUpWait(config, endedProcesses, client.polling(caller))
+                  .await(node, status, deadline);
+        }
+      }
       readyNodes.add(
           new ReadyNode(
               node.name(),

@@ -105,7 +105,8 @@ final class ReadinessWait {
       throws InterruptedException {
     ProbeResult last = new ProbeResult.Refused();
     while (true) {
-      if (NodePorts.listens(config, node, deadline.atMost(PROBE_TIMEOUT))) {
+      if (!(last instanceof ProbeResult.Refused)
+          || NodePorts.listens(config, node, deadline.atMost(PROBE_TIMEOUT))) {
         ProbeResult next = client.probe(node, deadline.atMost(PROBE_TIMEOUT));
         // If the deadline cuts a request short, the result says nothing about the node.
         last = deadline.passed() && next instanceof ProbeResult.Silent ? last : next;
