@@ -10,6 +10,7 @@ import toystore.catalog.state.CatalogState;
 import toystore.client.Deadline;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
+import toystore.node.replica.LeaderReadCheck;
 
 /** Proposes commands to the catalog's replicated log while this catalog leads. */
 final class CatalogProposer {
@@ -42,6 +43,10 @@ final class CatalogProposer {
 
   CompletableFuture<ReplicatedLog.Applied> submit(CatalogCommand command) {
     return log.submit(command.encode());
+  }
+
+  void confirmLeadership() throws InterruptedException, NotLeaderException {
+    LeaderReadCheck.confirm(log, TIMEOUT);
   }
 
   /** Submits a command and waits until it is applied. */

@@ -119,16 +119,48 @@ final class CatalogService {
     if (!batch.holds().isEmpty()) {
       accounted.awaitCompared(CatalogProposer.TIMEOUT);
     }
-    CatalogCommand.Change change =
-        new CatalogCommand.Change(
-            proposer.timeMs(), batch.holds(), batch.report().outcomes(), accounted.below());
-    CatalogCommand.Result result = commit(change, expectedToChange(change.holds()));
+    Set<String> expected = expectedToChange(batch.holds());
+    CatalogCommand.Result result =
+        expected.isEmpty() && batch.report().isEmpty() && !batch.holds().isEmpty()
+            ? refuse(batch.holds())
+            : null;
+    if (result == null) {
+      result =
+          commit(
+              new CatalogCommand.Change(
+                  proposer.timeMs(), batch.holds(), batch.report().outcomes(), accounted.below()),
+              expected);
+    }
     accounted.settled(batch.report().settled(), result.unknown());
     if (!result.unknown().isEmpty()) {
       onUnknownHold.run();
     }
     result.answers().forEach(this::count);
     return result.answers();
+  }
+
+  /**
+   * Refuses holds without a log entry. A refusal changes nothing, so it is a read.
+   *
+   * @return null unless all holds are refused
+   */
+  private CatalogCommand.@Nullable Result refuse(List<Hold> holds) throws Exception {
+    CompletableFuture<Void> leadership = openLeadership();
+    proposer.confirmLeadership();
+    CatalogCommand.Result result = state.refusals(holds);
+    if (result == null || !opening.isCurrent(leadership)) {
+      return null;
+    }
+    publisher.publish(versioned(result.visible().values()), CatalogProposer.TIMEOUT);
+    return result;
+  }
+
+  private CompletableFuture<Void> openLeadership() throws NotLeaderException {
+    CompletableFuture<Void> leadership = opening.currentLeadership();
+    if (!CatalogOpening.isOpen(leadership)) {
+      throw new NotLeaderException(proposer.leader());
+    }
+    return leadership;
   }
 
   /** Answers the order leader's call about baskets, and waits until the changes are published. */
@@ -248,10 +280,7 @@ final class CatalogService {
    */
   private CatalogCommand.Result commit(CatalogCommand command, Set<String> announced)
       throws Exception {
-    CompletableFuture<Void> leadership = opening.currentLeadership();
-    if (!CatalogOpening.isOpen(leadership)) {
-      throw new NotLeaderException(proposer.leader());
-    }
+    CompletableFuture<Void> leadership = openLeadership();
     try (ChangePublisher.Announcement change = publisher.announce(announced)) {
       CompletableFuture<ReplicatedLog.Applied> applied = proposer.submit(command);
       try {

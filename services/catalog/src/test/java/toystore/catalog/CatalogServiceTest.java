@@ -372,6 +372,36 @@ class CatalogServiceTest {
   }
 
   @Test
+  @DisplayName("Refusals add nothing to the log, and the hold of the last units stays granted")
+  void refusesWithoutAnEntry() throws Exception {
+    Hold.Batch last = batch("Tux", 100);
+    List<Hold.Answer> granted = service().hold(last);
+    long before = Objects.requireNonNull(log).status().commitIndex();
+
+    assertThat(service().hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0));
+    assertThat(service().hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
+    assertThat(log.status().commitIndex()).isEqualTo(before);
+    assertThat(service().hold(last)).isEqualTo(granted).containsExactly(new Hold.Granted(1599, 2));
+  }
+
+  @Test
+  @DisplayName("A hold gets the units of a release that is committed, but not yet applied")
+  void refusalWaitsForCommittedEntries() throws Exception {
+    Hold.Batch last = batch("Tux", 100);
+    var _ = service().hold(last);
+    gated().shut();
+    Hold.Report release = new Hold.Report(List.of(), List.of(last.holds().getFirst().holdId()));
+    var _ = async(() -> service().hold(new Hold.Batch(List.of(), release)));
+    soon().until(() -> gated().reached);
+
+    CompletableFuture<Hold.Answer> answer = hold("Tux", 1);
+    soon().during(Duration.ofMillis(300)).until(() -> !answer.isDone());
+    gated().open();
+
+    assertGranted(answer, 4);
+  }
+
+  @Test
   @DisplayName(
       "Caches are invalidated while a command commits; readers see the change when both are done")
   void invalidatesCachesWhileACommandCommits() throws Exception {

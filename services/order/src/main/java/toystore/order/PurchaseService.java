@@ -183,16 +183,14 @@ final class PurchaseService {
    * <p>A refusal is final, so no earlier entry under the same order id may become an order later.
    * Such an entry could come from a request whose client stopped waiting. It cannot come from a
    * purchase that this leader is still deciding, because a request with the same order id joins
-   * that purchase. When a fence has been applied, every earlier entry is decided: the earlier
-   * entries of this leader have been applied, and the entries of earlier leaders were decided or
-   * truncated when this leader took over.
+   * that purchase.
    */
   private void refuse(Map<PendingPurchase, PurchaseRequest.Answer> refused, Deadline deadline) {
     if (refused.isEmpty()) {
       return;
     }
     try {
-      var _ = proposer.fence(deadline.left());
+      proposer.awaitEarlierEntries(deadline.left());
     } catch (Exception e) {
       refused
           .keySet()

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -55,7 +54,6 @@ class PurchaseServiceTest {
   private static final class GatedOrderLog implements ReplicatedState {
     private final OrderLog log;
     private volatile CountDownLatch gate = new CountDownLatch(0);
-    private final AtomicInteger commands = new AtomicInteger();
 
     GatedOrderLog(OrderLog log) {
       this.log = log;
@@ -84,7 +82,7 @@ class PurchaseServiceTest {
       } catch (InterruptedException e) {
         throw new AssertionError(e);
       }
-      commands.incrementAndGet();
+
       return log.apply(position, command);
     }
 
@@ -242,13 +240,13 @@ class PurchaseServiceTest {
   }
 
   /**
-   * Buys while an earlier entry is pending. The earlier entry is applied only after this purchase
-   * has an answer or a committed entry of its own.
+   * Buys while an earlier entry is pending. The earlier entry is applied only after the catalog has
+   * refused, and this purchase has had time to answer too early.
    */
   private PurchaseRequest.Answer buyWhileAnEntryIsPending(PurchaseRequest purchase) {
-    long before = committed();
     CompletableFuture<PurchaseRequest.Answer> bought = buyAsync(purchase);
-    soon().until(() -> bought.isDone() || committed() > before);
+    soon().until(() -> !catalog.hasNoMoreCalls());
+    soon().during(Duration.ofMillis(300)).until(() -> !bought.isDone());
     gated().open();
     return bought.join();
   }
@@ -286,19 +284,47 @@ class PurchaseServiceTest {
   }
 
   @Test
-  @DisplayName("If no entry is pending, the refusal of a purchase needs only one fence in the log")
-  void refusesAfterOneFence() {
+  @DisplayName("If no entry is pending, the refusal of a purchase adds nothing to the log")
+  void refusesWithoutAnEntry() {
     answer = new Hold.InsufficientStock(3);
-    int before = gated().commands.get();
+    long before = committed();
 
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.OutOfStock(3));
-    assertThat(gated().commands.get()).isEqualTo(before + 1);
+
     answer = new Hold.NoSuchProduct();
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.UnknownProduct());
-    assertThat(gated().commands.get()).isEqualTo(before + 2);
+    assertThat(committed()).isEqualTo(before);
     // A refused purchase leaves nothing in the log, so a retry with the same id can place an order.
     answer = new Hold.Granted(1599, 8);
     assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 8, false));
+  }
+
+  @Test
+  @DisplayName("A refusal is ordered after the entries that are still under way")
+  void commitsAFenceWhileAnotherEntryIsUnderWay() {
+    gated().shut();
+    long before = committed();
+    var _ = buyAsync(TUX);
+    soon().until(() -> committed() == before + 1);
+
+    CompletableFuture<PurchaseRequest.Answer> refused =
+        buyAsync(new PurchaseRequest(Uuids.fresh(), SOLD_OUT, 1));
+    soon().until(() -> committed() == before + 2);
+    gated().open();
+
+    assertThat(refused.join()).isEqualTo(new PurchaseRequest.OutOfStock(0));
+  }
+
+  @Test
+  @DisplayName(
+      "The key that bought the last units gets its order again, and another key is refused")
+  void replaysWhenSoldOut() {
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 7, false));
+    answer = new Hold.InsufficientStock(0);
+
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 7, true));
+    assertThat(buy(new PurchaseRequest(Uuids.fresh(), "Tux", 10), Duration.ofSeconds(30)))
+        .isEqualTo(new PurchaseRequest.OutOfStock(0));
   }
 
   /** A replica that no longer leads cannot know whether an earlier entry is in the log. */

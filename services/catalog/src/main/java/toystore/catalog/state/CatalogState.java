@@ -318,6 +318,11 @@ public final class CatalogState implements ReplicatedState {
         .toList();
   }
 
+  /** What the next entry would answer to these holds if it would refuse them all, or else null. */
+  public synchronized CatalogCommand.@Nullable Result refusals(List<Hold> holds) {
+    return state.isJustRestored() ? null : state.refusals(holds);
+  }
+
   /** The state of the hold with this id. */
   public HoldStatus holdStatus(UUID holdId) {
     if (isOpen(holdId)) {

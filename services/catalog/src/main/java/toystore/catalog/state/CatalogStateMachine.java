@@ -284,6 +284,21 @@ final class CatalogStateMachine {
     return new CatalogCommand.Result(answers, unknown, inventory.visible());
   }
 
+  CatalogCommand.@Nullable Result refusals(List<Hold> holds) {
+    CommandInventory inventory =
+        inventory(new LogPosition(applied.term(), applied.index() + 1), List.of());
+    List<Hold.Answer> answers = new ArrayList<>(holds.size());
+    for (Hold hold : holds) {
+      Hold.Answer refusal = isOpen(hold.holdId()) ? null : HoldRules.refusal(inventory, hold);
+      if (refusal == null) {
+        return null;
+      }
+      answers.add(refusal);
+      inventory.publishBeforeAnswer(hold.name());
+    }
+    return new CatalogCommand.Result(answers, inventory.visible());
+  }
+
   /** Whether this hold has ended, as far as the catalog remembers. */
   boolean hasEnded(UUID holdId) {
     return HoldRules.hasEnded(inventory(applied, new ArrayList<>()), holdId);

@@ -1,5 +1,6 @@
 package toystore.catalog.state;
 
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.RestockPolicy;
@@ -52,6 +53,17 @@ final class HoldRules {
     if (open != null) {
       return new Hold.Granted(open.unitPriceCents(), open.version());
     }
+    Hold.Answer refusal = refusal(inventory, wanted);
+    if (refusal != null) {
+      return refusal;
+    }
+    HoldRow made =
+        open(inventory, Objects.requireNonNull(inventory.product(wanted.name())), wanted, timeMs);
+    return new Hold.Granted(made.unitPriceCents(), made.version());
+  }
+
+  /** Why a hold that is not open cannot be made, or null if it can. Changes nothing. */
+  static Hold.@Nullable Answer refusal(Inventory inventory, Hold wanted) {
     // A hold from before the prune horizon may have ended and been deleted. If it were granted
     // again, its stock would be counted twice.
     if (hasEnded(inventory, wanted.holdId())) {
@@ -64,11 +76,9 @@ final class HoldRules {
     if (product.unitsPerCustomer() > 0) {
       return new Hold.NeedsCustomer();
     }
-    if (product.onHand() < wanted.quantity()) {
-      return new Hold.InsufficientStock(product.onHand());
-    }
-    HoldRow made = open(inventory, product, wanted, timeMs);
-    return new Hold.Granted(made.unitPriceCents(), made.version());
+    return product.onHand() < wanted.quantity()
+        ? new Hold.InsufficientStock(product.onHand())
+        : null;
   }
 
   /** Makes a new hold, for which the product has enough stock. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import toystore.db.log.LogStatus;
 import toystore.db.log.NotLeaderException;
+import toystore.db.log.ReplicatedLog;
 
 /**
  * Makes reads of changing data linearizable. For each read, the check confirms that this member
@@ -36,6 +37,14 @@ public final class LeaderReadCheck {
     this.open = open;
     this.allCommitted = allCommitted;
     this.timeout = timeout;
+  }
+
+  /** Does a check for a service that is open whenever its member leads. */
+  public static void confirm(ReplicatedLog log, Duration timeout)
+      throws InterruptedException, NotLeaderException {
+    new LeaderReadCheck(
+            log::status, _ -> {}, time -> ReadGuard.awaitAllCommitted(log, time), timeout)
+        .await();
   }
 
   /**

@@ -71,6 +71,10 @@ public final class ReadGuard {
    * @throws ApiException with status 503 if no leader confirms the commit index within the timeout
    */
   public void awaitAllCommitted(Duration timeout) throws InterruptedException {
+    awaitAllCommitted(log, timeout);
+  }
+
+  static void awaitAllCommitted(ReplicatedLog log, Duration timeout) throws InterruptedException {
     try {
       var _ = Deadline.in(timeout).await(log.barrier());
     } catch (ExecutionException | TimeoutException e) {

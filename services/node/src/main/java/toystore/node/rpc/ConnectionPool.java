@@ -34,10 +34,15 @@ final class ConnectionPool {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private static final int MAX_LATE = 8;
+  private static final int MAX_DOUBLINGS = 4;
 
   private final Semaphore late = new Semaphore(MAX_LATE);
   private CompletableFuture<Void> opening = CompletableFuture.completedFuture(null);
   private volatile boolean closed;
+
+  /** A node with a long queue of handshakes can only work it off if its callers wait longer. */
+  private volatile int doublings;
+
   private final NodeAddress address;
   private final boolean messages;
   private final Deque<PersistentConnection> idle = new ConcurrentLinkedDeque<>();
@@ -63,14 +68,19 @@ final class ConnectionPool {
   }
 
   private void open(int connectMs, CompletableFuture<Void> attempt) {
-    int handshakeMs = (int) PATIENCE.toMillis();
+    int handshakeMs = (int) PATIENCE.toMillis() << doublings;
+    long begunNanos = System.nanoTime();
     try {
       putBack(
           messages
               ? new MessageConnection(address, connectMs, handshakeMs)
               : new HttpConnection(address, connectMs, handshakeMs));
+      doublings = 0;
       attempt.complete(null);
     } catch (IOException | RuntimeException | Error e) {
+      if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos) >= handshakeMs) {
+        doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
+      }
       attempt.completeExceptionally(e);
     }
   }

@@ -7,8 +7,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.metrics.BatchSizes;
+import toystore.node.replica.LeaderReadCheck;
 import toystore.order.sale.SaleStep;
 import toystore.protocol.message.Hold;
 import toystore.protocol.sale.SaleAnswer;
@@ -21,6 +23,9 @@ public final class OrderProposer {
   private final OrderLog log;
   private final ReplicatedLog replicated;
   private final BatchSizes batchSizes;
+
+  /** The number of submitted commands without an outcome, except fences. */
+  private final AtomicInteger undecided = new AtomicInteger();
 
   public OrderProposer(OrderLog log, ReplicatedLog replicated, MeterRegistry metrics) {
     this.log = log;
@@ -48,8 +53,7 @@ public final class OrderProposer {
    */
   public CompletableFuture<List<OrderLogCommand.Outcome>> place(List<OrderLogCommand.Entry> batch) {
     batchSizes.record(batch.size());
-    return replicated
-        .submit(new OrderLogCommand.Place(timeMs(), System.currentTimeMillis(), batch).encode())
+    return submit(new OrderLogCommand.Place(timeMs(), System.currentTimeMillis(), batch))
         .thenApply(applied -> outcomes(applied, batch.size()));
   }
 
@@ -109,6 +113,19 @@ public final class OrderProposer {
   }
 
   /**
+   * Waits until every entry that any leader has proposed so far is applied or lost for good. A
+   * leader decides the entries of earlier terms when it takes over. So without undecided entries of
+   * its own, it need only confirm that it still leads, which writes nothing.
+   */
+  public void awaitEarlierEntries(Duration timeout) throws Exception {
+    if (undecided.get() > 0) {
+      var _ = fence(timeout);
+    } else {
+      LeaderReadCheck.confirm(replicated, timeout);
+    }
+  }
+
+  /**
    * Drops archived orders; see {@link OrderLogCommand.Archive}.
    *
    * @return the number of all dropped orders
@@ -122,9 +139,18 @@ public final class OrderProposer {
     var _ = submit(new OrderLogCommand.Prune(timeMs(), beforeMs), TIMEOUT);
   }
 
+  private CompletableFuture<ReplicatedLog.Applied> submit(OrderLogCommand command) {
+    byte[] entry = command.encode();
+    if (command instanceof OrderLogCommand.Fence) {
+      return replicated.submit(entry);
+    }
+    undecided.incrementAndGet();
+    return replicated.submit(entry).whenComplete((_, _) -> undecided.decrementAndGet());
+  }
+
   private ReplicatedLog.Applied submit(OrderLogCommand command, Duration timeout) throws Exception {
     try {
-      return replicated.submit(command.encode()).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return submit(command).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof Exception cause ? cause : e;
     }
