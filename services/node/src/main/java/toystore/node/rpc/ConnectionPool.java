@@ -3,9 +3,10 @@ package toystore.node.rpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -21,7 +22,8 @@ import toystore.client.http.SilentNodePolicy;
  *
  * <p>A TLS handshake costs far more than a call. If each call that gives up caused another one, a
  * slow node would get ever more work, and never answer in time again. So the pool opens one
- * connection at a time, and keeps connections that arrive or answer late.
+ * connection at a time, keeps connections that arrive or answer late, and opens none while several
+ * answers are overdue.
  */
 final class ConnectionPool {
   /**
@@ -30,17 +32,21 @@ final class ConnectionPool {
    */
   private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** How long a handshake may pause, and how long the pool waits for an answer that is late. */
+  /** How long the pool waits for a step of a handshake, or for an answer that is late. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private static final int MAX_LATE = 8;
-  private static final int MAX_DOUBLINGS = 4;
+  private static final int MAX_DOUBLINGS = 2;
 
-  private final Semaphore late = new Semaphore(MAX_LATE);
-  private CompletableFuture<Void> opening = CompletableFuture.completedFuture(null);
+  /** With this number of late answers outstanding, the pool opens no connection. */
+  private static final int MAX_LATE = 3;
+
+  /** One future for each late answer, which completes when the wait for it has ended. */
+  private final Map<PersistentConnection, CompletableFuture<Void>> late = new ConcurrentHashMap<>();
+
+  private CompletableFuture<?> opening = CompletableFuture.completedFuture(null);
   private volatile boolean closed;
 
-  /** A node with a long queue of handshakes can only work it off if its callers wait longer. */
+  /** A node with a long queue can only work it off if its callers wait longer. */
   private volatile int doublings;
 
   private final NodeAddress address;
@@ -57,52 +63,72 @@ final class ConnectionPool {
     this.messages = messages;
   }
 
-  /** Adds a connection, or joins the attempt that is under way. Any caller may take it. */
-  synchronized CompletableFuture<Void> grow(int connectMs) {
+  /**
+   * Tries to add a connection, or joins the attempt that is under way. Any caller may take the
+   * connection, so the pool can be empty when the future completes.
+   */
+  synchronized CompletableFuture<?> grow(int connectMs) {
     if (opening.isDone()) {
-      CompletableFuture<Void> attempt = new CompletableFuture<>();
-      Thread.ofVirtual().name("connect").start(() -> open(connectMs, attempt));
-      opening = attempt;
+      CompletableFuture<?>[] awaited = late.values().toArray(CompletableFuture<?>[]::new);
+      if (awaited.length >= MAX_LATE) {
+        opening = CompletableFuture.anyOf(awaited);
+      } else {
+        opening =
+            inBackground(
+                "connect", patience -> putBack(open(connectMs, (int) patience.toMillis())));
+      }
     }
     return opening;
   }
 
-  private void open(int connectMs, CompletableFuture<Void> attempt) {
-    int handshakeMs = (int) PATIENCE.toMillis() << doublings;
-    long begunNanos = System.nanoTime();
-    try {
-      putBack(
-          messages
-              ? new MessageConnection(address, connectMs, handshakeMs)
-              : new HttpConnection(address, connectMs, handshakeMs));
-      doublings = 0;
-      attempt.complete(null);
-    } catch (IOException | RuntimeException | Error e) {
-      if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos) >= handshakeMs) {
-        doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
-      }
-      attempt.completeExceptionally(e);
-    }
+  private PersistentConnection open(int connectMs, int handshakeMs) throws IOException {
+    return messages
+        ? new MessageConnection(address, connectMs, handshakeMs)
+        : new HttpConnection(address, connectMs, handshakeMs);
+  }
+
+  /** Notes that the node has answered a call in time. */
+  void answered() {
+    doublings = 0;
   }
 
   /** Returns a connection to the pool when the answer has arrived for which nobody waits. */
   void putBackLate(PersistentConnection connection) {
-    if (late.tryAcquire()) {
-      Thread.ofVirtual().name("late-answer").start(() -> dropAnswer(connection));
-    } else {
-      connection.close();
-    }
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    late.put(connection, ended);
+    inBackground(
+            "late-answer",
+            patience -> connection.receive(Deadline.in(patience), SilentNodePolicy.NONE))
+        .whenComplete(
+            (_, _) -> {
+              late.remove(connection);
+              putBack(connection);
+              ended.complete(null);
+            });
   }
 
-  private void dropAnswer(PersistentConnection connection) {
-    try {
-      var _ = connection.receive(Deadline.in(PATIENCE), SilentNodePolicy.NONE);
-    } catch (IOException _) {
-      // The connection is not reusable, so it is closed below.
-    } finally {
-      late.release();
-      putBack(connection);
-    }
+  @FunctionalInterface
+  private interface Wait {
+    void run(Duration patience) throws IOException;
+  }
+
+  private CompletableFuture<Void> inBackground(String name, Wait wait) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Duration patience = PATIENCE.multipliedBy(1L << doublings);
+    Deadline limit = Deadline.in(patience);
+    Thread.ofVirtual()
+        .name(name)
+        .start(
+            () -> {
+              try {
+                wait.run(patience);
+                done.complete(null);
+              } catch (IOException | RuntimeException | Error e) {
+                doublings = limit.passed() ? Math.min(doublings + 1, MAX_DOUBLINGS) : 0;
+                done.completeExceptionally(e);
+              }
+            });
+    return done;
   }
 
   /**

@@ -162,7 +162,9 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     busy.add(connection);
     boolean late = false;
     try {
-      return connection.exchange(request, deadline, silence);
+      NodeReply reply = connection.exchange(request, deadline, silence);
+      pool.answered();
+      return reply;
     } catch (PersistentConnection.UnansweredException e) {
       late = true;
       throw e;
@@ -190,8 +192,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   }
 
   private static void await(
-      CompletableFuture<Void> opened, Deadline deadline, SilentNodePolicy silence)
-      throws IOException {
+      CompletableFuture<?> opened, Deadline deadline, SilentNodePolicy silence) throws IOException {
     while (!deadline.passed()) {
       try {
         opened.get(deadline.atMost(silence.interval()).toNanos(), TimeUnit.NANOSECONDS);

@@ -332,6 +332,27 @@ class SocketNodeCallerTest {
   }
 
   @Test
+  @DisplayName("A node that owes several answers gets no further connection")
+  void overdueAnswersStopNewConnections() throws IOException {
+    try (ServerSocket slow = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String url = "http://127.0.0.1:" + slow.getLocalPort() + "/status";
+      for (int i = 0; i < 8; i++) {
+        assertThatThrownBy(
+                () -> caller.send(url, null, Duration.ofMillis(50), SilentNodePolicy.NONE))
+            .isInstanceOf(SocketTimeoutException.class);
+      }
+      slow.setSoTimeout(1);
+      assertThatThrownBy(
+              () -> {
+                for (int i = 0; i < 4; i++) {
+                  slow.accept().close();
+                }
+              })
+          .isInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
   @DisplayName("A late answer is dropped, and its connection serves later calls")
   void lateAnswerKeepsTheConnection() throws Exception {
     try (ServerSocket slow = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
