@@ -3,26 +3,24 @@
 
 # With less inlining, the second compiler (C2) leaves more of the cores to the requests. The JVM
 # returns freed native memory to the system every 5 s. It writes no file of performance counters,
-# which could delay a garbage collection while the disk is busy. The settings jvm.* may contain
-# diagnostic options.
+# which could delay a garbage collection while the disk is busy. It maps its start-up cache at a
+# fixed address, so that it need not copy the pages. A platform thread polls the sockets: the default
+# poller is a virtual thread, which waits behind the busy connections.
 common: >-
   -XX:+UseSerialGC -Xss512k -XX:TrimNativeHeapInterval=5000 -XX:-UsePerfData
-  -XX:+UnlockDiagnosticVMOptions
+  -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Djdk.pollerMode=1
   -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200
 
-# A catalog or order node uses about 25 MB of its heap. A catalog with 100,000 products uses more.
-# The catalog itself starts garbage collections, so that its heap grows no larger than necessary.
+# A catalog or order node uses about 25 MB of its heap, and more with Ratis or with 100,000 products.
+# Each node itself starts garbage collections, so that its heap grows no larger than necessary.
 # The survivor spaces have room for the rows of one transaction. Otherwise, these rows would fill the
 # old generation, whose collection stops the node for 50 to 100 ms. Each collection of the young
 # generation copies about the same amount of data, so a larger young generation, which is collected
-# less often, saves time. But an order node needs this room in its old generation, for its
-# connections.
+# less often, saves time.
 catalog: -Xms44m -Xmx320m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
-order: -Xms36m -Xmx56m -Xmn16m -XX:SurvivorRatio=2 -XX:TargetSurvivorRatio=90
+order: -Xms44m -Xmx128m -Xmn24m -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
 
 # A front end needs more than 30 MB only while thousands of connections are busy. Large survivor
 # spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill
-# with old garbage under load. Like the catalog, a front end starts garbage collections itself.
-# A platform thread polls the sockets. The default poller is a virtual thread, which waits behind
-# the busy connections.
-frontend: -Xms32m -Xmx272m -XX:SurvivorRatio=4 -Djdk.pollerMode=1
+# with old garbage under load. After a rush, the heap shrinks at once.
+frontend: -Xms32m -Xmx272m -XX:SurvivorRatio=4 -XX:-ShrinkHeapInSteps

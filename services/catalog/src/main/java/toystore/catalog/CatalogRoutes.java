@@ -21,6 +21,7 @@ import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.EndedHoldKey;
 import toystore.catalog.state.ProductRow;
 import toystore.config.StoreConfig;
+import toystore.db.log.NotLeaderException;
 import toystore.node.access.Access;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -54,6 +55,7 @@ final class CatalogRoutes {
   private final ChangePublisher publisher;
   private final CacheSessions sessions;
   private final Duration timeout;
+  private final Duration lease;
   private final boolean refills;
 
   private final boolean encrypted;
@@ -74,6 +76,7 @@ final class CatalogRoutes {
     this.publisher = publisher;
     this.sessions = sessions;
     this.timeout = config.http().requestDeadline();
+    this.lease = config.cache().lease();
     this.encrypted = config.security().encrypted();
     this.refills = config.catalog().restockTo() > 0;
     this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
@@ -166,7 +169,7 @@ final class CatalogRoutes {
   }
 
   private ProductReadRequest.Answers productReads(ProductReadRequest reads) throws Exception {
-    readCheck.await();
+    var _ = service.proof().by(this::confirmLeadership);
     return new ProductReadRequest.Answers(reads.names().stream().map(publisher::read).toList());
   }
 
@@ -266,9 +269,14 @@ final class CatalogRoutes {
   }
 
   private CacheLeaseMessages.Grant lease(CacheLeaseMessages.Renewal renewal) throws Exception {
-    // Only a leader may grant leases (CacheSessions.renew).
+    opening.awaitOpen(timeout);
+    Duration deduction = service.proof().leaseDeduction(lease, this::confirmLeadership);
+    return sessions.renew(renewal, deduction);
+  }
+
+  private boolean confirmLeadership() throws InterruptedException, NotLeaderException {
     readCheck.await();
-    return sessions.renew(renewal);
+    return true;
   }
 
   private CacheLeaseMessages.Return leaseReturn(CacheLeaseMessages.Return message) {

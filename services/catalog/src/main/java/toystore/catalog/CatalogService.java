@@ -2,6 +2,7 @@ package toystore.catalog;
 
 import static java.util.Objects.requireNonNull;
 
+import com.github.benmanes.caffeine.cache.Ticker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
@@ -73,6 +74,7 @@ final class CatalogService {
    */
   private final ReentrantLock following = new ReentrantLock();
 
+  private final LeadershipProof proof = new LeadershipProof(Ticker.systemTicker());
   private final UpgradeGate gate = new UpgradeGate();
 
   /** Holds from before this time of the log are doubtful, however young they are. */
@@ -119,24 +121,31 @@ final class CatalogService {
     if (!batch.holds().isEmpty()) {
       accounted.awaitCompared(CatalogProposer.TIMEOUT);
     }
-    Set<String> expected = expectedToChange(batch.holds());
-    CatalogCommand.Result result =
-        expected.isEmpty() && batch.report().isEmpty() && !batch.holds().isEmpty()
-            ? refuse(batch.holds())
-            : null;
-    if (result == null) {
-      result =
-          commit(
-              new CatalogCommand.Change(
-                  proposer.timeMs(), batch.holds(), batch.report().outcomes(), accounted.below()),
-              expected);
-    }
+    CatalogCommand.Result result = decide(batch);
     accounted.settled(batch.report().settled(), result.unknown());
     if (!result.unknown().isEmpty()) {
       onUnknownHold.run();
     }
     result.answers().forEach(this::count);
     return result.answers();
+  }
+
+  private CatalogCommand.Result decide(Hold.Batch batch) throws Exception {
+    Set<String> expected = expectedToChange(batch.holds());
+    if (expected.isEmpty() && batch.report().isEmpty() && !batch.holds().isEmpty()) {
+      CatalogCommand.Result refused = proof.by(() -> refuse(batch.holds()));
+      if (refused != null) {
+        return refused;
+      }
+    }
+    return commit(
+        new CatalogCommand.Change(
+            proposer.timeMs(), batch.holds(), batch.report().outcomes(), accounted.below()),
+        expected);
+  }
+
+  LeadershipProof proof() {
+    return proof;
   }
 
   /**
@@ -279,6 +288,11 @@ final class CatalogService {
    * know.
    */
   private CatalogCommand.Result commit(CatalogCommand command, Set<String> announced)
+      throws Exception {
+    return proof.by(() -> commitAndPublish(command, announced));
+  }
+
+  private CatalogCommand.Result commitAndPublish(CatalogCommand command, Set<String> announced)
       throws Exception {
     CompletableFuture<Void> leadership = openLeadership();
     try (ChangePublisher.Announcement change = publisher.announce(announced)) {

@@ -320,7 +320,7 @@ class CatalogServiceTest {
     var _ = publisher().read("Tux");
     CacheLeaseMessages.Renewal renewal =
         new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
-    assertThat(sessions.renew(renewal).lengthMs()).isPositive();
+    assertThat(sessions.renew(renewal, Duration.ZERO).lengthMs()).isPositive();
   }
 
   private static Hold.Batch batch(String name, int quantity) {
@@ -546,14 +546,14 @@ class CatalogServiceTest {
   void aDeposedCatalogIsClosed() {
     CacheLeaseMessages.Renewal renewal =
         new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
-    assertThat(sessions.renew(renewal).continued()).isTrue();
+    assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isTrue();
     assertThat(opening().isOpen()).isTrue();
     assertThat(opening().leads()).isTrue();
     opening().leadershipEnded();
 
     assertThat(opening().isOpen()).isFalse();
     assertThat(opening().leads()).isFalse();
-    assertThat(sessions.renew(renewal).continued()).isFalse();
+    assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isFalse();
     assertThatThrownBy(() -> opening().awaitOpen(Duration.ofMillis(1)))
         .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(503));
   }
@@ -654,7 +654,9 @@ class CatalogServiceTest {
 
   private boolean canBeginSession() {
     return sessions
-            .renew(new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null))
+            .renew(
+                new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null),
+                Duration.ZERO)
             .lengthMs()
         > 0;
   }
@@ -753,12 +755,12 @@ class CatalogServiceTest {
     assertThat(timesOpened).hasValue(1);
     CacheLeaseMessages.Renewal renewal =
         new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
-    assertThat(sessions.renew(renewal).continued()).isFalse();
+    assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isFalse();
     fourth.expireLeases();
     assertThat(opening().isOpen()).isTrue();
     assertThat(timesOpened).hasValue(2);
     renewal = new CacheLeaseMessages.Renewal(Uuids.fresh(), "http://frontend", null);
-    assertThat(sessions.renew(renewal).continued()).isTrue();
+    assertThat(sessions.renew(renewal, Duration.ZERO).continued()).isTrue();
   }
 
   /** Another catalog may have granted leases that are still valid. */

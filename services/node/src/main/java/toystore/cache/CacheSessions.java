@@ -117,12 +117,16 @@ public class CacheSessions {
    * renewals but cannot receive invalidations therefore delays purchases only once, by little more
    * than one lease.
    *
-   * <p>Call this only if this catalog has proved, after the request arrived, that it leads. A
-   * deposed catalog must not extend a lease, even before it learns that it is deposed: its
-   * successor waits for one lease only, counted from the time at which the successor began to lead.
+   * <p>Call this only if this catalog has proved that it leads. A deposed catalog must not extend a
+   * lease, even before it learns that it is deposed: its successor waits for one lease only,
+   * counted from the time at which the successor began to lead.
+   *
+   * @param proofAge how long before the arrival of the request the proof began, at most
    */
-  public synchronized CacheLeaseMessages.Grant renew(CacheLeaseMessages.Renewal renewal) {
+  public synchronized CacheLeaseMessages.Grant renew(
+      CacheLeaseMessages.Renewal renewal, Duration proofAge) {
     long now = ticker.read();
+    Duration length = lease.minus(proofAge);
     GrantedSession session = sessions.get(renewal.session());
     if (session == null) {
       if (!open || renewal.catalog() != null || hasEnded(renewal.session())) {
@@ -130,7 +134,7 @@ public class CacheSessions {
       }
       removeExpired(now);
       sessions.put(renewal.session(), new GrantedSession(renewal.url(), now + lease.toNanos()));
-      return grant(lease, true);
+      return grant(length, true);
     }
     if (renewal.catalog() != null && !renewal.catalog().equals(catalogId)) {
       // Another catalog process granted the first lease of this session. The session also began
@@ -145,7 +149,7 @@ public class CacheSessions {
       return grant(Duration.ZERO, true);
     }
     session.expiresNanos = now + lease.toNanos();
-    return grant(lease, true);
+    return grant(length, true);
   }
 
   private CacheLeaseMessages.Grant grant(Duration length, boolean continued) {

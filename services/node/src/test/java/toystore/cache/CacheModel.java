@@ -434,7 +434,8 @@ final class CacheModel implements ModelState<CacheModel> {
   private void deliver(CacheModelMessage message) {
     switch (message) {
       case LeaseRequest request -> {
-        CacheLeaseMessages.Grant grant = ownCatalog().sessions.renew(request.renewal().message());
+        CacheLeaseMessages.Grant grant =
+            ownCatalog().sessions.renew(request.renewal().message(), Duration.ZERO);
         if (request.call() == frontEnds[request.frontEnd()].call) {
           messages.add(
               new LeaseResponse(request.frontEnd(), request.call(), request.renewal(), grant));

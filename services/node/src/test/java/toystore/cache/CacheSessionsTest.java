@@ -3,6 +3,7 @@ package toystore.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -35,7 +36,8 @@ class CacheSessionsTest {
 
   private static CacheLeaseMessages.Grant requestLease(
       CacheSessions sessions, UUID session, @Nullable UUID catalog) {
-    return sessions.renew(new CacheLeaseMessages.Renewal(session, "http://front", catalog));
+    return sessions.renew(
+        new CacheLeaseMessages.Renewal(session, "http://front", catalog), Duration.ZERO);
   }
 
   private static Granted granted(CacheLeaseMessages.Grant grant) {
@@ -56,6 +58,16 @@ class CacheSessionsTest {
     assertThat(begin(id)).isEqualTo(FULL_LEASE);
     assertThat(sessions.remainingLease(id)).isEqualTo(LEASE);
     assertThat(sessions.size()).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("The front end's lease is shorter by the age of the proof of leadership")
+  void anOlderProofShortensTheGrant() {
+    for (UUID known : Arrays.asList(null, catalog)) {
+      var renewal = new CacheLeaseMessages.Renewal(id, "http://front", known);
+      assertThat(granted(sessions.renew(renewal, Duration.ofNanos(99_000_001))))
+          .isEqualTo(new Granted(900, true));
+    }
   }
 
   @Test

@@ -95,7 +95,7 @@ class CacheUnderLoadTest {
     ProductCache cache = caches.get(number);
     while (!over) {
       ProductCache.PendingRenewal renewal = cache.beginRenewal(number + "/front");
-      cache.processGrant(renewal, sessions.renew(renewal.message()));
+      cache.processGrant(renewal, sessions.renew(renewal.message(), Duration.ZERO));
       Thread.sleep(random.nextInt(20) == 0 ? 2 * LEASE.toMillis() : LEASE.toMillis() / 4);
     }
     return null;

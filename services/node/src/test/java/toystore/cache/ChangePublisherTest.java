@@ -141,7 +141,8 @@ class ChangePublisherTest {
 
   private static UUID session(CacheSessions sessions, String url) {
     UUID id = Uuids.fresh();
-    assertThat(sessions.renew(new CacheLeaseMessages.Renewal(id, url, null)).lengthMs())
+    assertThat(
+            sessions.renew(new CacheLeaseMessages.Renewal(id, url, null), Duration.ZERO).lengthMs())
         .isPositive();
     return id;
   }

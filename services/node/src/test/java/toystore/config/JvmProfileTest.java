@@ -45,7 +45,7 @@ class JvmProfileTest {
 
     assertThat(profile.options(Role.ORDER))
         .containsSubsequence("-Xss512k", "-Xss1m")
-        .containsSubsequence("-Xmx56m", "-Xmx100m", "-Da=b")
+        .containsSubsequence("-Xmx128m", "-Xmx100m", "-Da=b")
         .doesNotContain("-Xmx272m");
     assertThat(profile.options(Role.FRONTEND)).contains("-Xmx272m").doesNotContain("-Da=b");
   }

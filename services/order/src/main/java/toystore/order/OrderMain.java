@@ -10,6 +10,7 @@ import toystore.config.Topology;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
 import toystore.node.engine.LogEngines;
+import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.node.replica.PeerReader;
@@ -45,6 +46,7 @@ public final class OrderMain {
   }
 
   private static void assemble(Node node) {
+    node.onStop("heap limit", HeapGrowthLimit.start());
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT));
     PeerReader peers = new PeerReader(caller, node::config);

@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Keeps a heap small although its maximum is large. With the JVM profile {@code small}, the maximum
- * heap of a catalog has room for the largest number of products, and that of a front end for
- * thousands of connections. The serial garbage collector would let every such heap grow to its
- * maximum before it looks for garbage in the old generation.
+ * heap of a catalog has room for the largest number of products, that of an order replica for
+ * Apache Ratis, and that of a front end for thousands of connections. The serial garbage collector
+ * would let every such heap grow to its maximum before it looks for garbage in the old generation.
  */
 public final class HeapGrowthLimit implements AutoCloseable {
   /** Below this number of bytes in the old generation, this class starts no collection. */

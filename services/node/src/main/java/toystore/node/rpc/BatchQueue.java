@@ -26,15 +26,19 @@ final class BatchQueue<I, O> {
   /** After a smaller batch, the sender is not busy, so larger batches would gain nothing. */
   private static final int BUSY_BATCH = 4;
 
+  /** The largest factor by which slow batches lengthen the maximum delay. */
+  private static final int MAX_STRETCH = 6;
+
   private final int maxBatch;
   private final int maxQueued;
   private final int lanes;
-  private final long maxDelayNanos;
+  private final long baseDelayNanos;
   private final boolean prefersLarge;
   private final Predicate<I> wanted;
   private final Queue<PendingItem<I, O>> queue = new ArrayDeque<>();
   private int batchesInFlight;
   private int itemsInFlight;
+  private long usualBatchNanos;
 
   /** The size for which the next batch waits, and the time at which this wait ends. */
   private int expectedItems;
@@ -51,7 +55,7 @@ final class BatchQueue<I, O> {
     this.maxBatch = maxBatch;
     this.maxQueued = maxQueued;
     this.lanes = lanes;
-    this.maxDelayNanos = maxDelay.toNanos();
+    this.baseDelayNanos = maxDelay.toNanos();
     this.prefersLarge = prefersLarge;
     this.wanted = wanted;
   }
@@ -93,7 +97,19 @@ final class BatchQueue<I, O> {
    */
   void expectMore(int answered, long nowNanos, long waitNanos) {
     expectedItems = answered >= BUSY_BATCH ? (answered + queue.size()) * 3 / 4 : 0;
-    expectedUntilNanos = nowNanos + Math.min(waitNanos, maxDelayNanos);
+    expectedUntilNanos = nowNanos + Math.min(waitNanos, maxDelayNanos());
+  }
+
+  /**
+   * Notes how long a batch took. If batches are slow, their clients also return more slowly, and a
+   * short delay would split them into small batches. So the maximum delay grows with this time.
+   */
+  void batchTook(long nanos) {
+    usualBatchNanos += (Math.min(nanos, MAX_STRETCH * baseDelayNanos) - usualBatchNanos) / 8;
+  }
+
+  private long maxDelayNanos() {
+    return Math.max(baseDelayNanos, usualBatchNanos);
   }
 
   /**
@@ -109,7 +125,7 @@ final class BatchQueue<I, O> {
    * System#nanoTime}.
    */
   long dueNanos() {
-    long latest = queue.element().sinceNanos() + maxDelayNanos;
+    long latest = queue.element().sinceNanos() + maxDelayNanos();
     boolean waitEndsEarlier =
         batchesInFlight == 0 && expectedItems > 0 && expectedUntilNanos - latest < 0;
     return waitEndsEarlier ? expectedUntilNanos : latest;

@@ -24,7 +24,7 @@ import toystore.node.failure.OverloadedException;
  * longer than {@link #MAX_DELAY}. Without this wait, many batches would contain only one item:
  * after a large batch, the next requests of its clients arrive one by one. {@link #sendAll} can
  * send several items without this wait. If the sender prefers large batches, the idle lane waits
- * for a full batch instead, but also not longer than {@link #MAX_DELAY}.
+ * for a full batch instead, but not longer than {@link #MAX_DELAY} or a usual batch takes.
  *
  * @param <I> the type of an item
  * @param <O> the type of the answer to an item
@@ -236,7 +236,7 @@ public final class Batcher<I, O> implements AutoCloseable {
             name + ": " + answers.size() + " answers to " + batch.size() + " requests");
       }
       if (send.prefersLargeBatches()) {
-        expectMore(batch.size(), send.waitNanosAfter(System.nanoTime() - begun));
+        expectMore(batch.size(), System.nanoTime() - begun);
       }
       for (int i = 0; i < batch.size(); i++) {
         batch.get(i).answer().complete(answers.get(i));
@@ -248,9 +248,11 @@ public final class Batcher<I, O> implements AutoCloseable {
     }
   }
 
-  private void expectMore(int answered, long waitNanos) {
+  private void expectMore(int answered, long batchNanos) {
+    long waitNanos = send.waitNanosAfter(batchNanos);
     lock.lock();
     try {
+      queue.batchTook(batchNanos);
       queue.expectMore(answered, System.nanoTime(), waitNanos);
     } finally {
       lock.unlock();

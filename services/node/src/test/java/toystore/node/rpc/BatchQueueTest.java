@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,18 @@ class BatchQueueTest {
     assertThat(queue.dueNanos()).isEqualTo(10 + DELAY);
     assertThat(queue.isDue(9 + DELAY)).isFalse();
     assertThat(queue.isDue(10 + DELAY)).isTrue();
+  }
+
+  @Test
+  @DisplayName("Slow batches lengthen the delay within a limit, and fast ones shorten it again")
+  void delayFollowsTheTimeOfBatches() {
+    add(1, 0);
+    queue.batchTook(1_000 * DELAY);
+    assertThat(queue.dueNanos()).isEqualTo(DELAY);
+    IntStream.range(0, 100).forEach(_ -> queue.batchTook(1_000 * DELAY));
+    assertThat(queue.dueNanos()).isBetween(5 * DELAY, 6 * DELAY);
+    IntStream.range(0, 100).forEach(_ -> queue.batchTook(1));
+    assertThat(queue.dueNanos()).isEqualTo(DELAY);
   }
 
   @Test

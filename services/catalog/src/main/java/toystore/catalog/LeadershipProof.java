@@ -1,0 +1,52 @@
+package toystore.catalog;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest time at which no other catalog had taken over. A successor waits for one lease from
+ * its start, so a lease that counts from this time needs no new proof, which would cost a round
+ * among the replicas. Thread-safe.
+ */
+final class LeadershipProof {
+  private final Ticker ticker;
+  private @Nullable Long provenNanos;
+
+  LeadershipProof(Ticker ticker) {
+    this.ticker = ticker;
+  }
+
+  /**
+   * Runs an action that succeeds only if a majority has followed this catalog after its beginning.
+   */
+  <T extends @Nullable Object> T by(Callable<T> action) throws Exception {
+    long begunNanos = ticker.read();
+    T result = action.call();
+    synchronized (this) {
+      if (provenNanos == null || begunNanos - provenNanos > 0) {
+        provenNanos = begunNanos;
+      }
+    }
+    return result;
+  }
+
+  /**
+   * Returns how much shorter than usual a lease must be whose request arrived before this call.
+   *
+   * @param prove runs unless the last proof is younger than a quarter of a lease
+   */
+  Duration leaseDeduction(Duration lease, Callable<?> prove) throws Exception {
+    Duration age = age();
+    if (age != null && age.compareTo(lease.dividedBy(4)) < 0) {
+      return age;
+    }
+    var _ = by(prove);
+    return Duration.ZERO;
+  }
+
+  private synchronized @Nullable Duration age() {
+    return provenNanos == null ? null : Duration.ofNanos(ticker.read() - provenNanos);
+  }
+}
