@@ -1,35 +1,24 @@
 #!/usr/bin/env python3
-"""Compares the toy store with etcd, PostgreSQL and nginx on this machine, or its two engines.
+"""Compares the toy store with etcd, PostgreSQL, Valkey and nginx on this machine.
 
 The script measures in phases, and ends with a table of all figures that have a target:
-  cold    starts one system at a time: the time to the first answer, and the throughput in the first
-          5 s after this answer (cold 1) and in the next 5 s (cold 2)
-  warm    runs all systems at the same time and measures them in turn, so that a slow minute of the
-          machine affects all of them; every second round reverses the order of the systems
+  cold    starts the store and etcd in turn: the time to the first answer, and the throughput in the
+          first 5 s after this answer (cold 1) and in the next 5 s (cold 2)
+  warm    runs all systems at the same time, fills them, and measures their workloads in turn
   open    the latency of purchases that are due at fixed times, at half of the store's capacity
   cores   the throughput of the store and its load generator on one core, and on all cores
   status  the time of `toyctl status`, on an idle machine and while all cores are busy
-  memory  the memory of all nodes of the store
+  growth  a store with ten times as many orders: its rate, size, memory, `verify` and start
   kills   the longest time without an answered purchase when the leader is killed
 
-Compare ratios within one run rather than numbers of different runs. The column "steal %" shows how
-much CPU time the host of a virtual machine withheld; on a quiet machine, it is near 0.
+docs/performance.md describes the workloads and the method. Compare ratios within one run rather
+than numbers of different runs. The column "steal %" shows how much CPU time the host of a virtual
+machine withheld; on a quiet machine, it is near 0.
 
-The measurements of cold and warm:
-  store-purchase  POST /orders with an Idempotency-Key at the front end; a majority of three order
-                  replicas syncs before they answer
-  store-read      GET /products/NAME at the front end, which answers from its cache
-  etcd-put        PUT of a small value at the leader of three members, through the HTTP gateway
-  postgres-buy    one prepared statement that reduces the stock and inserts an order; with
-                  synchronous_commit=on, it waits for one of two standbys
-  nginx-static    a constant JSON answer that is as long as a product
-  ratis-purchase  like store-purchase, in a second store whose engine is Apache Ratis (--peers ratis)
-  standard-purchase  like store-purchase, in a second store with the JVM profile "standard"
-                  (--peers standard)
-
-The script starts the store of this checkout with default settings in a temporary directory. It
-needs wrk, and the Debian packages of the other systems: etcd-server, etcd-client, postgresql and
-nginx. PostgreSQL refuses to run as root. If root runs the script, it starts PostgreSQL as user postgres.
+The script starts the stores of this checkout in a temporary directory. It needs wrk, and the Debian
+packages etcd-server, etcd-client, postgresql and nginx. It prefers a PostgreSQL on the path, and
+adds Valkey 9.1 or later if that is on the path. PostgreSQL refuses to run as root. If root runs the
+script, it starts PostgreSQL as user postgres.
 
 Exit codes: 0: all phases succeeded, even if a figure missed its target. 1: a system failed. 2: an
 argument is wrong, or a program is missing. 130: interrupted.
@@ -47,13 +36,17 @@ import tempfile
 import time
 
 import phases
-from peers import Etcd, Nginx, Postgres
+from growth import measure_growth
+from peers import Etcd, Nginx
+from postgres import Postgres
 from processes import CompareError, interrupt_once, started
 from report import Results
-from store import RatisStore, StandardProfileStore, Store
+from store import DeployedBuiltinStore, DeployedRatisStore, StandardProfileStore, Store
+from valkey import Valkey
 
-PEERS = {kind.name: kind for kind in (Etcd, Postgres, Nginx, RatisStore, StandardProfileStore)}
-PHASES = ("cold", "warm", "open", "cores", "status", "memory", "kills")
+PEERS = {"etcd": Etcd, "deployed-builtin": DeployedBuiltinStore, "deployed-ratis": DeployedRatisStore,
+         "postgres": Postgres, "valkey": Valkey, "nginx": Nginx, "standard": StandardProfileStore}
+PHASES = ("cold", "warm", "open", "cores", "status", "growth", "kills")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -61,14 +54,15 @@ class Plan:
     """How long and how often to measure. Each option of the command line replaces one value."""
 
     only: tuple = PHASES
-    peers: tuple = ("etcd", "postgres", "nginx")
+    peers: tuple = ("deployed-builtin", "deployed-ratis", "etcd", "postgres", "nginx",
+                    *(("valkey",) if shutil.which("valkey-server") else ()))
     starts: int = 10
     rounds: int = 10
     seconds: int = 5
-    warm_up: int = 20
+    warm_up: int = 15
     kills: int = 10
-    purchases: int = 0
-    connections: tuple = (1, 16, 64)
+    orders: int = phases.PUBLISHED_ORDERS
+    connections: tuple = (64,)
     cold_seconds: int = 5
     open_seconds: int = 30
     repeats: int = 10
@@ -76,8 +70,8 @@ class Plan:
     time_limit: float = float("inf")
 
 
-SHORT = Plan(peers=("etcd", "nginx"), starts=1, rounds=1, seconds=1, warm_up=2, kills=1, connections=(16, 64),
-             cold_seconds=1, open_seconds=2, repeats=2, time_limit=35)
+SHORT = Plan(only=("cold", "warm", "open", "cores", "status", "kills"), peers=("etcd", "nginx"), starts=1, rounds=1,
+             seconds=1, warm_up=1, kills=1, orders=0, cold_seconds=1, open_seconds=2, repeats=2, time_limit=35)
 
 
 def parse_arguments():
@@ -100,17 +94,16 @@ def parse_arguments():
                         help="measure for less than a minute, without PostgreSQL and without programs that are not "
                              "installed; this only shows that the script works")
     parser.add_argument("--only", type=names(PHASES), metavar="PHASES", help=f"default {','.join(PHASES)}")
-    parser.add_argument("--peers", type=names(PEERS), help="default etcd,postgres,nginx; also ratis and standard")
+    parser.add_argument("--peers", type=names(PEERS), help=f"default {','.join(Plan.peers)}; known are {','.join(PEERS)}")
     parser.add_argument("--starts", type=positive, help="cold starts of each system; default 10")
     parser.add_argument("--rounds", type=positive, help="rounds of warm measurements; default 10")
     parser.add_argument("--seconds", type=positive, help="length of one warm measurement; default 5")
     parser.add_argument("--warm-up", type=positive, metavar="SECONDS",
-                        help="length of the purchases before the warm measurements; reads follow for half of this "
-                             "time; default 20")
+                        help="length of each workload of a store before the warm measurements; default 15")
+    parser.add_argument("--connections", type=lambda text: tuple(map(positive, text.split(","))), metavar="N,...",
+                        help="connections of the warm measurements; default 64")
     parser.add_argument("--kills", type=positive, help="kills of the order leader; default 10; the targets are for 300")
-    parser.add_argument("--purchases", type=positive,
-                        help="purchases before the memory is measured; by default those of the earlier phases; the "
-                             "target is for 1000000")
+    parser.add_argument("--orders", type=positive, help="orders before the warm measurements; default 1000000")
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="also write all results to this file as JSON")
     given = {name: value for name, value in vars(parser.parse_args()).items() if value is not None}
     short, file = given.pop("short"), given.pop("json", None)
@@ -118,8 +111,7 @@ def parse_arguments():
 
 
 def missing_programs(kinds):
-    return [program for kind in kinds for program in kind.programs
-            if not (pathlib.Path(program).is_dir() or shutil.which(program))]
+    return [program for kind in kinds for program in kind.programs if not shutil.which(program)]
 
 
 def measure(plan, kinds, work, results):
@@ -133,12 +125,10 @@ def measure(plan, kinds, work, results):
         return phase in plan.only
 
     if is_due("cold"):
-        phases.measure_cold(plan, work, [Store, *(kind for kind in kinds if kind is Etcd or issubclass(kind, Store))],
-                            results)
-    if {"warm", "open", "cores", "status", "memory"} & set(plan.only):
-        phases.progress("starting and warming up the store")
+        phases.measure_cold(plan, work, [Store, *(kind for kind in kinds if kind is Etcd)], results)
+    if {"warm", "open", "cores", "status"} & set(plan.only):
         with started(Store(work)) as store:
-            store.warm_up(plan.warm_up)
+            phases.prepare(plan, store, results)
             if is_due("warm"):
                 phases.measure_warm(plan, work, store, kinds, results)
             if is_due("open"):
@@ -147,15 +137,15 @@ def measure(plan, kinds, work, results):
                 phases.measure_cores(plan, store, results)
             if is_due("status"):
                 phases.measure_status(plan, store, results)
-            if is_due("memory"):
-                phases.measure_memory(plan, store, results)
+    if is_due("growth"):
+        measure_growth(work, plan.orders, plan.rounds, plan.seconds, plan.warm_up, results)
     if is_due("kills"):
         phases.measure_kills(plan, results)
 
 
 def main():
     plan, short, file = parse_arguments()
-    kinds = [PEERS[name] for name in plan.peers]
+    kinds = [PEERS[name] for name in plan.peers] if {"cold", "warm"} & set(plan.only) else []
     missing = missing_programs([Store, *kinds])
     if "cores" in plan.only and not shutil.which("taskset"):
         phases.progress("cores: skipped, because the program taskset is not installed")

@@ -2,13 +2,16 @@
 
 import dataclasses
 import json
+import pathlib
 import re
 import statistics
 import urllib.error
 import urllib.request
 
-from processes import CompareError, run
+import usage
+from processes import CompareError, System, run
 
+REQUESTS = pathlib.Path(__file__).with_name("requests.lua")
 MILLISECONDS = {"us": 0.001, "ms": 1.0, "s": 1000.0, "m": 60_000.0}
 
 # Requests to loopback addresses must not go to a proxy that the environment configures.
@@ -19,30 +22,29 @@ HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 class Measurement:
     """The result of one run of a load generator. Latencies are in milliseconds, or None if unknown."""
 
+    # The number of requests, or of whole checkouts, that got the expected answer.
+    done: int
     per_second: float
     p50: float | None
     p99: float | None
     failed: int
+    slowest: float | None = None
     # The steal time during the run, as a percentage of the time of all cores.
     steal: float | None = None
+    # The CPU time of the system's processes, in microseconds, divided by `done`.
+    cpu_us: float | None = None
 
 
-def core_ticks():
-    """Returns the steal time and the total time of all cores since the machine started; see proc_stat(5).
-
-    Steal time is the time in which a core of a virtual machine had work, but its host did not run it.
-    """
-    with open("/proc/stat", encoding="ascii") as f:
-        ticks = [int(field) for field in f.readline().split()[1:9]]
-    return ticks[7], sum(ticks)
-
-
-def with_steal(measure, connections, seconds):
-    """Calls a function that returns a Measurement, and adds the steal time during the call."""
-    steal_before, total_before = core_ticks()
-    measurement = measure(connections, seconds)
-    steal, total = core_ticks()
-    return dataclasses.replace(measurement, steal=100 * (steal - steal_before) / (total - total_before))
+def with_usage(system: System, workload: str, connections: int, seconds: int) -> Measurement:
+    """Measures a system, and lets the disk come to rest. The CPU time includes this rest."""
+    pids = system.pids()
+    cpu_before, (steal_before, total_before) = usage.cpu_seconds(pids), usage.core_ticks()
+    measurement = system.measure(workload, connections, seconds)
+    steal, total = usage.core_ticks()
+    usage.rest()
+    cpu = usage.cpu_seconds(pids) - cpu_before
+    return dataclasses.replace(measurement, steal=100 * (steal - steal_before) / (total - total_before),
+                               cpu_us=1e6 * cpu / measurement.done if measurement.done else None)
 
 
 def answers(url, body=None):
@@ -56,30 +58,25 @@ def answers(url, body=None):
         return False
 
 
-def post_script(path, bodies, keyed=False):
-    """Writes a script with which wrk posts the given JSON values in turn, and returns its path.
-
-    If keyed is true, each request has an Idempotency-Key that no other request or run has.
-    """
-    key = '  wrk.headers["Idempotency-Key"] = run .. "-" .. sent\n' if keyed else ""
-    texts = ", ".join(f"[[{json.dumps(body)}]]" for body in bodies)
-    path.write_text(
-        f"local bodies, sent = {{{texts}}}, 0\n"
-        'local run = io.open("/proc/sys/kernel/random/uuid"):read()\n'
-        'wrk.method = "POST"\n'
-        'wrk.headers["Content-Type"] = "application/json"\n'
-        "request = function()\n"
-        f"  sent = sent + 1\n{key}"
-        "  return wrk.format(nil, nil, nil, bodies[sent % #bodies + 1])\n"
-        "end\n", encoding="utf-8")
-    return path
+def wrk(url: str, connections: int, seconds: int, requests: tuple[str, ...] = (),
+        headers: tuple[str, ...] = ()) -> Measurement:
+    """Runs wrk with the arguments of requests.lua. Without any, it repeats one GET, which costs wrk less."""
+    command = ["wrk", "-t1", f"-c{connections}", "--timeout", "10s", "--latency",
+               *(f"--header={header}" for header in headers)]
+    if requests:
+        # The script begins with a second in which it only connects.
+        return parse_script(run([*command, f"-d{seconds + 1}s", "-s", str(REQUESTS), url, "--", *requests]))
+    return parse_wrk(run([*command, f"-d{seconds}s", url]))
 
 
-def wrk(url, connections, seconds, script=None):
-    command = ["wrk", "-t1", f"-c{connections}", f"-d{seconds}s", "--timeout", "10s", "--latency"]
-    if script is not None:
-        command += ["-s", str(script)]
-    return parse_wrk(run(command + [url]))
+def parse_script(text: str) -> Measurement:
+    """Parses the last line of the output, which requests.lua has printed."""
+    try:
+        found = json.loads(text.strip().rpartition("\n")[2])
+    except ValueError:
+        raise CompareError(f"wrk printed no result:\n{text}") from None
+    return Measurement(found["done"], 1e6 * found["done"] / found["us"], found["p50_us"] / 1000,
+                       found["p99_us"] / 1000, found["failed"], found["max_us"] / 1000)
 
 
 def parse_wrk(text):
@@ -98,7 +95,7 @@ def parse_wrk(text):
     refused = int(bad_status[1]) if bad_status else 0
     failed = refused + (sum(map(int, bad_socket.groups())) if bad_socket else 0)
     share = (total - refused) / total if total else 0.0
-    return Measurement(float(rate[1]) * share, percentile(50), percentile(99), failed)
+    return Measurement(total - refused, float(rate[1]) * share, percentile(50), percentile(99), failed)
 
 
 def percentile_of(values, p):

@@ -7,19 +7,17 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from typing import Any
 
-from load import with_steal
-from processes import end, run, started
-from report import COLD_1, COLD_2, WARM
+import usage
+from load import with_usage
+from processes import System, end, progress, run, started
+from report import COLD_1, COLD_2, WARM, Results
 from store import Store, gaps_at_kills
 
-# The number of purchases and of kills to which the targets apply.
-PUBLISHED_PURCHASES = 1_000_000
+# The number of orders and of kills to which the targets apply.
+PUBLISHED_ORDERS = 1_000_000
 PUBLISHED_KILLS = 300
-
-
-def progress(text):
-    print(text, file=sys.stderr, flush=True)
 
 
 def spread(values, unit, digits=2):
@@ -37,21 +35,39 @@ def measure_cold(plan, work, kinds, results):
                   started(kind(pathlib.Path(directory))) as system):
                 seconds.setdefault(kind.name, []).append(system.start_seconds)
                 for when in (COLD_1, COLD_2):
-                    results.add(kind.write_name, when, 16, with_steal(system.write, 16, plan.cold_seconds))
+                    results.add((kind.name, kind.workloads[0], when, 16),
+                                system.measure(kind.workloads[0], 16, plan.cold_seconds))
     for name, values in seconds.items():
         results.details[f"start to the first answer, {name}"] = spread(values, "s")
     results.set_figure("start", statistics.median(seconds["store"]))
 
 
-def turns(systems, round_number):
-    """Returns the names and functions of the warm measurements, in their order for one round.
+def turns(systems: list[System], round_number: int) -> list[tuple[System, str]]:
+    """Returns the warm measurements in their order for one round.
 
-    The store is next to etcd and nginx, so that a slow minute of the machine affects both sides of a
+    Equal workloads are next to each other, so that a slow minute of the machine affects both sides of a
     ratio. Every second round reverses the order, because a measurement may slow down the next one.
     """
-    reads = [(system.read_name, system.read) for system in systems if system.read_name]
-    writes = [(system.write_name, system.write) for system in systems if system.write_name]
-    return reads + writes if round_number % 2 == 0 else reads[::-1] + writes[::-1]
+    order = ("keyless", "purchase", "put", "refusal", "browse", "checkout", "read")
+    found = [(system, workload) for workload in order for system in systems if workload in system.workloads]
+    return found if round_number % 2 == 0 else found[::-1]
+
+
+def prepare(plan: Any, system: System, results: Results) -> None:
+    """Stores the orders, measures their size while the load ends, and runs each workload once."""
+    progress(f"{system.name}: filling and warming up")
+    if plan.orders:
+        system.fill(plan.orders)
+    remark = None if plan.orders >= PUBLISHED_ORDERS else f"only {plan.orders:,} orders"
+    for workload in system.workloads:
+        system.measure(workload, 64, plan.warm_up if isinstance(system, Store) else 1)
+        if workload == "purchase":
+            size = system.bytes_per_order()
+            results.details[f"bytes for each order, {system.name}"] = f"{size:.0f}"
+            results.set_figure(f"bytes, {system.name}", size, remark)
+    if version := system.version():
+        results.details[f"version, {system.name}"] = version
+    usage.rest()
 
 
 def measure_warm(plan, work, store, kinds, results):
@@ -59,24 +75,26 @@ def measure_warm(plan, work, store, kinds, results):
     with contextlib.ExitStack() as stack:
         systems = [store]
         for kind in kinds:
-            progress(f"warm: starting {kind.name}")
-            system = stack.enter_context(started(kind(work)))
-            system.warm_up(plan.warm_up)
-            systems.append(system)
+            systems.append(stack.enter_context(started(kind(work))))
+            prepare(plan, systems[-1], results)
         for number in range(plan.rounds):
             progress(f"warm: round {number + 1} of {plan.rounds}")
             for connections in plan.connections:
-                for name, measure in turns(systems, number):
-                    results.add(name, WARM, connections, with_steal(measure, connections, plan.seconds))
+                for system, workload in turns(systems, number):
+                    results.add((system.name, workload, WARM, connections),
+                                with_usage(system, workload, connections, plan.seconds))
         for system in systems:
             if isinstance(system, Store):
-                results.details[f"memory after the warm measurements, {system.name}"] = f"{system.memory_mb():.0f} MB"
+                memory = usage.memory_mb(system.pids())
+                results.details[f"memory after the rounds, {system.name}"] = f"{memory:.0f} MB"
+                results.set_figure(f"memory, {system.name}", memory,
+                                   None if plan.orders >= PUBLISHED_ORDERS else f"only {plan.orders:,} orders")
 
 
 def measure_open_loop(plan, store, results):
     """Measures the latency when requests are due at fixed times, at half of the capacity."""
     progress("open: measuring the capacity, and then the latency at half of it")
-    capacity = store.write(64, plan.seconds).per_second
+    capacity = store.measure("purchase", 64, plan.seconds).per_second
     rate = max(1, round(capacity / 2))
     report = store.open_loop(rate, plan.open_seconds)
     latency = report["latency_ms"]
@@ -101,10 +119,10 @@ def measure_cores(plan, store, results):
     for _ in range(plan.rounds):
         try:
             move_to_cores(store, cores[:1])
-            on_one.append(store.write(64, plan.seconds).per_second)
+            on_one.append(store.measure("purchase", 64, plan.seconds).per_second)
         finally:
             move_to_cores(store, cores)
-        on_all.append(store.write(64, plan.seconds).per_second)
+        on_all.append(store.measure("purchase", 64, plan.seconds).per_second)
     results.details["purchases with 64 connections, one core"] = spread(on_one, "per second", 0)
     results.details[f"purchases with 64 connections, all {len(cores)} cores"] = spread(on_all, "per second", 0)
 
@@ -130,16 +148,6 @@ def measure_status(plan, store, results):
     results.details["`toyctl status`, idle"] = spread(idle, "s")
     results.details["`toyctl status`, all cores busy"] = spread(busy, "s")
     results.set_figure("busy status", statistics.median(busy))
-
-
-def measure_memory(plan, store, results):
-    """Measures the memory of all nodes after the given number of purchases."""
-    while (orders := store.orders()) < plan.purchases:
-        progress(f"memory: {orders:,} of {plan.purchases:,} purchases")
-        store.write(64, 10)
-    memory = store.memory_mb()
-    results.details[f"memory after {orders:,} purchases"] = f"{memory:.0f} MB"
-    results.set_figure("memory", memory, None if orders >= PUBLISHED_PURCHASES else f"only {orders:,} purchases")
 
 
 def measure_kills(plan, results):

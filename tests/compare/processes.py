@@ -5,7 +5,9 @@ import shlex
 import signal
 import socket
 import subprocess
+import sys
 import time
+from typing import Any
 
 START_LIMIT_S = 60
 STOP_LIMIT_S = 90
@@ -14,6 +16,10 @@ COMMAND_LIMIT_S = 600
 
 class CompareError(Exception):
     """A system could not be started or measured."""
+
+
+def progress(text):
+    print(text, file=sys.stderr, flush=True)
 
 
 def interrupt_once():
@@ -68,12 +74,10 @@ class System:
     """A system that can be measured. Its data are in the directory that its constructor receives."""
 
     name = ""
-    # The names of the measurements write(connections, seconds) and read(connections, seconds), if the
-    # system has them. Both methods return a Measurement.
-    write_name = None
-    read_name = None
-    # Programs, or directories of programs, without which the system cannot start.
-    programs = ()
+    # The workloads that measure() knows. The first one is the system's plain write, if it has one.
+    workloads: tuple[str, ...] = ()
+    # Programs without which the system cannot start.
+    programs: tuple[str, ...] = ()
     # The time from the start of the first command to the first answer.
     start_seconds = None
 
@@ -88,8 +92,23 @@ class System:
         """Stops whatever runs, also after a start that failed."""
         raise NotImplementedError
 
-    def warm_up(self, seconds):
-        """Prepares for measurements. Only systems with JVMs need this."""
+    def measure(self, workload: str, connections: int, seconds: int) -> Any:
+        """Sends requests as fast as the system answers, and returns a Measurement."""
+        raise NotImplementedError
+
+    def pids(self) -> list[int]:
+        """Returns the system's processes, without their children."""
+        raise NotImplementedError
+
+    def version(self) -> str | None:
+        return None
+
+    def fill(self, orders: int) -> None:
+        """Stores at least this number of orders, if the system has orders."""
+
+    def bytes_per_order(self) -> float | None:
+        """Returns the size of one copy of the orders and their indexes, divided by their number."""
+        return None
 
 
 @contextlib.contextmanager

@@ -3,21 +3,31 @@
 import dataclasses
 import statistics
 
-COLD_1, COLD_2, WARM = "cold 1", "cold 2", "warm"
-RATIOS = (("store-purchase", "etcd-put"), ("store-purchase", "postgres-buy"), ("store-read", "nginx-static"),
-          ("store-purchase", "ratis-purchase"), ("store-purchase", "standard-purchase"))
+COLD_1, COLD_2, WARM, GROWN = "cold 1", "cold 2", "warm", "growth"
+STORE, BUILTIN, RATIS = "store", "deployed-builtin", "deployed-ratis"
+ETCD = ("etcd", "put")
+
+
+@dataclasses.dataclass(frozen=True)
+class Ratio:
+    """A column of one system and workload, divided by that of another one."""
+
+    ours: tuple[str, str]
+    theirs: tuple[str, str]
+    column: str = "per_second"
+    when: str = WARM
+    connections: int = 64
 
 
 @dataclasses.dataclass(frozen=True)
 class Target:
     """What a figure must reach (the floor), and what it should reach (the goal).
 
-    The source is the name of a figure, or the other system, the time, the number of connections and
-    the column of a ratio.
+    The source is the name of a figure, or a ratio.
     """
 
     text: str
-    source: str | tuple
+    source: str | Ratio
     floor: float
     goal: float | None = None
     at_most: bool = False
@@ -32,19 +42,24 @@ def at_most(text, source, floor, goal=None, unit=""):
 
 
 TARGETS = (
-    Target("purchases/s / etcd, 16 connections, first 5 s", ("etcd-put", COLD_1, 16, "per_second"), 0.6, 0.8),
-    Target("purchases/s / etcd, 16 connections, seconds 5–10", ("etcd-put", COLD_2, 16, "per_second"), 1.0, 1.2),
-    Target("purchases/s / etcd, 1 connection", ("etcd-put", WARM, 1, "per_second"), 0.85, 1.0),
-    Target("purchases/s / etcd, 16 connections", ("etcd-put", WARM, 16, "per_second"), 1.3, 1.5),
-    Target("purchases/s / etcd, 64 connections", ("etcd-put", WARM, 64, "per_second"), 1.6, 2.0),
-    Target("purchases/s / PostgreSQL, 64 connections", ("postgres-buy", WARM, 64, "per_second"), 3.5, 5.0),
-    at_most("p99 of a purchase / etcd, 16 connections", ("etcd-put", WARM, 16, "p99_ms"), 1.5, 1.2),
-    at_most("p99 of a purchase / etcd, 64 connections", ("etcd-put", WARM, 64, "p99_ms"), 1.5, 1.2),
-    at_most("p99 of a cached read / nginx, 64 connections", ("nginx-static", WARM, 64, "p99_ms"), 4, 3),
-    Target("cached reads/s / nginx, 64 connections", ("nginx-static", WARM, 64, "per_second"), 0.55),
+    Target("purchases / etcd", Ratio((STORE, "purchase"), ETCD), 1.5, 2.5),
+    Target("purchases / purchases without a key", Ratio((STORE, "purchase"), (STORE, "keyless")), 0.85, 1),
+    at_most("bytes for each order in one H2 file, under load", f"bytes, {STORE}", 300, 150),
+    Target("deployed, built-in engine / etcd", Ratio((BUILTIN, "purchase"), ETCD), 1, 1.5),
+    Target("deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD), 0.6, 1),
+    at_most("p99, deployed, built-in engine / etcd", Ratio((BUILTIN, "purchase"), ETCD, "p99"), 2.5, 1.2),
+    at_most("p99, deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD, "p99"), 2.5, 1.2),
+    Target("checkouts / PostgreSQL", Ratio((STORE, "checkout"), ("postgres", "checkout")), 2, 5),
+    Target("refusals / etcd", Ratio((STORE, "refusal"), ETCD), 3, 6),
+    Target("purchases with ten times as many orders",
+           Ratio(("large", "purchase"), (STORE, "purchase"), when=GROWN), 0.8, 1),
+    at_most("memory of all nodes", f"memory, {STORE}", 750, 500, unit="MB"),
+    Target("cached reads / nginx", Ratio((STORE, "read"), ("nginx", "read")), 0.55),
+    at_most("p99 of a cached read / nginx", Ratio((STORE, "read"), ("nginx", "read"), "p99"), 4, 3),
+    Target("purchases / etcd, first 5 s", Ratio((STORE, "purchase"), ETCD, when=COLD_1, connections=16), 0.6, 0.8),
+    Target("purchases / etcd, next 5 s", Ratio((STORE, "purchase"), ETCD, when=COLD_2, connections=16), 1, 1.2),
     at_most("p99.9 of purchases at half of the capacity", "open-loop p99.9", 100, unit="ms"),
     at_most("`toyctl up` to the first purchase", "start", 3, 2, unit="s"),
-    at_most("memory of all nodes after 1,000,000 purchases", "memory", 600, unit="MB"),
     at_most("`toyctl status` while all cores are busy", "busy status", 1, unit="s"),
     at_most("time without a purchase at a kill of the leader, median of 300", "gap p50", 150, unit="ms"),
     at_most("time without a purchase at a kill of the leader, p99 of 300", "gap p99", 500, unit="ms"),
@@ -69,9 +84,9 @@ class Results:
         self.remarks = {}
         self.details = {}
 
-    def add(self, name, when, connections, measurement):
-        """Adds the result of one run of a load generator."""
-        self.runs.setdefault((name, when, connections), []).append(measurement)
+    def add(self, key, measurement):
+        """Adds one run of a load generator. The key is (system, workload, when, connections)."""
+        self.runs.setdefault(key, []).append(measurement)
 
     def set_figure(self, name, value, remark=None):
         """Sets a figure that has a target. With a remark, the target does not apply to the figure."""
@@ -87,6 +102,7 @@ class Results:
                 "highest": max(m.per_second for m in runs),
                 "p50_ms": middle([m.p50 for m in runs]),
                 "p99_ms": middle([m.p99 for m in runs]),
+                "cpu_us": middle([m.cpu_us for m in runs]),
                 "failed": sum(m.failed for m in runs),
                 "steal_percent": middle([m.steal for m in runs]),
                 "runs": [dataclasses.asdict(m) for m in runs],
@@ -94,25 +110,17 @@ class Results:
             for key, runs in self.runs.items()
         }
 
-    def ratios(self):
-        """Returns the figures of the store, divided by the figures of the other systems."""
-        table = self.table()
-        found = {}
-        for ours, theirs in RATIOS:
-            for (name, when, connections), mine in table.items():
-                peer = table.get((theirs, when, connections))
-                if name == ours and peer:
-                    for column in ("per_second", "p50_ms", "p99_ms"):
-                        known = mine[column] is not None and peer[column]
-                        found[theirs, when, connections, column] = mine[column] / peer[column] if known else None
-        return found
+    def ratio(self, ratio: Ratio) -> float | None:
+        """Returns the median of the ratios within each round, which a slow minute disturbs least."""
+        ours, theirs = ([getattr(run, ratio.column) for run in self.runs.get((*name, ratio.when, ratio.connections), ())]
+                        for name in (ratio.ours, ratio.theirs))
+        return middle([one / other for one, other in zip(ours, theirs) if one is not None and other])
 
     def targets(self):
         """Returns a row for each target: its text, floor, goal, the measured figure, and the result."""
-        measured = self.figures | self.ratios()
         rows = []
         for target in TARGETS:
-            value = measured.get(target.source)
+            value = self.ratio(target.source) if isinstance(target.source, Ratio) else self.figures.get(target.source)
             if value is None:
                 result = "not measured"
             else:
@@ -123,35 +131,25 @@ class Results:
 
     def as_json(self):
         return {
-            "table": [{"name": name, "when": when, "connections": connections, **row}
-                      for (name, when, connections), row in self.table().items()],
-            "ratios": [{"theirs": theirs, "when": when, "connections": connections, "column": column, "ratio": ratio}
-                       for (theirs, when, connections, column), ratio in self.ratios().items()],
+            "table": [{"system": system, "workload": workload, "when": when, "connections": connections, **row}
+                      for (system, workload, when, connections), row in self.table().items()],
             "details": self.details,
             "targets": self.targets(),
         }
 
     def as_markdown(self):
-        parts = [self._load_table(), self._ratio_table(), self._detail_table(), self._target_table()]
+        parts = [self._load_table(), self._detail_table(), self._target_table()]
         return "\n\n".join("\n".join(lines) for lines in parts if len(lines) > 2)
 
     def _load_table(self):
-        lines = ["| | | connections | per second (lowest to highest) | p50 ms | p99 ms | failed | steal % |",
-                 "|---|---|---|---|---|---|---|---|"]
-        for (name, when, connections), row in sorted(self.table().items()):
+        lines = ["| workload | system | | connections | per second (lowest to highest) | p50 ms | p99 ms | CPU µs "
+                 "| failed | steal % |", "|---|---|---|---|---|---|---|---|---|---|"]
+        for (system, workload, when, connections), row in self.table().items():
             lines.append(
-                f"| {name} | {when} | {connections} | {number(row['per_second'], 0)} ({number(row['lowest'], 0)} to "
-                f"{number(row['highest'], 0)}) | {number(row['p50_ms'])} | {number(row['p99_ms'])} | {row['failed']} "
+                f"| {workload} | {system} | {when} | {connections} | {number(row['per_second'], 0)} "
+                f"({number(row['lowest'], 0)} to {number(row['highest'], 0)}) | {number(row['p50_ms'])} "
+                f"| {number(row['p99_ms'])} | {number(row['cpu_us'], 0)} | {row['failed']} "
                 f"| {number(row['steal_percent'], 0)} |")
-        return lines
-
-    def _ratio_table(self):
-        lines = ["| store / peer | | connections | per second | p50 | p99 |", "|---|---|---|---|---|---|"]
-        ratios = self.ratios()
-        for theirs, when, connections in dict.fromkeys(key[:3] for key in ratios):
-            columns = [number(ratios[theirs, when, connections, column])
-                       for column in ("per_second", "p50_ms", "p99_ms")]
-            lines.append(f"| store / {theirs} | {when} | {connections} | {' | '.join(columns)} |")
         return lines
 
     def _detail_table(self):

@@ -1,39 +1,38 @@
-"""The toy store of this checkout, with its default settings."""
+"""The toy store of this checkout, with its default settings and as it is deployed."""
 
 import json
 import os
 import pathlib
-import re
 import time
 
-from load import answers, post_script, wrk
-from processes import CompareError, System, free_port_range, run
+from load import Measurement, answers, wrk
+from processes import CompareError, System, free_port_range, progress, run
 
 TOYCTL = pathlib.Path(__file__).resolve().parents[2] / "bin" / "toyctl"
 PRODUCTS = ("Tux", "Whale", "Fox", "Python", "Barbie", "Lego", "Monopoly", "Frisbee", "Marbles", "Giraffe")
+SOLD_OUT = "Ticket"
 PLENTY = 1_000_000_000
-
-
-def purchase_of(product):
-    return {"name": product, "quantity": 1}
+# Many connections make large batches, which fill a store sooner.
+FILL_CONNECTIONS = 256
 
 
 class Store(System):
-    """A store with the built-in engine."""
+    """A store with the default settings."""
 
     name = "store"
-    write_name = "store-purchase"
-    read_name = "store-read"
+    workloads = ("purchase", "keyless", "browse", "checkout", "refusal", "read")
     programs = ("wrk",)
+    scheme = "http"
     environment = {}
+    headers = ()
 
     def __init__(self, work):
         self.data = work / self.name
         self.base = None
+        self.processes = []
         self.catalog = work / "catalog.csv"
-        rows = [f"{product},15.99,{PLENTY}" for product in PRODUCTS]
-        self.catalog.write_text("\n".join(["name,price,quantity", *rows]) + "\n", encoding="utf-8")
-        self.script = post_script(work / "purchase.lua", map(purchase_of, PRODUCTS), keyed=True)
+        rows = [f"{product},15.99,{PLENTY},never" for product in PRODUCTS] + [f"{SOLD_OUT},15.99,0,never"]
+        self.catalog.write_text("\n".join(["name,price,quantity,restock", *rows]) + "\n", encoding="utf-8")
 
     def toyctl(self, *arguments, **options):
         return run([TOYCTL, "--data", self.data, "--port-base", str(self.base), *arguments],
@@ -45,9 +44,13 @@ class Store(System):
     def start(self):
         # The nodes use ports up to 299 above the port base.
         self.base = free_port_range(300)
-        self.toyctl("up", "--catalog", str(self.catalog))
-        if not answers(f"{self.front_end}/orders", purchase_of(PRODUCTS[0])):
+        self.up("--catalog", str(self.catalog))
+        if not answers(f"{self.front_end}/orders", {"name": PRODUCTS[0], "quantity": 1}):
             raise CompareError("the store is up, but the first purchase failed")
+
+    def up(self, *options: str) -> None:
+        self.toyctl("up", *options)
+        self.processes = []
 
     def stop(self):
         if self.data.exists():
@@ -55,18 +58,29 @@ class Store(System):
 
     @property
     def front_end(self):
-        return f"http://127.0.0.1:{self.base + 3}"
+        return f"{self.scheme}://127.0.0.1:{self.base + 3}"
 
-    def write(self, connections, seconds):
-        return wrk(f"{self.front_end}/orders", connections, seconds, self.script)
+    def measure(self, workload: str, connections: int, seconds: int) -> Measurement:
+        if workload == "read":
+            return wrk(f"{self.front_end}/products/{PRODUCTS[0]}", connections, seconds, headers=self.headers)
+        products = (SOLD_OUT,) if workload == "refusal" else PRODUCTS
+        return wrk(self.front_end, connections, seconds, (workload, *products), self.headers)
 
-    def read(self, connections, seconds):
-        return wrk(f"{self.front_end}/products/{PRODUCTS[0]}", connections, seconds)
+    def fill(self, orders: int) -> None:
+        missing = orders - self.orders()
+        # A store that has just started needs long for the TLS handshakes of many connections.
+        connections = FILL_CONNECTIONS // 16
+        while missing > 0:
+            progress(f"{self.name}: {missing:,} more purchases")
+            done = self.measure("purchase", connections, 10).done
+            connections = min(4 * connections, FILL_CONNECTIONS)
+            if not done:
+                raise CompareError(f"{self.name} sells nothing")
+            missing -= done
 
-    def warm_up(self, seconds):
-        """Lets the JVMs compile the code for purchases and reads."""
-        self.write(16, seconds)
-        self.read(16, max(1, seconds // 2))
+    def bytes_per_order(self) -> float:
+        size = max(file.stat().st_size for file in self.data.glob("order-*/*.mv.db"))
+        return size / self.orders()
 
     def open_loop(self, rate, seconds):
         """Buys at a fixed rate, and returns the report of `toyctl bench`."""
@@ -89,40 +103,45 @@ class Store(System):
     def orders(self):
         return max(node["orders"] or 0 for node in self.nodes())
 
-    def memory_mb(self):
-        """Returns the total proportional set size (PSS) of all nodes, in MB."""
-        total = 0
-        for node in self.nodes():
-            text = pathlib.Path(f"/proc/{node['pid']}/smaps_rollup").read_text(encoding="utf-8")
-            total += int(re.search(r"^Pss:\s+(\d+) kB", text, re.MULTILINE)[1])
-        return total / 1024
+    def pids(self) -> list[int]:
+        self.processes = self.processes or [node["pid"] for node in self.nodes()]
+        return self.processes
 
 
-class OtherStore(Store):
-    """A second store with other settings. The comparison measures only its purchases."""
+class DeployedStore(Store):
+    """A store with the settings of `config init --hosts`, whose three hosts are loopback addresses."""
 
-    read_name = None
+    workloads = ("purchase", "browse", "checkout", "refusal")
+    scheme = "https"
+    engine = ""
+
+    def start(self) -> None:
+        self.base = free_port_range(300)
+        settings = self.data.with_name(f"{self.name}-settings") / "store.yaml"
+        settings.parent.mkdir()
+        self.toyctl("config", "init", settings, "--hosts=127.0.0.1,127.0.0.2,127.0.0.3", "--restock=never",
+                    f"--engine={self.engine}")
+        self.toyctl("--config", settings, "certs", "init")
+        token = json.loads(self.toyctl("--config", settings, "-o", "json", "token", "create", "shop", "--role=sell"))
+        self.headers = (f"Authorization: Bearer {token['secret']}",)
+        self.up("--config", str(settings), "--catalog", str(self.catalog), "--wait-timeout=300")
 
 
-class RatisStore(OtherStore):
-    """A store with the engine Apache Ratis."""
-
-    name = "ratis"
-    write_name = "ratis-purchase"
-    environment = {"TOYSTORE_REPLICATION_ENGINE": "ratis"}
-
-    def prepare(self):
-        super().prepare()
-        # The first start after a build creates a start-up cache, which takes long.
-        self.start()
-        self.stop()
+class DeployedBuiltinStore(DeployedStore):
+    name = "deployed-builtin"
+    engine = "builtin"
 
 
-class StandardProfileStore(OtherStore):
+class DeployedRatisStore(DeployedStore):
+    name = "deployed-ratis"
+    engine = "ratis"
+
+
+class StandardProfileStore(Store):
     """A store whose JVMs have the profile "standard", which leaves the compilers at their defaults."""
 
     name = "standard"
-    write_name = "standard-purchase"
+    workloads = ("purchase",)
     environment = {"TOYSTORE_JVM_PROFILE": "standard"}
 
 

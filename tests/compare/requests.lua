@@ -1,0 +1,96 @@
+-- The requests that wrk sends. Arguments: the workload, then the names of the products.
+-- Prints one line of JSON, in which only the expected answers count as done.
+local workload, products, run
+local sent, reserved = 0, {}
+-- Global, so that done() can read them.
+completed, failed = 0, 0
+
+-- The first second is for connecting, so that TLS handshakes do not delay the measured requests.
+local CONNECT_MS = 1000
+local begin_ms
+local ffi = require("ffi")
+ffi.cdef("int clock_gettime(int clock, long time[2]);")
+
+local function now_ms()
+  local time, monotonic = ffi.new("long[2]"), 1
+  ffi.C.clock_gettime(monotonic, time)
+  return tonumber(time[0]) * 1000 + tonumber(time[1]) / 1e6
+end
+
+function delay()
+  return completed + failed > 0 and 0 or math.max(0, begin_ms - now_ms())
+end
+
+local function new_key()
+  return string.format("%s-%08x", run, math.random(0, 2 ^ 31 - 1)) .. sent
+end
+
+local function post(path, body, key)
+  local headers = { ["Content-Type"] = "application/json", ["Idempotency-Key"] = key }
+  for name, value in pairs(wrk.headers) do headers[name] = value end
+  return wrk.format("POST", path, headers, body)
+end
+
+local function any_product() return products[math.random(#products)] end
+local function line(product) return '{"name":"' .. product .. '","quantity":1}' end
+local function purchase() return post("/orders", line(any_product()), new_key()) end
+
+local function basket()
+  for i = 1, 3 do
+    local other = math.random(i, #products)
+    products[i], products[other] = products[other], products[i]
+  end
+  local key = new_key()
+  return post("/checkouts", string.format('{"lines":[%s,%s,%s],"customer":"%s","reference":"%s"}',
+    line(products[1]), line(products[2]), line(products[3]), key, key), key)
+end
+
+local requests = {
+  purchase = purchase,
+  refusal = purchase,
+  keyless = function() return post("/orders", line(any_product())) end,
+  browse = function()
+    return sent % 5 == 0 and purchase() or wrk.format("GET", "/products/" .. any_product())
+  end,
+  checkout = function()
+    local id = table.remove(reserved)
+    return id and post("/checkouts/" .. id .. "/confirm", "") or basket()
+  end,
+  -- etcd expects keys and values in base64.
+  put = function()
+    return post("/v3/kv/put", '{"key":"' .. any_product() .. '","value":"VHV4LDE="}')
+  end,
+}
+
+function init(args)
+  workload, products = args[1], { unpack(args, 2) }
+  run = io.open("/proc/sys/kernel/random/uuid"):read():sub(1, 18)
+  begin_ms = now_ms() + CONNECT_MS
+  math.randomseed(tonumber(run:sub(1, 8), 16))
+end
+
+function request()
+  sent = sent + 1
+  return requests[workload]()
+end
+
+function response(status, _, body)
+  if workload == "checkout" and status < 300 and body:find('"state":"reserved"', 1, true) then
+    table.insert(reserved, body:match('"id":"([^"]+)"'))
+  elseif status == (workload == "refusal" and 409 or 200) then
+    completed = completed + 1
+  else
+    failed = failed + 1
+  end
+end
+
+local only_thread
+
+function setup(thread) only_thread = thread end
+
+function done(summary, latency)
+  local lost = summary.errors.connect + summary.errors.read + summary.errors.write + summary.errors.timeout
+  print(string.format('{"done":%d,"failed":%d,"us":%d,"p50_us":%d,"p99_us":%d,"max_us":%d}',
+    only_thread:get("completed"), only_thread:get("failed") + lost, summary.duration - 1000 * CONNECT_MS,
+    latency:percentile(50), latency:percentile(99), latency.max))
+end
