@@ -58,7 +58,7 @@ INSERT INTO orders (product, quantity, price)
 def program_directory() -> pathlib.Path:
     """Returns the directory of the server on the path, or else that of Debian's newest one."""
     if on_path := shutil.which("initdb"):
-        return pathlib.Path(on_path).parent
+        return pathlib.Path(on_path).resolve().parent
     debian = pathlib.Path("/usr/lib/postgresql")
     return max(debian.glob("*/bin"), key=lambda path: int(path.parent.name), default=debian)
 
