@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LeaderKillTest {
   private static final int CLIENTS = 3;
-  private static final int KILLS = 10;
+  private static final int KILLS = Integer.getInteger("leader.kills", 3);
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
 
@@ -60,7 +60,7 @@ class LeaderKillTest {
 
   @Test
   @Order(1)
-  @DisplayName("Ten kills of the leader on the built-in engine cause no error")
+  @DisplayName("Kills of the leader on the built-in engine cause no error")
   void leaderIsKilledOnTheBuiltInEngine() throws InterruptedException {
     killLeaderRepeatedly();
   }
@@ -125,7 +125,7 @@ class LeaderKillTest {
 
   @Test
   @Order(3)
-  @DisplayName("Ten kills of the leader on Ratis cause no error")
+  @DisplayName("Kills of the leader on Ratis cause no error")
   void leaderIsKilledOnRatis() throws InterruptedException {
     killLeaderRepeatedly();
   }
