@@ -138,7 +138,7 @@ def measure(plan, kinds, work, results):
             if is_due("status"):
                 phases.measure_status(plan, store, results)
     if is_due("growth"):
-        measure_growth(work, plan.orders, plan.rounds, plan.seconds, plan.warm_up, results)
+        measure_growth(work, plan.orders, plan.rounds, plan.seconds, results)
     if is_due("kills"):
         phases.measure_kills(plan, results)
 

@@ -15,13 +15,13 @@ class LargeStore(Store):
     name = "large"
 
 
-def measure_growth(work: pathlib.Path, orders: int, rounds: int, seconds: int, warm_up: int,
+def measure_growth(work: pathlib.Path, orders: int, rounds: int, seconds: int,
                    results: Results) -> None:
     """Fills one store with these orders, and another with ten times as many."""
     with started(Store(work)) as small, started(LargeStore(work)) as large:
         for store, wanted in ((large, 10 * orders), (small, orders)):
             store.fill(wanted)
-            store.measure("purchase", 64, warm_up)
+            store.measure("purchase", 64, seconds)
             results.details[f"growth, {store.name}"] = (
                 f"{store.orders():,} orders, {store.bytes_per_order():.0f} bytes for each, "
                 f"{usage.memory_mb(store.pids()):.0f} MB of memory")
@@ -30,6 +30,7 @@ def measure_growth(work: pathlib.Path, orders: int, rounds: int, seconds: int, w
                 results.add((store.name, "purchase", GROWN, 64),
                             with_usage(store, "purchase", 64, seconds))
         for store in (small, large):
+            results.details[f"growth, {store.name}, orders at the end"] = f"{store.orders():,}"
             results.details[f"growth, {store.name}, `verify` under load"] = verify(store, seconds)
             store.toyctl("down")
             began = time.monotonic()
@@ -46,5 +47,6 @@ def verify(store: Store, seconds: int) -> str:
         while not verified.done():
             runs.append(store.measure("purchase", 1, seconds))
         verified.result()
-    return (f"{time.monotonic() - began:.0f} s; the slowest purchase took "
-            f"{max(run.slowest or 0 for run in runs):.0f} ms, {sum(run.failed for run in runs)} failed")
+    slowest = max(run.slowest or 0 for run in runs)
+    return (f"{time.monotonic() - began:.0f} s; the slowest purchase took {slowest:.0f} ms, "
+            f"{sum(run.failed for run in runs)} failed")

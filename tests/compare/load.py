@@ -64,8 +64,10 @@ def wrk(url: str, connections: int, seconds: int, requests: tuple[str, ...] = ()
     command = ["wrk", "-t1", f"-c{connections}", "--timeout", "10s", "--latency",
                *(f"--header={header}" for header in headers)]
     if requests:
-        # The script begins with a second in which it only connects.
-        return parse_script(run([*command, f"-d{seconds + 1}s", "-s", str(REQUESTS), url, "--", *requests]))
+        # TLS handshakes get a second of their own, so that they do not delay the measured requests.
+        connect = 1 if url.startswith("https:") else 0
+        return parse_script(run([*command, f"-d{seconds + connect}s", "-s", str(REQUESTS), url, "--",
+                                 str(connect), *requests]))
     return parse_wrk(run([*command, f"-d{seconds}s", url]))
 
 

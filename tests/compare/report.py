@@ -51,7 +51,7 @@ TARGETS = (
     at_most("p99, deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD, "p99"), 2.5, 1.2),
     Target("checkouts / PostgreSQL", Ratio((STORE, "checkout"), ("postgres", "checkout")), 2, 5),
     Target("refusals / etcd", Ratio((STORE, "refusal"), ETCD), 3, 6),
-    Target("purchases with ten times as many orders",
+    Target("purchases, large store / small store",
            Ratio(("large", "purchase"), (STORE, "purchase"), when=GROWN), 0.8, 1),
     at_most("memory of all nodes", f"memory, {STORE}", 750, 500, unit="MB"),
     Target("cached reads / nginx", Ratio((STORE, "read"), ("nginx", "read")), 0.55),

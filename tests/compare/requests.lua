@@ -1,12 +1,10 @@
--- The requests that wrk sends. Arguments: the workload, then the names of the products.
+-- The requests that wrk sends. Arguments: the seconds for connecting, the workload, and the names of the products.
 -- Prints one line of JSON, in which only the expected answers count as done.
 local workload, products, run
 local sent, reserved = 0, {}
 -- Global, so that done() can read them.
-completed, failed = 0, 0
+completed, failed, connect_ms = 0, 0, 0
 
--- The first second is for connecting, so that TLS handshakes do not delay the measured requests.
-local CONNECT_MS = 1000
 local begin_ms
 local ffi = require("ffi")
 ffi.cdef("int clock_gettime(int clock, long time[2]);")
@@ -63,9 +61,9 @@ local requests = {
 }
 
 function init(args)
-  workload, products = args[1], { unpack(args, 2) }
+  connect_ms, workload, products = 1000 * args[1], args[2], { unpack(args, 3) }
   run = io.open("/proc/sys/kernel/random/uuid"):read():sub(1, 18)
-  begin_ms = now_ms() + CONNECT_MS
+  begin_ms = now_ms() + connect_ms
   math.randomseed(tonumber(run:sub(1, 8), 16))
 end
 
@@ -91,6 +89,7 @@ function setup(thread) only_thread = thread end
 function done(summary, latency)
   local lost = summary.errors.connect + summary.errors.read + summary.errors.write + summary.errors.timeout
   print(string.format('{"done":%d,"failed":%d,"us":%d,"p50_us":%d,"p99_us":%d,"max_us":%d}',
-    only_thread:get("completed"), only_thread:get("failed") + lost, summary.duration - 1000 * CONNECT_MS,
+    only_thread:get("completed"), only_thread:get("failed") + lost,
+    summary.duration - 1000 * only_thread:get("connect_ms"),
     latency:percentile(50), latency:percentile(99), latency.max))
 end

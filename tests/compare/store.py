@@ -1,5 +1,6 @@
 """The toy store of this checkout, with its default settings and as it is deployed."""
 
+import dataclasses
 import json
 import os
 import pathlib
@@ -64,7 +65,9 @@ class Store(System):
         if workload == "read":
             return wrk(f"{self.front_end}/products/{PRODUCTS[0]}", connections, seconds, headers=self.headers)
         products = (SOLD_OUT,) if workload == "refusal" else PRODUCTS
-        return wrk(self.front_end, connections, seconds, (workload, *products), self.headers)
+        measured = wrk(self.front_end, connections, seconds, (workload, *products), self.headers)
+        # wrk times single requests, but a checkout has two.
+        return dataclasses.replace(measured, p50=None, p99=None) if workload == "checkout" else measured
 
     def fill(self, orders: int) -> None:
         missing = orders - self.orders()
@@ -84,6 +87,7 @@ class Store(System):
 
     def open_loop(self, rate, seconds):
         """Buys at a fixed rate, and returns the report of `toyctl bench`."""
+        self.toyctl("product", "retire", SOLD_OUT)  # the command would buy it too
         # The command fails if a purchase fails, but it prints the report before.
         text = self.toyctl("-o", "json", "bench", "--running", "--clients", "64", "--rate", str(rate),
                            "--warm-up", f"{max(1, seconds // 3)}s", "--duration", f"{seconds}s", accepted=(0, 1))

@@ -3,11 +3,10 @@ package toystore.node.rpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.http.HttpConnection;
@@ -22,7 +21,7 @@ import toystore.client.http.SilentNodePolicy;
  *
  * <p>A TLS handshake costs far more than a call. If each call that gives up caused another one, a
  * slow node would get ever more work, and never answer in time again. So the pool opens one
- * connection at a time, keeps connections that arrive or answer late, and opens none while several
+ * connection at a time, keeps connections that arrive or answer late, and opens few while several
  * answers are overdue.
  */
 final class ConnectionPool {
@@ -37,13 +36,16 @@ final class ConnectionPool {
 
   private static final int MAX_DOUBLINGS = 2;
 
-  /** With this number of late answers outstanding, the pool opens no connection. */
+  /** With this number of late answers outstanding, the pool pauses between new connections. */
   private static final int MAX_LATE = 3;
 
-  /** One future for each late answer, which completes when the wait for it has ended. */
-  private final Map<PersistentConnection, CompletableFuture<Void>> late = new ConcurrentHashMap<>();
+  /** Short enough for the end of a partition, after which the old connections can stay silent. */
+  private static final Duration LATE_PAUSE = Duration.ofSeconds(4);
 
+  private final AtomicInteger late = new AtomicInteger();
+  private Deadline lateOpening = Deadline.in(Duration.ZERO);
   private CompletableFuture<?> opening = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
   private volatile boolean closed;
 
   /** A node with a long queue can only work it off if its callers wait longer. */
@@ -64,21 +66,29 @@ final class ConnectionPool {
   }
 
   /**
-   * Tries to add a connection, or joins the attempt that is under way. Any caller may take the
-   * connection, so the pool can be empty when the future completes.
+   * Tries to add a connection, unless an attempt is under way. The future completes when the
+   * attempt ends or a connection is returned. Any caller may take it, so the pool can be empty
+   * again.
    */
   synchronized CompletableFuture<?> grow(int connectMs) {
     if (opening.isDone()) {
-      CompletableFuture<?>[] awaited = late.values().toArray(CompletableFuture<?>[]::new);
-      if (awaited.length >= MAX_LATE) {
-        opening = CompletableFuture.anyOf(awaited);
+      if (late.get() >= MAX_LATE && !lateOpening.passed()) {
+        opening =
+            new CompletableFuture<@Nullable Void>()
+                .completeOnTimeout(null, lateOpening.left().toNanos(), TimeUnit.NANOSECONDS);
       } else {
+        lateOpening = Deadline.in(LATE_PAUSE);
         opening =
             inBackground(
                 "connect", patience -> putBack(open(connectMs, (int) patience.toMillis())));
       }
     }
-    return opening;
+    if (returned.isDone()) {
+      returned = new CompletableFuture<>();
+    }
+    return idle.isEmpty()
+        ? CompletableFuture.anyOf(opening, returned)
+        : CompletableFuture.completedFuture(null);
   }
 
   private PersistentConnection open(int connectMs, int handshakeMs) throws IOException {
@@ -94,16 +104,14 @@ final class ConnectionPool {
 
   /** Returns a connection to the pool when the answer has arrived for which nobody waits. */
   void putBackLate(PersistentConnection connection) {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    late.put(connection, ended);
+    late.incrementAndGet();
     inBackground(
             "late-answer",
             patience -> connection.receive(Deadline.in(patience), SilentNodePolicy.NONE))
         .whenComplete(
             (_, _) -> {
-              late.remove(connection);
+              late.decrementAndGet();
               putBack(connection);
-              ended.complete(null);
             });
   }
 
@@ -152,6 +160,7 @@ final class ConnectionPool {
     }
     connection.markNanos = System.nanoTime();
     idle.push(connection);
+    returned.complete(null);
     if (closed) {
       closeAll();
     }

@@ -332,8 +332,8 @@ class SocketNodeCallerTest {
   }
 
   @Test
-  @DisplayName("A node that owes several answers gets no further connection")
-  void overdueAnswersStopNewConnections() throws IOException {
+  @DisplayName("A node that owes several answers gets new connections only after a pause")
+  void overdueAnswersDelayNewConnections() throws Exception {
     try (ServerSocket slow = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       String url = "http://127.0.0.1:" + slow.getLocalPort() + "/status";
       for (int i = 0; i < 8; i++) {
@@ -341,14 +341,23 @@ class SocketNodeCallerTest {
                 () -> caller.send(url, null, Duration.ofMillis(50), SilentNodePolicy.NONE))
             .isInstanceOf(SocketTimeoutException.class);
       }
+      List<Socket> accepted = new ArrayList<>();
       slow.setSoTimeout(1);
       assertThatThrownBy(
               () -> {
                 for (int i = 0; i < 4; i++) {
-                  slow.accept().close();
+                  accepted.add(slow.accept());
                 }
               })
           .isInstanceOf(SocketTimeoutException.class);
+
+      slow.setSoTimeout(0);
+      Thread node = answering(slow, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+      assertThat(get(caller.call(url, null, Duration.ofSeconds(15))).ok()).isTrue();
+      node.join();
+      for (Socket socket : accepted) {
+        socket.close();
+      }
     }
   }
 
