@@ -19,6 +19,21 @@ final class RatisInternals {
     }
   }
 
+  /** Calls a method whose name is unique in its class. */
+  static @Nullable Object call(Object owner, String name, Object... arguments) {
+    try {
+      for (Method method : owner.getClass().getDeclaredMethods()) {
+        if (method.getName().equals(name)) {
+          method.setAccessible(true);
+          return method.invoke(owner, arguments);
+        }
+      }
+      throw new NoSuchMethodException(name);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("the method " + name + " of Ratis cannot be called", e);
+    }
+  }
+
   /** Passes a call of a proxy on to the object behind it. */
   static @Nullable Object forward(Object target, Method method, Object[] arguments)
       throws Throwable {

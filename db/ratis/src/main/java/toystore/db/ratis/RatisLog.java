@@ -50,6 +50,7 @@ final class RatisLog implements ReplicatedLog {
   private final RatisMonitor monitor;
   private final RatisMembership membership;
   private final HungDiskDetector hungDiskDetector;
+  private final SilentLeaderTimer timer;
   private final ClientId client = ClientId.randomId();
   private final SharedRounds ownRounds = new SharedRounds(this::commitAsLeader);
   private final SharedRounds leaderRounds;
@@ -70,6 +71,9 @@ final class RatisLog implements ReplicatedLog {
     this.leaderRounds = new SharedRounds(leaderCalls::commitNoOp);
     this.monitor = new RatisMonitor(group, server, groupId, leaderCalls, settings, listener);
     this.membership = new RatisMembership(this, division(), settings);
+    this.timer =
+        new SilentLeaderTimer(
+            division(), settings.electionTimeoutMin(), settings.electionTimeoutMax());
     this.hungDiskDetector =
         new HungDiskDetector(
             new RatisWrites(division()),
@@ -109,6 +113,7 @@ final class RatisLog implements ReplicatedLog {
       RatisLog log = new RatisLog(group, raftGroup, server, machine, settings, listener);
       log.monitor.start();
       log.hungDiskDetector.start();
+      log.timer.start();
       return log;
     } catch (ExitUtils.ExitException e) {
       closeAfter(server, e);
@@ -272,6 +277,7 @@ final class RatisLog implements ReplicatedLog {
 
   @Override
   public void close() {
+    timer.close();
     hungDiskDetector.close();
     monitor.close();
     try (server;

@@ -89,6 +89,21 @@ class RatisFollowerTest {
   }
 
   @Test
+  @DisplayName("A follower gives up a silent leader without waiting for the timer of Ratis")
+  void silentLeaderIsGivenUp() throws IOException {
+    append(1, 0);
+    assertThat(division.getInfo().getLeaderId()).isNotNull();
+
+    try (var timer =
+        new SilentLeaderTimer(division, Duration.ofMillis(50), Duration.ofMillis(100))) {
+      timer.start();
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> division.getInfo().getLeaderId() == null);
+    }
+  }
+
+  @Test
   @DisplayName("A vote that cannot be written halts the member, and the earlier vote stays")
   void failedVoteKeepsTheEarlierOne() throws IOException {
     append(1, 0);

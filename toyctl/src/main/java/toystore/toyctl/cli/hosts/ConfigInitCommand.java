@@ -179,7 +179,7 @@ public final class ConfigInitCommand implements Callable<Integer> {
     %s
     cache:
       # After the loss of a host, purchases wait for an election and for one lease.
-      lease: 400ms
+      lease: 300ms
 
     security:
       # The directory has the same path on all hosts.
