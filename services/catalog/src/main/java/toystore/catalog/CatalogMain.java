@@ -15,6 +15,7 @@ import toystore.catalog.state.CatalogRecovery;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.OtherCatalogs;
+import toystore.client.http.SocketNodeCaller;
 import toystore.config.ProductCsv;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -28,7 +29,6 @@ import toystore.node.replica.ReachabilityMonitor;
 import toystore.node.replica.Replica;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
-import toystore.node.rpc.SocketNodeCaller;
 import toystore.protocol.message.NodeStatus;
 
 /** The process of a catalog: {@code --node catalog --data DIR [--catalog FILE]}. */

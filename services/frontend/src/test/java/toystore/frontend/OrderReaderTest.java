@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.client.http.NodeCaller;
 import toystore.config.StoreConfig;
-import toystore.node.rpc.NodeCaller;
 import toystore.protocol.message.NodeReply;
 
 class OrderReaderTest {

@@ -13,10 +13,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import toystore.client.http.NodeCaller;
 import toystore.config.BatchSettings;
 import toystore.node.metrics.TimerBuckets;
 import toystore.node.rpc.Batcher;
-import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.Product;
 import toystore.protocol.message.ProductReadRequest;
 

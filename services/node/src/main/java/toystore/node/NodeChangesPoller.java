@@ -11,12 +11,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import toystore.client.http.NodeCaller;
+import toystore.client.http.SocketNodeCaller;
 import toystore.config.ConfigException;
 import toystore.config.NodeChanges;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.node.rpc.NodeCaller;
-import toystore.node.rpc.SocketNodeCaller;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.NodeReply;
 

@@ -7,9 +7,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import toystore.client.http.NodeCaller;
 import toystore.config.ConfigException;
 import toystore.config.StoreConfig;
-import toystore.node.rpc.NodeCaller;
 import toystore.protocol.message.NodeReply;
 
 /** Reads the data of other members of the group over HTTP. */

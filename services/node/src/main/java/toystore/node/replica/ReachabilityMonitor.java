@@ -9,10 +9,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.Node;
-import toystore.node.rpc.NodeCaller;
 import toystore.protocol.api.ApiPaths;
 
 /**

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.client.http.NodeCaller;
 import toystore.client.http.SilentNodePolicy;
 import toystore.config.Role;
 import toystore.config.StoreConfig;

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.client.http.SocketNodeCaller;
 import toystore.config.StoreConfig;
-import toystore.node.rpc.SocketNodeCaller;
 
 class PeerReaderTest {
   /** Another exception would halt a replica that installs a state. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.Deadline;
+import toystore.client.http.NodeCaller;
 import toystore.client.http.SilentNodePolicy;
 import toystore.config.Role;
 import toystore.config.StoreConfig;

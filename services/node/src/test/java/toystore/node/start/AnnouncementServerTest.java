@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import toystore.client.http.SocketNodeCaller;
 import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
-import toystore.node.rpc.SocketNodeCaller;
 
 @Timeout(60)
 class AnnouncementServerTest {

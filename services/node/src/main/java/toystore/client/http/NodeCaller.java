@@ -1,4 +1,4 @@
-package toystore.node.rpc;
+package toystore.client.http;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.client.http.SilentNodePolicy;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.NodeReply;
 

@@ -1,12 +1,9 @@
-package toystore.node.rpc;
+package toystore.client.http;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import toystore.client.Deadline;
-import toystore.client.http.NodeAddress;
-import toystore.client.http.PersistentConnection;
-import toystore.client.http.SilentNodePolicy;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
 

@@ -1,4 +1,4 @@
-package toystore.node.rpc;
+package toystore.client.http;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -14,10 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.client.http.HttpConnection;
-import toystore.client.http.NodeAddress;
-import toystore.client.http.PersistentConnection;
-import toystore.client.http.SilentNodePolicy;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
 

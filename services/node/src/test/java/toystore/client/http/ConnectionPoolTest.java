@@ -1,4 +1,4 @@
-package toystore.node.rpc;
+package toystore.client.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,6 @@ import java.net.ServerSocket;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.client.http.HttpConnection;
-import toystore.client.http.NodeAddress;
 
 class ConnectionPoolTest {
   @Test

@@ -1,4 +1,4 @@
-package toystore.node.rpc;
+package toystore.client.http;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,10 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.client.http.HttpConnection;
-import toystore.client.http.NodeAddress;
-import toystore.client.http.PersistentConnection;
-import toystore.client.http.SilentNodePolicy;
 
 /**
  * The idle connections to one node for one protocol (messages or HTTP). The next call takes the

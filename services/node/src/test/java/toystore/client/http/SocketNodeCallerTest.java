@@ -1,4 +1,4 @@
-package toystore.node.rpc;
+package toystore.client.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.client.http.SilentNodePolicy;
 import toystore.config.BatchSettings;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.Hold;
