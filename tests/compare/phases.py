@@ -58,7 +58,7 @@ def prepare(plan: Any, system: System, results: Results) -> None:
     progress(f"{system.name}: filling and warming up")
     if plan.orders:
         system.fill(plan.orders)
-    remark = None if plan.orders >= PUBLISHED_ORDERS else f"only {plan.orders:,} orders"
+    remark = None if plan.orders >= PUBLISHED_ORDERS else "too few orders"
     for workload in system.workloads:
         system.measure(workload, 64, plan.warm_up if isinstance(system, Store) else 1)
         if workload == "purchase":
@@ -88,7 +88,7 @@ def measure_warm(plan, work, store, kinds, results):
                 memory = usage.memory_mb(system.pids())
                 results.details[f"memory after the rounds, {system.name}"] = f"{memory:.0f} MB"
                 results.set_figure(f"memory, {system.name}", memory,
-                                   None if plan.orders >= PUBLISHED_ORDERS else f"only {plan.orders:,} orders")
+                                   None if plan.orders >= PUBLISHED_ORDERS else "too few orders")
 
 
 def measure_open_loop(plan, store, results):
