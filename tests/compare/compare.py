@@ -56,6 +56,7 @@ class Plan:
     only: tuple = PHASES
     peers: tuple = ("deployed-builtin", "deployed-ratis", "etcd", "postgres", "nginx",
                     *(("valkey",) if shutil.which("valkey-server") else ()))
+    skip: tuple = ()
     starts: int = 10
     rounds: int = 10
     seconds: int = 5
@@ -95,6 +96,9 @@ def parse_arguments():
                              "installed; this only shows that the script works")
     parser.add_argument("--only", type=names(PHASES), metavar="PHASES", help=f"default {','.join(PHASES)}")
     parser.add_argument("--peers", type=names(PEERS), help=f"default {','.join(Plan.peers)}; known are {','.join(PEERS)}")
+    parser.add_argument("--skip", metavar="SYSTEM:WORKLOAD,...", help="warm measurements to leave out",
+                        type=names([f"{kind.name}:{workload}" for kind in (Store, *PEERS.values())
+                                    for workload in kind.workloads]))
     parser.add_argument("--starts", type=positive, help="cold starts of each system; default 10")
     parser.add_argument("--rounds", type=positive, help="rounds of warm measurements; default 10")
     parser.add_argument("--seconds", type=positive, help="length of one warm measurement; default 5")

@@ -1,5 +1,6 @@
 """The toy store of this checkout, with its default settings and as it is deployed."""
 
+import contextlib
 import dataclasses
 import json
 import os
@@ -15,6 +16,7 @@ SOLD_OUT = "Ticket"
 PLENTY = 1_000_000_000
 # Many connections make large batches, which fill a store sooner.
 FILL_CONNECTIONS = 256
+STATUS_ATTEMPTS = 10
 
 
 class Store(System):
@@ -102,6 +104,10 @@ class Store(System):
         return time.monotonic() - began
 
     def nodes(self):
+        # A store that has just started on a busy machine can be degraded for a moment.
+        for _ in range(STATUS_ATTEMPTS - 1):
+            with contextlib.suppress(CompareError):
+                return json.loads(self.toyctl("-o", "json", "status"))["nodes"]
         return json.loads(self.toyctl("-o", "json", "status"))["nodes"]
 
     def orders(self):
