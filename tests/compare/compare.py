@@ -97,7 +97,7 @@ def parse_arguments():
     parser.add_argument("--only", type=names(PHASES), metavar="PHASES", help=f"default {','.join(PHASES)}")
     parser.add_argument("--peers", type=names(PEERS), help=f"default {','.join(Plan.peers)}; known are {','.join(PEERS)}")
     parser.add_argument("--skip", metavar="SYSTEM:WORKLOAD,...", help="warm measurements to leave out",
-                        type=names([f"{kind.name}:{workload}" for kind in (Store, *PEERS.values())
+                        type=names([f"{kind.name.split()[0]}:{workload}" for kind in (Store, *PEERS.values())
                                     for workload in kind.workloads]))
     parser.add_argument("--starts", type=positive, help="cold starts of each system; default 10")
     parser.add_argument("--rounds", type=positive, help="rounds of warm measurements; default 10")
@@ -111,6 +111,8 @@ def parse_arguments():
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="also write all results to this file as JSON")
     given = {name: value for name, value in vars(parser.parse_args()).items() if value is not None}
     short, file = given.pop("short"), given.pop("json", None)
+    if file and (file.is_dir() or not os.access(file.parent, os.W_OK)):
+        parser.error(f"--json: {file} cannot be written; name a file in a directory that exists")
     return dataclasses.replace(SHORT if short else Plan(), **given), short, file
 
 

@@ -56,7 +56,8 @@ def turns(systems: list[System], round_number: int) -> list[tuple[System, str]]:
 def prepare(plan: Any, system: System, results: Results) -> None:
     """Stores the orders, measures their size while the load ends, and runs each workload once."""
     progress(f"{system.name}: filling and warming up")
-    system.workloads = tuple(each for each in system.workloads if f"{system.name}:{each}" not in plan.skip)
+    system.workloads = tuple(each for each in system.workloads
+                             if f"{system.name.split()[0]}:{each}" not in plan.skip)
     if plan.orders:
         system.fill(plan.orders)
     remark = None if plan.orders >= PUBLISHED_ORDERS else "too few orders"
