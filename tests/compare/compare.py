@@ -21,7 +21,8 @@ adds Valkey 9.1 or later if that is on the path. PostgreSQL refuses to run as ro
 script, it starts PostgreSQL as user postgres.
 
 Exit codes: 0: all phases succeeded, even if a figure missed its target. 1: a system failed. 2: an
-argument is wrong, or a program is missing. 130: interrupted.
+argument is wrong, or a program is missing. 130: interrupted. After a failure or an interruption,
+the script reports what it has measured until then.
 """
 
 import argparse
@@ -181,9 +182,11 @@ def main():
     except KeyboardInterrupt:
         print("compare: interrupted", file=sys.stderr)
         return 130
-    print(results.as_markdown())
-    if file:
-        file.write_text(json.dumps(results.as_json(), indent=1) + "\n", encoding="utf-8")
+    finally:
+        if results.runs or results.figures or len(results.details) > 1:
+            print(results.as_markdown())
+            if file:
+                file.write_text(json.dumps(results.as_json(), indent=1) + "\n", encoding="utf-8")
     return 0
 
 
