@@ -4,7 +4,7 @@
 The script measures in phases, and ends with a table of all figures that have a target:
   cold    starts the store and etcd in turn: the time to the first answer, and the throughput in the
           first 5 s after this answer (cold 1) and in the next 5 s (cold 2)
-  warm    runs all systems at the same time, fills them, and measures their workloads in turn
+  warm    starts all systems, fills them, and measures their workloads in turn
   open    the latency of purchases that are due at fixed times, at half of the store's capacity
   cores   the throughput of the store and its load generator on one core, and on all cores
   status  the time of `toyctl status`, on an idle machine and while all cores are busy

@@ -31,22 +31,23 @@ def measure_growth(work: pathlib.Path, orders: int, rounds: int, seconds: int,
                             with_usage(store, "purchase", 64, seconds))
         for store in (small, large):
             results.details[f"growth, {store.name}, orders at the end"] = f"{store.orders():,}"
-            results.details[f"growth, {store.name}, `verify` under load"] = verify(store, seconds)
+            results.details[f"growth, {store.name}, `verify` under load"] = verify(store)
             store.toyctl("down")
             began = time.monotonic()
             store.up()
             results.details[f"growth, {store.name}, start"] = f"{time.monotonic() - began:.1f} s"
 
 
-def verify(store: Store, seconds: int) -> str:
-    """Verifies a store while one client buys."""
+def verify(store: Store) -> str:
+    """Verifies a store while one client buys. Unlike wrk, this client waits for its last answer."""
     began = time.monotonic()
+    slowest, failed = 0.0, 0
     with concurrent.futures.ThreadPoolExecutor() as threads:
         verified = threads.submit(store.toyctl, "verify", limit=3600)
-        runs = [store.measure("purchase", 1, seconds)]
         while not verified.done():
-            runs.append(store.measure("purchase", 1, seconds))
+            sent = time.monotonic()
+            failed += not store.buy()
+            slowest = max(slowest, time.monotonic() - sent)
         verified.result()
-    slowest = max(run.slowest or 0 for run in runs)
-    return (f"{time.monotonic() - began:.0f} s; the slowest purchase took {slowest:.0f} ms, "
-            f"{sum(run.failed for run in runs)} failed")
+    return (f"{time.monotonic() - began:.0f} s; the slowest purchase took {1000 * slowest:.0f} ms, "
+            f"{failed} failed")

@@ -12,6 +12,9 @@ import usage
 from processes import CompareError, System, run
 
 REQUESTS = pathlib.Path(__file__).with_name("requests.lua")
+# For TLS handshakes. Systems without TLS wait too, because the length of a run affects how wrk
+# corrects its percentiles.
+CONNECT_SECONDS = 1
 MILLISECONDS = {"us": 0.001, "ms": 1.0, "s": 1000.0, "m": 60_000.0}
 
 # Requests to loopback addresses must not go to a proxy that the environment configures.
@@ -28,7 +31,6 @@ class Measurement:
     p50: float | None
     p99: float | None
     failed: int
-    slowest: float | None = None
     # The steal time during the run, as a percentage of the time of all cores.
     steal: float | None = None
     # The CPU time of the system's processes, in microseconds, divided by `done`.
@@ -47,10 +49,11 @@ def with_usage(system: System, workload: str, connections: int, seconds: int) ->
                                cpu_us=1e6 * cpu / measurement.done if measurement.done else None)
 
 
-def answers(url, body=None):
+def answers(url, body=None, headers=None):
     """Sends a GET, or a POST of a JSON value, and returns whether the status is 200."""
     data = None if body is None else json.dumps(body).encode()
-    request = urllib.request.Request(url, data, {"Content-Type": "application/json"})
+    request = urllib.request.Request(url, data,
+                                     {"Content-Type": "application/json", **(headers or {})})
     try:
         with HTTP.open(request, timeout=10) as response:
             return response.status == 200
@@ -64,10 +67,8 @@ def wrk(url: str, connections: int, seconds: int, requests: tuple[str, ...] = ()
     command = ["wrk", "-t1", f"-c{connections}", "--timeout", "10s", "--latency",
                *(f"--header={header}" for header in headers)]
     if requests:
-        # TLS handshakes get a second of their own, so that they do not delay the measured requests.
-        connect = 1 if url.startswith("https:") else 0
-        return parse_script(run([*command, f"-d{seconds + connect}s", "-s", str(REQUESTS), url, "--",
-                                 str(connect), *requests]))
+        return parse_script(run([*command, f"-d{seconds + CONNECT_SECONDS}s", "-s", str(REQUESTS),
+                                 url, "--", str(CONNECT_SECONDS), *requests]))
     return parse_wrk(run([*command, f"-d{seconds}s", url]))
 
 
@@ -78,7 +79,7 @@ def parse_script(text: str) -> Measurement:
     except ValueError:
         raise CompareError(f"wrk printed no result:\n{text}") from None
     return Measurement(found["done"], 1e6 * found["done"] / found["us"], found["p50_us"] / 1000,
-                       found["p99_us"] / 1000, found["failed"], found["max_us"] / 1000)
+                       found["p99_us"] / 1000, found["failed"])
 
 
 def parse_wrk(text):

@@ -38,6 +38,7 @@ class Etcd(System):
         wait_until("etcd", lambda: self._find_leader() and answers(self.url, {"key": "YQ==", "value": "YQ=="}))
 
     def _find_leader(self):
+        self.leader = None
         try:
             text = run(["etcdctl", "--endpoints", self.endpoints, "endpoint", "status", "-w", "json"],
                        env={**os.environ, "ETCDCTL_API": "3"})
@@ -55,6 +56,7 @@ class Etcd(System):
         return f"http://{self.leader}/v3/kv/put"
 
     def measure(self, workload: str, connections: int, seconds: int) -> Measurement:
+        wait_until("etcd", self._find_leader)  # a follower would have to forward each request
         return wrk(self.url, connections, seconds, (workload, "YQ==", "Yg==", "Yw==", "ZA=="))
 
     def pids(self) -> list[int]:

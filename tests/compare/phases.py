@@ -3,6 +3,7 @@
 import contextlib
 import os
 import pathlib
+import signal
 import statistics
 import subprocess
 import sys
@@ -10,14 +11,15 @@ import tempfile
 from typing import Any
 
 import usage
-from load import with_usage
-from processes import System, end, progress, run, started
+from load import Measurement, with_usage
+from processes import System, end, paused, progress, run, send, started, wait_until
 from report import COLD_1, COLD_2, WARM, Results
 from store import Store, gaps_at_kills
 
 # The number of orders and of kills to which the targets apply.
 PUBLISHED_ORDERS = 1_000_000
 PUBLISHED_KILLS = 300
+WAKING_SECONDS = 1
 
 
 def spread(values, unit, digits=2):
@@ -72,19 +74,38 @@ def prepare(plan: Any, system: System, results: Results) -> None:
     usage.rest()
 
 
+def measure_awake(system: System, workload: str, connections: int, seconds: int) -> Measurement:
+    """Measures a system while all other stores are paused.
+
+    A store may elect other leaders after its pause, and has lost its leases. So the usual leaders
+    must be back, and every system first gets unmeasured requests.
+    """
+    stores = [system] if isinstance(system, Store) else []
+    send(stores, signal.SIGCONT)
+    for store in stores:
+        wait_until(store.name, store.is_settled)
+    system.measure(workload, connections, WAKING_SECONDS)
+    usage.rest()
+    measurement = with_usage(system, workload, connections, seconds)
+    send(stores, signal.SIGSTOP)
+    return measurement
+
+
 def measure_warm(plan, work, store, kinds, results):
-    """Runs all systems at the same time, and measures one after the other."""
+    """Starts all systems, and measures one after the other."""
     with contextlib.ExitStack() as stack:
         systems = [store]
         for kind in kinds:
             systems.append(stack.enter_context(started(kind(work))))
             prepare(plan, systems[-1], results)
+        # Idle stores still poll, scrub and compile, which would slow down the measured system.
+        stack.enter_context(paused([each for each in systems if isinstance(each, Store)]))
         for number in range(plan.rounds):
             progress(f"warm: round {number + 1} of {plan.rounds}")
             for connections in plan.connections:
                 for system, workload in turns(systems, number):
                     results.add((system.name, workload, WARM, connections),
-                                with_usage(system, workload, connections, plan.seconds))
+                                measure_awake(system, workload, connections, plan.seconds))
         for system in systems:
             if isinstance(system, Store):
                 memory = usage.memory_mb(system.pids())

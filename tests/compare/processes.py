@@ -1,12 +1,14 @@
 """Runs other programs, and ends them if the user interrupts the comparison."""
 
 import contextlib
+import os
 import shlex
 import signal
 import socket
 import subprocess
 import sys
 import time
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 START_LIMIT_S = 60
@@ -122,6 +124,22 @@ def started(system):
         yield system
     finally:
         system.stop()
+
+
+def send(systems: Iterable[System], number: signal.Signals) -> None:
+    for pid in [pid for system in systems for pid in system.pids()]:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, number)
+
+
+@contextlib.contextmanager
+def paused(systems: list[System]) -> Iterator[None]:
+    """Pauses all processes of these systems, and lets them continue at the end."""
+    try:
+        send(systems, signal.SIGSTOP)
+        yield
+    finally:
+        send(systems, signal.SIGCONT)
 
 
 def free_ports(count):

@@ -88,8 +88,8 @@ function setup(thread) only_thread = thread end
 
 function done(summary, latency)
   local lost = summary.errors.connect + summary.errors.read + summary.errors.write + summary.errors.timeout
-  print(string.format('{"done":%d,"failed":%d,"us":%d,"p50_us":%d,"p99_us":%d,"max_us":%d}',
+  print(string.format('{"done":%d,"failed":%d,"us":%d,"p50_us":%d,"p99_us":%d}',
     only_thread:get("completed"), only_thread:get("failed") + lost,
     summary.duration - 1000 * only_thread:get("connect_ms"),
-    latency:percentile(50), latency:percentile(99), latency.max))
+    latency:percentile(50), latency:percentile(99)))
 end

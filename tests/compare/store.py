@@ -1,11 +1,11 @@
 """The toy store of this checkout, with its default settings and as it is deployed."""
 
-import contextlib
 import dataclasses
 import json
 import os
 import pathlib
 import time
+import uuid
 
 from load import Measurement, answers, wrk
 from processes import CompareError, System, free_port_range, progress, run
@@ -17,6 +17,8 @@ PLENTY = 1_000_000_000
 # Many connections make large batches, which fill a store sooner.
 FILL_CONNECTIONS = 256
 STATUS_ATTEMPTS = 10
+# The exit codes of `toyctl status` while a node is not ready, or no leader is known.
+UNHEALTHY = (4, 10, 11)
 
 
 class Store(System):
@@ -48,8 +50,12 @@ class Store(System):
         # The nodes use ports up to 299 above the port base.
         self.base = free_port_range(300)
         self.up("--catalog", str(self.catalog))
-        if not answers(f"{self.front_end}/orders", {"name": PRODUCTS[0], "quantity": 1}):
+        if not self.buy():
             raise CompareError("the store is up, but the first purchase failed")
+
+    def buy(self) -> bool:
+        return bool(answers(f"{self.front_end}/orders", {"name": PRODUCTS[0], "quantity": 1},
+                            {"Idempotency-Key": str(uuid.uuid4())}))
 
     def up(self, *options: str) -> None:
         self.toyctl("up", *options)
@@ -105,10 +111,18 @@ class Store(System):
 
     def nodes(self):
         # A store that has just started on a busy machine can be degraded for a moment.
-        for _ in range(STATUS_ATTEMPTS - 1):
-            with contextlib.suppress(CompareError):
+        for attempt in range(1, STATUS_ATTEMPTS + 1):
+            try:
                 return json.loads(self.toyctl("-o", "json", "status"))["nodes"]
-        return json.loads(self.toyctl("-o", "json", "status"))["nodes"]
+            except CompareError:
+                if attempt == STATUS_ATTEMPTS:
+                    raise
+
+    def is_settled(self) -> bool:
+        """Returns whether all nodes are ready, and no leader is about to change."""
+        status = json.loads(self.toyctl("-o", "json", "status", accepted=(0, *UNHEALTHY)))
+        return status["health"] == "healthy" and all(
+            group["leader"] == group["preferred"] for group in status["cluster"]["groups"])
 
     def orders(self):
         return max(node["orders"] or 0 for node in self.nodes())

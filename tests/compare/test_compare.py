@@ -1,16 +1,19 @@
 """Tests the arithmetic of the comparison."""
 
 import os
+import signal
 import subprocess
 import sys
+import threading
 import unittest
 from unittest import mock
 
+import growth
 import load
 import phases
 import usage
 from load import Measurement
-from processes import CompareError, System
+from processes import CompareError, System, paused
 from report import ETCD, STORE, WARM, Ratio, Results
 
 WRK = """Running 2s test @ http://127.0.0.1:1/
@@ -41,8 +44,8 @@ class LoadTest(unittest.TestCase):
         self.assertEqual(load.parse_wrk(WRK), Measurement(900, 450, 0.75, 1500, 107))
 
     def test_only_what_the_script_counts_is_throughput(self):
-        line = '{"done":300,"failed":7,"us":2000000,"p50_us":750,"p99_us":9000,"max_us":12000}\n'
-        self.assertEqual(load.parse_script(WRK + line), Measurement(300, 150, 0.75, 9, 7, 12))
+        line = '{"done":300,"failed":7,"us":2000000,"p50_us":750,"p99_us":9000}\n'
+        self.assertEqual(load.parse_script(WRK + line), Measurement(300, 150, 0.75, 9, 7))
 
     def test_missing_result_is_an_error(self):
         self.assertRaises(CompareError, load.parse_script, WRK)
@@ -82,6 +85,33 @@ class UsageTest(unittest.TestCase):
                 mock.patch("os.sync"), mock.patch("time.sleep"):
             usage.rest()
         self.assertEqual(list(written), ["unread"])
+
+
+class PauseTest(unittest.TestCase):
+    def test_processes_continue_after_a_failure(self):
+        with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as process:
+            system = mock.Mock(pids=lambda: [process.pid])
+            with self.assertRaises(CompareError), paused([system]):
+                self.assertEqual(os.waitid(os.P_PID, process.pid, os.WSTOPPED).si_status,
+                                 signal.SIGSTOP)
+                raise CompareError()
+            continued = os.waitid(os.P_PID, process.pid, os.WCONTINUED | os.WNOHANG)
+            process.kill()
+        self.assertIsNotNone(continued)
+
+
+class GrowthTest(unittest.TestCase):
+    def test_purchase_that_outlasts_verify_counts_in_full(self):
+        clock, buying = [0], threading.Event()
+
+        def buy():
+            buying.set()
+            clock[0] += 7
+            return False
+
+        store = mock.Mock(buy=buy, toyctl=lambda *_, **__: buying.wait(60))
+        with mock.patch.object(growth, "time", mock.Mock(monotonic=lambda: clock[0])):
+            self.assertRegex(growth.verify(store), r"took 7000 ms, [1-9]\d* failed")
 
 
 class ReportTest(unittest.TestCase):
