@@ -20,6 +20,7 @@ import toystore.catalog.state.CatalogCatchUp;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.EndedHoldKey;
 import toystore.catalog.state.ProductRow;
+import toystore.config.CacheSettings;
 import toystore.config.StoreConfig;
 import toystore.db.log.NotLeaderException;
 import toystore.node.access.Access;
@@ -55,7 +56,7 @@ final class CatalogRoutes {
   private final ChangePublisher publisher;
   private final CacheSessions sessions;
   private final Duration timeout;
-  private final Duration lease;
+  private final CacheSettings cache;
   private final boolean refills;
 
   private final boolean encrypted;
@@ -76,7 +77,7 @@ final class CatalogRoutes {
     this.publisher = publisher;
     this.sessions = sessions;
     this.timeout = config.http().requestDeadline();
-    this.lease = config.cache().lease();
+    this.cache = config.cache();
     this.encrypted = config.security().encrypted();
     this.refills = config.catalog().restockTo() > 0;
     this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
@@ -270,7 +271,7 @@ final class CatalogRoutes {
 
   private CacheLeaseMessages.Grant lease(CacheLeaseMessages.Renewal renewal) throws Exception {
     opening.awaitOpen(timeout);
-    Duration deduction = service.proof().leaseDeduction(lease, this::confirmLeadership);
+    Duration deduction = service.proof().leaseDeduction(cache, this::confirmLeadership);
     return sessions.renew(renewal, deduction);
   }
 

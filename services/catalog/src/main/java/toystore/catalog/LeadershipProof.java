@@ -2,8 +2,11 @@ package toystore.catalog;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import toystore.config.CacheSettings;
 
 /**
  * The latest time at which no other catalog had taken over. A successor waits for one lease from
@@ -35,15 +38,24 @@ final class LeadershipProof {
   /**
    * Returns how much shorter than usual a lease must be whose request arrived before this call.
    *
-   * @param prove runs unless the last proof is younger than a quarter of a lease
+   * @param prove runs unless the last proof is recent
    */
-  Duration leaseDeduction(Duration lease, Callable<?> prove) throws Exception {
+  Duration leaseDeduction(CacheSettings cache, Callable<?> prove) throws Exception {
     Duration age = age();
-    if (age != null && age.compareTo(lease.dividedBy(4)) < 0) {
+    if (age != null && age.compareTo(maxAge(cache)) < 0) {
       return age;
     }
     var _ = by(prove);
     return Duration.ZERO;
+  }
+
+  /**
+   * A front end renews after a third of a lease. Half of the time after that stays for its call.
+   */
+  private static Duration maxAge(CacheSettings cache) {
+    Duration lease = cache.lease();
+    Duration spare = lease.minus(lease.dividedBy(3)).minus(cache.driftAllowance());
+    return Collections.min(List.of(lease.dividedBy(4), spare.dividedBy(2)));
   }
 
   private synchronized @Nullable Duration age() {

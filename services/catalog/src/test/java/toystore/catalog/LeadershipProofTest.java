@@ -7,17 +7,35 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.config.CacheSettings;
 import toystore.db.log.NotLeaderException;
 
 class LeadershipProofTest {
-  private static final Duration LEASE = Duration.ofNanos(400);
+  private static final CacheSettings LEASE = lease(400);
 
   private long now;
   private int proofs;
-  private final LeadershipProof proof = new LeadershipProof(() -> now);
+  private final LeadershipProof proof = new LeadershipProof(() -> now * 1_000_000);
+
+  private static CacheSettings lease(long ms) {
+    return new CacheSettings(true, 8, Duration.ofMillis(ms), Duration.ofMillis(50), false);
+  }
+
+  @Test
+  @DisplayName("A shortened lease lasts beyond its renewal, also with the shortest setting")
+  void shortLeaseOutlastsItsRenewal() throws Exception {
+    for (long leaseMs : new long[] {100, 150, 300, 1_000}) {
+      CacheSettings cache = lease(leaseMs);
+      for (long end = now + leaseMs; now < end; now++) {
+        Duration deduction = proof.leaseDeduction(cache, () -> true);
+        assertThat(cache.lease().minus(cache.driftAllowance()).minus(deduction))
+            .isGreaterThan(cache.lease().dividedBy(3));
+      }
+    }
+  }
 
   private long deduction() throws Exception {
-    return proof.leaseDeduction(LEASE, () -> ++proofs).toNanos();
+    return proof.leaseDeduction(LEASE, () -> ++proofs).toMillis();
   }
 
   @Test
