@@ -87,8 +87,8 @@ def parse_arguments():
         return parse
 
     def positive(text):
-        if int(text) < 1:
-            raise argparse.ArgumentTypeError("must be at least 1")
+        if not text.isdecimal() or int(text) < 1:
+            raise argparse.ArgumentTypeError(f"'{text}' is no whole number above 0; write digits only")
         return int(text)
 
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -112,6 +112,8 @@ def parse_arguments():
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="also write all results to this file as JSON")
     given = {name: value for name, value in vars(parser.parse_args()).items() if value is not None}
     short, file = given.pop("short"), given.pop("json", None)
+    if given.get("only") == ():
+        parser.error(f"--only names no phase; known are {', '.join(PHASES)}")
     if file and (file.is_dir() or not os.access(file.parent, os.W_OK)):
         parser.error(f"--json: {file} cannot be written; name a file in a directory that exists")
     return dataclasses.replace(SHORT if short else Plan(), **given), short, file
@@ -159,7 +161,7 @@ def main():
         plan = dataclasses.replace(plan, only=tuple(phase for phase in plan.only if phase != "cores"))
     if missing:
         print(f"compare: not found: {', '.join(missing)}\n  try: apt-get install wrk etcd-server etcd-client "
-              "postgresql nginx, or fewer --peers", file=sys.stderr)
+              "postgresql nginx, put Valkey on the path, or name fewer --peers", file=sys.stderr)
         if not short:
             return 2
         if missing_programs([Store]):

@@ -1,5 +1,7 @@
 """Tests the arithmetic of the comparison."""
 
+import contextlib
+import io
 import os
 import signal
 import subprocess
@@ -8,6 +10,7 @@ import threading
 import unittest
 from unittest import mock
 
+import compare
 import growth
 import load
 import phases
@@ -37,6 +40,18 @@ def results_of(ours, theirs):
 
 def result_of(results, figure):
     return next(row["result"] for row in results.targets() if row["figure"].startswith(figure))
+
+
+class ArgumentsTest(unittest.TestCase):
+    def test_wrong_argument_is_explained(self):
+        for argument, expected in (("--only=", "names no phase"),
+                                   ("--connections=64,x", "'x' is no whole number"),
+                                   ("--seconds=3s", "'3s' is no whole number"),
+                                   ("--rounds=0", "'0' is no whole number")):
+            with (mock.patch.object(sys, "argv", ["compare.py", argument]),
+                  contextlib.redirect_stderr(io.StringIO()) as errors):
+                self.assertRaises(SystemExit, compare.parse_arguments)
+            self.assertIn(expected, errors.getvalue())
 
 
 class LoadTest(unittest.TestCase):

@@ -86,7 +86,9 @@ final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
               PurchaseMetrics.Outcome.OTHER_BODY,
               new ApiException(
                   422,
-                  "this Idempotency-Key was used for another purchase, order " + reused.number()));
+                  "this Idempotency-Key was used for another purchase, order "
+                      + reused.number()
+                      + "; a new purchase needs a new key"));
       case PurchaseRequest.Undecided _ -> throw ApiException.needsCustomer(body.name());
     };
   }

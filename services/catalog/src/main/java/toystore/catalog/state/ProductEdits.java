@@ -170,7 +170,8 @@ final class ProductEdits {
     return checksum == earlier
         ? new CatalogCommand.Result(List.of(), now)
         : CatalogCommand.Result.refused(
-            new ApiProblem(422, "this Idempotency-Key was used for other changes of products"));
+            new ApiProblem(
+                422, "this Idempotency-Key was used for other changes of products; use a new key"));
   }
 
   /** Adds rows of this catalog, or rows that it has fetched from another one. */

@@ -30,7 +30,8 @@ public final class SaleRules {
   /** The answer to a request whose key another request has used. */
   public static final SaleAnswer OTHER_BODY =
       new SaleAnswer.Failed(
-          new ApiProblem(422, "this Idempotency-Key was used for a request with another body"));
+          new ApiProblem(
+              422, "this Idempotency-Key was used for a request with another body; use a new key"));
 
   private static final SaleAnswer VOIDED =
       new SaleAnswer.Undecided("the hold of this request was released");
