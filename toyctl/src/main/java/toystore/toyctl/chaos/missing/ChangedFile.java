@@ -48,10 +48,11 @@ sealed interface ChangedFile {
     return directory.resolve("methods-are-disabled").toAbsolutePath();
   }
 
-  /** Writes the changed copy of the file below this directory. */
+  /** Writes the changed copy of the file below this directory, and keeps its earlier changes. */
   default void writeTo(Path directory) throws IOException {
-    byte[] changed = change(original(), signalIn(directory));
     Path copy = directory.resolve(path());
+    byte[] changed =
+        change(Files.exists(copy) ? Files.readAllBytes(copy) : original(), signalIn(directory));
     Files.createDirectories(Objects.requireNonNull(copy.getParent()));
     Files.write(copy, changed);
   }

@@ -51,16 +51,33 @@ class ChangedFileTest {
   void changesOnlyTheGivenMethod() throws Exception {
     new Method(Doubling.class.getName(), "applyAsLong", Result.FIRST_PARAMETER).writeTo(directory);
 
-    Object changed =
+    LongUnaryOperator changed = loadChanged();
+
+    assertThat(changed.applyAsLong(21)).isEqualTo(42);
+    ChangedFile.disableMethodsIn(directory);
+    assertThat(changed.applyAsLong(21)).isEqualTo(21);
+    assertThat(changed).hasToString("doubling");
+  }
+
+  @Test
+  @DisplayName("A second change of a class keeps the first one")
+  void keepsEarlierChange() throws Exception {
+    new Method(Doubling.class.getName(), "applyAsLong", Result.FIRST_PARAMETER).writeTo(directory);
+    new Method(Doubling.class.getName(), "toString", Result.NULL).writeTo(directory);
+    ChangedFile.disableMethodsIn(directory);
+
+    LongUnaryOperator changed = loadChanged();
+
+    assertThat(changed.applyAsLong(21)).isEqualTo(21);
+    assertThat(changed.toString()).isNull();
+  }
+
+  private LongUnaryOperator loadChanged() throws ReflectiveOperationException {
+    return (LongUnaryOperator)
         new ChangedClasses()
             .loadClass(Doubling.class.getName())
             .getDeclaredConstructor()
             .newInstance();
-
-    assertThat(((LongUnaryOperator) changed).applyAsLong(21)).isEqualTo(42);
-    ChangedFile.disableMethodsIn(directory);
-    assertThat(((LongUnaryOperator) changed).applyAsLong(21)).isEqualTo(21);
-    assertThat(changed).hasToString("doubling");
   }
 
   @Test
