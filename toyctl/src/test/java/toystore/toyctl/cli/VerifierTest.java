@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -340,6 +342,24 @@ class VerifierTest {
     assertThat(result.exitCode()).isZero();
     assertThat(result.json().at("/stock/0/held").asLong()).isZero();
     assertThat(result.json().at("/stock/0/sold").asLong()).isEqualTo(24);
+  }
+
+  @Test
+  @DisplayName("A hold that outlasts the time limit is shown, even if the last read comes too late")
+  void holdThatStaysOpenIsShown() {
+    stockChange =
+        _ -> {
+          if (stockReads.get() > 2) {
+            LockSupport.parkNanos(TimeUnit.MINUTES.toNanos(1));
+          }
+          return new Stock("Tux", 1599, 100, 76, 4, 20, 26);
+        };
+
+    CliHarness.Result result = verify("--timeout", "3");
+
+    assertThat(result.err()).doesNotContain("did not report");
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.json().at("/stock/0/held").asLong()).isEqualTo(4);
   }
 
   @Test

@@ -84,7 +84,8 @@ public final class StockReader {
       deadline.pause(POLL);
       Stock.Report next = read(deadline);
       if (next == null) {
-        return null;
+        // The last read before the deadline has little time, so it may get no answer.
+        return deadline.passed() ? last : null;
       }
       boolean clientsAreBuying = heldAndSold(next) > heldAndSold(last);
       last = next;
