@@ -2,6 +2,7 @@ package toystore.client;
 
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when an operation that failed at one front end continues at the next one. */
 final class Retries {
@@ -19,6 +20,7 @@ final class Retries {
   private final Deadline deadline;
   private Duration pause = FIRST_PAUSE;
   private int failures;
+  private StoreResult.@Nullable Refused<?> lastAnswer;
 
   /**
    * @param deadline the deadline of the whole operation
@@ -46,9 +48,19 @@ final class Retries {
    *     begin
    */
   boolean pause(StoreResult.Failed<?> failure) throws InterruptedException {
+    keepLastAnswer(failure);
     failures++;
     Duration wait = failures % frontEnds == 0 ? nextPause(failure) : Duration.ZERO;
     return wait.compareTo(deadline.left()) < 0 && !http.isClosedWithin(wait);
+  }
+
+  /** The last attempt may have too little time for an answer, and must not hide an earlier one. */
+  private void keepLastAnswer(StoreResult.Failed<?> failure) {
+    if (failure instanceof StoreResult.Refused<?> refused) {
+      lastAnswer = refused;
+    } else if (lastAnswer != null && failure instanceof StoreResult.Unanswered<?> unanswered) {
+      unanswered.cause().addSuppressed(new StoreException(lastAnswer.message(), lastAnswer));
+    }
   }
 
   private Duration nextPause(StoreResult.Failed<?> failure) {

@@ -2,7 +2,9 @@ package toystore.client;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.FailureText;
 
 /** The result of one request to a front end. */
 public sealed interface StoreResult<T> {
@@ -39,6 +41,16 @@ public sealed interface StoreResult<T> {
     @Override
     public boolean temporary() {
       return reason != Reason.MALFORMED;
+    }
+
+    /** Says why no answer came, and what the store last answered if the request was repeated. */
+    public String message() {
+      return FailureText.reason(cause)
+          + Stream.of(cause.getSuppressed())
+              .filter(StoreException.class::isInstance)
+              .map(answer -> "; the last answer was: " + answer.getMessage())
+              .findFirst()
+              .orElse("");
     }
   }
 

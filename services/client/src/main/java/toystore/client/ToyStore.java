@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;
@@ -215,7 +214,7 @@ public final class ToyStore implements AutoCloseable {
         + ": "
         + switch (failure) {
           case StoreResult.Refused<?> refused -> refused.message();
-          case StoreResult.Unanswered<?> unanswered -> FailureText.reason(unanswered.cause());
+          case StoreResult.Unanswered<?> unanswered -> unanswered.message();
         };
   }
 

@@ -7,6 +7,7 @@ import static toystore.client.TestFrontEnds.answer;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -127,6 +128,30 @@ class ToyStoreTest {
       assertThat(store.product("Tux")).isPresent();
       assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
       assertThat(store.buy("Tux", 1).orderNumber()).isEqualTo(7);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"read", "purchase", "checkout"})
+  @DisplayName("If the last attempt gets no answer, the error still has the store's reason")
+  void lostLastAttemptKeepsTheReason(String request) throws Exception {
+    String refusing = frontEnds.start(answer(503, error(503)));
+    // The silent front end uses up the time, as any front end does if little of it is left.
+    try (ToyStore store =
+        store(Duration.ofSeconds(3), refusing, frontEnds.start(frontEnds::hang))) {
+      assertThatThrownBy(
+              () -> {
+                var _ =
+                    switch (request) {
+                      case "read" -> store.product("Tux");
+                      case "purchase" -> store.buy("Tux", 1);
+                      default -> store.sales().create(Basket.of(new Basket.Line("Tux", 1)), "k");
+                    };
+              })
+          .hasMessageContaining("no answer in time; the last answer was: because")
+          .hasCauseInstanceOf(HttpTimeoutException.class)
+          .asInstanceOf(type(StoreException.class))
+          .returns(0, StoreException::status);
     }
   }
 

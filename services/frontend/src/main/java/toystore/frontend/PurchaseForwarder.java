@@ -31,7 +31,7 @@ import toystore.protocol.message.PurchaseRequest;
  */
 final class PurchaseForwarder implements AutoCloseable {
   private static final long RETRY_PAUSE_MS = 10;
-  private static final String NO_ANSWER = "no answer";
+  static final String NO_ANSWER = "no answer";
 
   private final LeaderClient orders;
   private final BooleanSupplier upgraded;
@@ -114,7 +114,7 @@ final class PurchaseForwarder implements AutoCloseable {
    * Chooses the reason in the error message for the client. If the latest attempt failed because
    * the deadline passed, the reason of the previous attempt is more useful to the client.
    */
-  private static String reason(String previous, String latest, Deadline deadline) {
+  static String reason(String previous, String latest, Deadline deadline) {
     return deadline.passed() && !previous.equals(NO_ANSWER) ? previous : latest;
   }
 

@@ -95,7 +95,7 @@ final class SaleForwarder implements AutoCloseable {
                 || (request instanceof SaleRequest.Cancel cancel && !cancel.restock())
             ? logOnly
             : withCatalog;
-    String why = "no answer";
+    String why = PurchaseForwarder.NO_ANSWER;
     for (long pauseMs = FIRST_PAUSE_MS;
         !deadline.passed();
         pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs)) {
@@ -104,7 +104,7 @@ final class SaleForwarder implements AutoCloseable {
         if (!(answer instanceof SaleAnswer.Undecided undecided)) {
           return answer;
         }
-        why = undecided.why();
+        why = PurchaseForwarder.reason(why, undecided.why(), deadline);
       } catch (TimeoutException e) {
         break;
       } catch (ExecutionException e) {
@@ -112,7 +112,7 @@ final class SaleForwarder implements AutoCloseable {
         if (e.getCause() instanceof OverloadedException overloaded && pauseMs == FIRST_PAUSE_MS) {
           throw overloaded;
         }
-        why = FailureText.reason(e);
+        why = PurchaseForwarder.reason(why, FailureText.reason(e), deadline);
       }
       deadline.pause(Duration.ofMillis(pauseMs));
     }

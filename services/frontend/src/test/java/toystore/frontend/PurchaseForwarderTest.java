@@ -41,7 +41,7 @@ class PurchaseForwarderTest {
   private BatchSettings sizes = StoreConfig.load(null).batch();
   private @Nullable PurchaseForwarder openForwarder;
 
-  private StoreConfig config(Duration deadline) {
+  static StoreConfig config(Duration deadline, BatchSettings sizes) {
     StoreConfig shipped = StoreConfig.load(null);
     return new StoreConfig(
         shipped.cluster(),
@@ -68,7 +68,7 @@ class PurchaseForwarderTest {
    */
   private PurchaseForwarder forwarder(
       Duration deadline, Function<Integer, CompletableFuture<NodeReply>> leader) {
-    StoreConfig config = config(deadline);
+    StoreConfig config = config(deadline, sizes);
     NodeCaller caller =
         (url, body, timeout) -> {
           if (body == null) {

@@ -14,7 +14,7 @@ public final class ErrorText {
       case StoreResult.Unanswered<?> unanswered ->
           unanswered.reason() == StoreResult.Reason.MALFORMED
               ? "the answer does not conform to the API of the store"
-              : reason(unanswered.cause());
+              : unanswered.message();
     };
   }
 

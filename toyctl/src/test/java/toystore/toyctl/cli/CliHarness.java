@@ -94,12 +94,16 @@ final class CliHarness {
 
   /** What a replica reports when it is ready and order-3 leads. */
   NodeStatus statusUnderOrder3(String replica) {
+    return statusUnder("order-3", replica);
+  }
+
+  NodeStatus statusUnder(String leader, String replica) {
     return new NodeStatus(
         replica,
-        replica.equals("order-3") ? "leader" : "follower",
+        replica.equals(leader) ? "leader" : "follower",
         "ready",
         config().cluster(),
-        "order-3",
+        leader,
         1L,
         30L,
         30L,

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -31,7 +33,7 @@ import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 
-/** Removes a replica from simulated nodes. The replica order-3 always leads. */
+/** Removes a replica from simulated nodes. At first, order-3 leads. */
 @Tag("slow")
 class ReplicaChangeTest {
   @TempDir private Path directory = Path.of("");
@@ -47,6 +49,12 @@ class ReplicaChangeTest {
 
   /** The number of changes that the leader accepts before it refuses the others. */
   private int accepted = Integer.MAX_VALUE;
+
+  /** The number of changes that the leader answers before it falls silent. */
+  private int answered = Integer.MAX_VALUE;
+
+  /** The replica that leads from the first request for a change on. */
+  private String laterLeader = "order-3";
 
   @BeforeEach
   void createFiles() throws IOException {
@@ -80,13 +88,19 @@ class ReplicaChangeTest {
     if (request.path().equals(ApiPaths.MEMBERS)) {
       if (request.method().equals("POST")) {
         changes.add(node + " " + request.query());
+        if (!node.equals(laterLeader)) {
+          return Reply.problem(409, node + " does not lead");
+        }
+        if (changes.size() > answered) {
+          LockSupport.parkNanos(TimeUnit.MINUTES.toNanos(1));
+        }
         if (changes.size() > accepted) {
           return Reply.problem(409, "not committed");
         }
       }
       return Reply.ok(new GroupMembers(members));
     }
-    return Reply.ok(cli.statusUnderOrder3(node));
+    return Reply.ok(cli.statusUnder(changes.isEmpty() ? "order-3" : laterLeader, node));
   }
 
   private List<String> remove(String node, Duration timeout)
@@ -135,6 +149,28 @@ class ReplicaChangeTest {
     assertThat(changes).hasSizeGreaterThan(1);
     assertThat(file("order-1")).exists();
     assertThat(recorded()).contains("order-1");
+  }
+
+  @Test
+  @DisplayName("A change that a former leader refuses goes to the new leader")
+  void changeFollowsTheLeader() throws IOException, InterruptedException {
+    laterLeader = "order-2";
+    start("order-2", "order-3");
+
+    assertThat(remove("order-1", Duration.ofSeconds(20))).isEqualTo(members);
+
+    assertThat(changes).startsWith("order-3 remove=order-1", "order-2 remove=order-1");
+  }
+
+  @Test
+  @DisplayName("At the deadline the error has the reason that the leader gave")
+  void errorHasTheLeadersReason() throws IOException {
+    accepted = 0;
+    answered = 1;
+    start("order-2", "order-3");
+
+    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(3)))
+        .hasMessageContaining("not committed");
   }
 
   @Test

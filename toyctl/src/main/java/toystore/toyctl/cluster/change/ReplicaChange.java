@@ -50,6 +50,9 @@ public final class ReplicaChange {
   /** The status codes of a leader that may be able to change the members soon. */
   private static final Set<Integer> MAY_SUCCEED_LATER = Set.of(409, 421, 503);
 
+  /** With less time, a search for the leader could report that there is none although one leads. */
+  private static final Duration SHORTEST_SEARCH = Duration.ofSeconds(1);
+
   private static final Duration POLL = Duration.ofMillis(100);
 
   /** With fewer replicas, the store would lose orders with the loss of one more disk. */
@@ -305,8 +308,9 @@ public final class ReplicaChange {
   /** Asks the leader to change the members, until it has done so. */
   private List<String> change(String action, Node node, Deadline deadline)
       throws InterruptedException {
+    Node leader = config.node(leadership.awaitLeader(node.role(), deadline));
+    String lastAnswer = "";
     while (true) {
-      Node leader = config.node(leadership.awaitLeader(node.role(), deadline));
       String reason;
       try {
         ApiHttpClient.Response answer =
@@ -318,6 +322,7 @@ public final class ReplicaChange {
           return Json.fromJson(answer.body(), GroupMembers.class).members();
         }
         reason = answer.errorMessage();
+        lastAnswer = "; the last answer was: " + reason;
         if (!MAY_SUCCEED_LATER.contains(answer.status())) {
           throw new ToyctlException(
               ExitCode.FAILED,
@@ -326,11 +331,12 @@ public final class ReplicaChange {
               "toyctl logs " + leader.name());
         }
       } catch (IOException e) {
-        reason = ErrorText.reason(e);
+        reason = ErrorText.reason(e) + lastAnswer;
       }
       if (action.equals("add")) {
         cluster.requireRunning(node);
       }
+      deadline.pause(POLL);
       if (deadline.passed()) {
         throw new ToyctlException(
             ExitCode.TIMED_OUT,
@@ -338,7 +344,9 @@ public final class ReplicaChange {
             "the members have not changed after " + deadline.inWords() + ": " + reason,
             "toyctl member " + action + " " + node.name());
       }
-      deadline.pause(POLL);
+      if (deadline.left().compareTo(SHORTEST_SEARCH) > 0) {
+        leader = config.node(leadership.awaitLeader(node.role(), deadline));
+      }
     }
   }
 }
