@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +44,11 @@ class ReplayPageTest {
     if (browser != null) {
       browser.close();
     }
+  }
+
+  @AfterEach
+  void closePages() {
+    browser.closePages();
   }
 
   private static Page open(TestBrowser.View view) {

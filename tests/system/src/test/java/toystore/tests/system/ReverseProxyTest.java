@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -197,7 +196,6 @@ class ReverseProxyTest {
   @Test
   @DisplayName("Both pages work below the prefix")
   void pagesWork() {
-    PlaywrightAssertions.setDefaultAssertionTimeout((double) LIMIT.toMillis());
     try (TestBrowser browser = TestBrowser.launch()) {
       Page page = browser.open(plain, TestBrowser.View.LIGHT);
       page.getByLabel("Buy Lego").click();

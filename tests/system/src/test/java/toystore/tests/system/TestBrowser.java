@@ -10,6 +10,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,13 +27,16 @@ final class TestBrowser implements AutoCloseable {
   private static final List<String> PROGRAMS = List.of("chromium", "chromium-browser", "chrome");
   private static final Path SCREENSHOTS =
       SourceTree.HOME.resolve("tests/system/target/screenshots");
-  private static final double TIMEOUT_MS = 30_000;
+
+  /** Beside the stores of other tests, the browser can get as little as a tenth of a core. */
+  private static final double TIMEOUT_MS = 120_000;
 
   private final Playwright playwright;
   private final Browser browser;
   private final List<String> errors = new CopyOnWriteArrayList<>();
 
   private TestBrowser(Path program) {
+    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS);
     // Playwright would otherwise download browsers of its own.
     playwright =
         Playwright.create(
@@ -110,6 +114,12 @@ final class TestBrowser implements AutoCloseable {
     List<String> taken = List.copyOf(errors);
     errors.removeAll(taken);
     return taken;
+  }
+
+  /** Closes all pages, because their scripts would slow the next test, and forgets their errors. */
+  void closePages() {
+    browser.contexts().forEach(BrowserContext::close);
+    errors.clear();
   }
 
   /** Saves a picture of the whole page as a result of the build. */

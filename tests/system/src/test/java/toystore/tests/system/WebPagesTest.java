@@ -8,7 +8,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -22,17 +21,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The store's page and the console, in a real browser and with one running store. */
-@Order(4)
+@Isolated("the pages have time limits of their own, so the browser needs its share of the cores")
 @Tag("slow")
 class WebPagesTest {
-  private static final double TIMEOUT_MS = 30_000;
   private static final int MISSED = 25;
   private static final int TABS = 8;
   private static final double MAX_NOTICE_MS = 3_500;
@@ -63,7 +61,6 @@ class WebPagesTest {
 
   @BeforeAll
   static void start() throws IOException {
-    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS);
     browser = TestBrowser.launch();
     site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     site.createContext(
@@ -98,8 +95,8 @@ class WebPagesTest {
   }
 
   @AfterEach
-  void forgetErrors() {
-    browser.takeErrors();
+  void closePages() {
+    browser.closePages();
   }
 
   private static Page open(String path) {
@@ -194,7 +191,6 @@ class WebPagesTest {
     assertThat(page.locator(".basket")).containsText("limit: 2 of 'Seat' left");
     button(page, "Remove Seat").click();
     assertThat(page.locator(".basket")).containsText("empty");
-    page.context().close();
   }
 
   @Test
@@ -238,7 +234,6 @@ class WebPagesTest {
     assertThat(page.locator(".receipts li")).containsText("2 × Stall");
     assertThat(checkoutsOf(page).findValuesAsText("state"))
         .containsExactly("released", "expired", "confirmed");
-    page.context().close();
   }
 
   @Test
@@ -255,7 +250,6 @@ class WebPagesTest {
     page.navigate(siteAt("localhost"));
     assertThat(page.evaluate(statuses, store.frontEnd())).isEqualTo("no,no,no,no,no,no");
     assertThat(store.product("Tux").header("Vary")).isEqualTo("Origin");
-    page.context().close();
   }
 
   @Test
@@ -332,7 +326,6 @@ class WebPagesTest {
       assertThat(product(tab, "Frisbee")).containsText((100 - TABS) + " in stock");
     }
     assertThat(browser.takeErrors()).isEmpty();
-    tabs.getFirst().context().close();
   }
 
   @Test
@@ -439,7 +432,6 @@ class WebPagesTest {
       TestStore.signal(pid, "CONT");
     }
     assertThat(shop.locator(".verdict")).hasText("You can buy.");
-    List.of(shop, console).forEach(page -> page.context().close());
   }
 
   /** The front end has watched the nodes before, so a new page also knows what happened. */
