@@ -271,10 +271,27 @@ class FaultMatrixTest {
     assumeThat(store.loopDisks()).as("needs root and loop devices").isNotEmpty();
     String node = follower();
     LoopDisk disk = Objects.requireNonNull(store.loopDisks().get(node));
+    Fault fullDisk = new FullDiskFault(store, node, disk);
 
-    experiment.inject(new FullDiskFault(store, node, disk), () -> awaitHalt(node));
+    experiment.inject(fullDisk, () -> buyUntilHalt(node, fullDisk));
 
     assertThat(store.exitReason(node)).containsIgnoringCase("space");
+  }
+
+  /**
+   * The reserved space of the log and the gaps of the database can hold thousands of orders. The
+   * database can also shrink, so the disk is filled again and again.
+   */
+  private void buyUntilHalt(String node, Fault fullDisk) {
+    Awaitility.await("end of " + node)
+        .atMost(Duration.ofMinutes(4))
+        .pollInSameThread()
+        .until(
+            () -> {
+              fullDisk.inject();
+              experiment.retryStorm(50, 1);
+              return !store.isRunning(node);
+            });
   }
 
   @Test
