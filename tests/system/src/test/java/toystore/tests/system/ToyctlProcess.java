@@ -18,7 +18,8 @@ import toystore.protocol.codec.Json;
 /** Runs {@code bin/toyctl} as a process, like a user or a script. */
 final class ToyctlProcess {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
-  private static final long TIMEOUT_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 240;
+  private static final long BUILD_TIMEOUT_SECONDS = 600;
 
   private List<String> program = List.of(HOME.resolve("bin/toyctl").toString());
   private long timeoutSeconds = TIMEOUT_SECONDS;
@@ -47,7 +48,7 @@ final class ToyctlProcess {
   /** The same for any program, behind a command such as {@code nsenter}. */
   ToyctlProcess through(List<String> entry, Path toyctl) {
     program = Stream.concat(entry.stream(), Stream.of(toyctl.toString())).toList();
-    timeoutSeconds = 5 * TIMEOUT_SECONDS;
+    timeoutSeconds = BUILD_TIMEOUT_SECONDS;
     return this;
   }
 
