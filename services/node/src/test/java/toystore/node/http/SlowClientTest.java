@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,16 @@ class SlowClientTest {
       socket.getInputStream().readAllBytes();
     } catch (SocketException e) {
       assertThat(e).hasMessageContaining("reset");
+    }
+  }
+
+  private static boolean endsSoon(Socket socket) throws IOException {
+    socket.setSoTimeout((int) DEADLINE.dividedBy(10).toMillis());
+    try {
+      awaitEnd(socket);
+      return true;
+    } catch (SocketTimeoutException _) {
+      return false;
     }
   }
 
@@ -246,11 +257,20 @@ class SlowClientTest {
     String request = "GET /health HTTP/1.1\r\nHost: x\r\n\r\n";
     Socket oldest = send(observe, request);
     assertThat(firstLine(oldest)).contains("200");
-    for (int i = 0; i < 4 * ConnectionLimit.OF_OBSERVE_LISTENER; i++) {
-      var _ = send(observe, List.of("", "GET /he", request).get(i % 3));
-    }
 
-    awaitEnd(oldest);
+    // The server's wait for the next request can begin long after the client has its response. Only
+    // the connections that arrive after that are younger.
+    Awaitility.await()
+        .atMost(DEADLINE)
+        .pollInSameThread()
+        .until(
+            () -> {
+              for (int i = 0; i < 4 * ConnectionLimit.OF_OBSERVE_LISTENER; i++) {
+                var _ = send(observe, List.of("", "GET /he", request).get(i % 3));
+              }
+              return endsSoon(oldest);
+            });
+
     assertThat(firstLine(send(observe, request))).contains("200");
   }
 }
