@@ -31,7 +31,6 @@ import toystore.protocol.message.PurchaseRequest;
  */
 final class PurchaseForwarder implements AutoCloseable {
   private static final long RETRY_PAUSE_MS = 10;
-  static final String NO_ANSWER = "no answer";
 
   private final LeaderClient orders;
   private final BooleanSupplier upgraded;
@@ -72,7 +71,7 @@ final class PurchaseForwarder implements AutoCloseable {
    */
   PurchaseRequest.Answer buy(PurchaseRequest purchase) throws InterruptedException {
     Deadline deadline = Deadline.in(timeout);
-    String why = NO_ANSWER;
+    UnknownOutcome unknown = new UnknownOutcome(deadline);
     boolean sent = false;
     while (!deadline.passed()) {
       PurchaseRequest readable =
@@ -87,7 +86,7 @@ final class PurchaseForwarder implements AutoCloseable {
           return answer;
         }
         sent = true;
-        why = reason(why, undecided.why(), deadline);
+        unknown.because(undecided.why());
       } catch (TimeoutException e) {
         break;
       } catch (ExecutionException e) {
@@ -100,22 +99,11 @@ final class PurchaseForwarder implements AutoCloseable {
           break;
         }
         sent = true;
-        why = reason(why, FailureText.reason(e), deadline);
+        unknown.because(FailureText.reason(e));
       }
       Thread.sleep(Math.min(RETRY_PAUSE_MS, deadline.left().toMillis()));
     }
-    throw ApiException.unavailable(
-        "the outcome is not known yet ("
-            + why
-            + "); repeating the request with the same Idempotency-Key is safe");
-  }
-
-  /**
-   * Chooses the reason in the error message for the client. If the latest attempt failed because
-   * the deadline passed, the reason of the previous attempt is more useful to the client.
-   */
-  static String reason(String previous, String latest, Deadline deadline) {
-    return deadline.passed() && !previous.equals(NO_ANSWER) ? previous : latest;
+    throw unknown.error(true);
   }
 
   private List<PurchaseRequest.Answer> sendToLeader(List<DeadlineItem<PurchaseRequest>> batch)

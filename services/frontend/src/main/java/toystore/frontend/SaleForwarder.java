@@ -95,7 +95,7 @@ final class SaleForwarder implements AutoCloseable {
                 || (request instanceof SaleRequest.Cancel cancel && !cancel.restock())
             ? logOnly
             : withCatalog;
-    String why = PurchaseForwarder.NO_ANSWER;
+    UnknownOutcome unknown = new UnknownOutcome(deadline);
     for (long pauseMs = FIRST_PAUSE_MS;
         !deadline.passed();
         pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs)) {
@@ -104,7 +104,7 @@ final class SaleForwarder implements AutoCloseable {
         if (!(answer instanceof SaleAnswer.Undecided undecided)) {
           return answer;
         }
-        why = PurchaseForwarder.reason(why, undecided.why(), deadline);
+        unknown.because(undecided.why());
       } catch (TimeoutException e) {
         break;
       } catch (ExecutionException e) {
@@ -112,16 +112,11 @@ final class SaleForwarder implements AutoCloseable {
         if (e.getCause() instanceof OverloadedException overloaded && pauseMs == FIRST_PAUSE_MS) {
           throw overloaded;
         }
-        why = PurchaseForwarder.reason(why, FailureText.reason(e), deadline);
+        unknown.because(FailureText.reason(e));
       }
       deadline.pause(Duration.ofMillis(pauseMs));
     }
-    throw ApiException.unavailable(
-        "the outcome is not known yet ("
-            + why
-            + "); repeating the request"
-            + (request instanceof SaleRequest.Keyed ? " with the same Idempotency-Key" : "")
-            + " is safe");
+    throw unknown.error(request instanceof SaleRequest.Keyed);
   }
 
   private List<SaleAnswer> send(List<DeadlineItem<SaleRequest>> batch) throws IOException {

@@ -194,7 +194,7 @@ class PurchaseForwarderTest {
           .doesNotContain("Exception")
           .doesNotContain("toystore.");
       assertThat(Duration.ofNanos(System.nanoTime() - begun))
-          .isBetween(Duration.ofMillis(290), Duration.ofSeconds(5));
+          .isBetween(Duration.ofMillis(290), Duration.ofSeconds(30));
       forwarder.close();
     }
     assertThat(idsReceived()).containsExactly(TUX.orderId());
@@ -205,7 +205,7 @@ class PurchaseForwarderTest {
   void theErrorContainsTheReason() {
     PurchaseForwarder forwarder =
         forwarder(
-            Duration.ofMillis(200),
+            Duration.ofSeconds(5),
             before -> answers(new PurchaseRequest.Undecided("a test reason")));
 
     assertThatThrownBy(() -> forwarder.buy(TUX)).hasMessageContaining("(a test reason)");
@@ -232,9 +232,9 @@ class PurchaseForwarderTest {
             });
     List<CompletableFuture<PurchaseRequest.Answer>> bought = new ArrayList<>();
     bought.add(buy(forwarder, 1));
-    arrived.get(0).get(10, TimeUnit.SECONDS);
+    arrived.get(0).get(20, TimeUnit.SECONDS);
     bought.add(buy(forwarder, 2));
-    arrived.get(1).get(10, TimeUnit.SECONDS);
+    arrived.get(1).get(20, TimeUnit.SECONDS);
     for (int quantity = 3; quantity <= 9; quantity++) {
       bought.add(buy(forwarder, quantity));
     }

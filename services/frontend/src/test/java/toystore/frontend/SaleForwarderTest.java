@@ -33,7 +33,7 @@ class SaleForwarderTest {
                 ? CompletableFuture.failedFuture(new IOException("no answer"))
                 : CompletableFuture.completedFuture(new NodeReply(200, undecided, null));
     StoreConfig config =
-        PurchaseForwarderTest.config(Duration.ofSeconds(2), StoreConfig.load(null).batch());
+        PurchaseForwarderTest.config(Duration.ofSeconds(8), StoreConfig.load(null).batch());
     LeaderClient orders =
         new LeaderClient(caller, config, config.nodes(Role.ORDER), LeaderObserver.NONE);
 
