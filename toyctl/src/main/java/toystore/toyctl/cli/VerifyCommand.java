@@ -30,6 +30,13 @@ final class VerifyCommand implements Callable<Integer> {
       VerifyReport report = verifier.verify();
       context.output().data(report, report::text);
       verifier.findings().forEach(finding -> context.output().warn("verify: " + finding));
+      if (verifier.stoppedWaiting()) {
+        context
+            .output()
+            .warn(
+                "verify: stock was still held at the time limit, so the catalog's last answer was"
+                    + " checked; a longer --timeout waits longer");
+      }
       if (report.result() != VerifyReport.Result.EQUAL) {
         context.output().hint("toyctl status");
       }

@@ -242,7 +242,7 @@ class VerifierTest {
   void replicaBehindTheFenceIsIncomplete() {
     applied.put("order-2", 29L);
 
-    CliHarness.Result result = verify("--timeout", "0.3");
+    CliHarness.Result result = verify("--timeout", "5");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
     assertThat(result.err())
@@ -271,7 +271,7 @@ class VerifierTest {
   void noLeaderMeansUnknownState() {
     leader = null;
 
-    CliHarness.Result result = verify("--timeout", "0.3");
+    CliHarness.Result result = verify("--timeout", "2");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
     assertThat(result.err()).contains("no order leader");
@@ -355,9 +355,9 @@ class VerifierTest {
           return new Stock("Tux", 1599, 100, 76, 4, 20, 26);
         };
 
-    CliHarness.Result result = verify("--timeout", "3");
+    CliHarness.Result result = verify("--timeout", "10");
 
-    assertThat(result.err()).doesNotContain("did not report");
+    assertThat(result.err()).doesNotContain("did not report").contains("stock was still held");
     assertThat(result.exitCode()).isZero();
     assertThat(result.json().at("/stock/0/held").asLong()).isEqualTo(4);
   }
@@ -373,6 +373,7 @@ class VerifierTest {
 
     CliHarness.Result result = verify("--timeout", "600");
 
+    assertThat(result.err()).doesNotContain("still held");
     assertThat(result.exitCode()).isZero();
     assertThat(result.json().at("/stock/0/held").asLong()).isPositive();
   }

@@ -96,7 +96,7 @@ public final class StockReader {
     return last;
   }
 
-  private static long held(Stock.Report report) {
+  static long held(Stock.Report report) {
     return report.stock().stream().mapToLong(Stock::held).sum();
   }
 

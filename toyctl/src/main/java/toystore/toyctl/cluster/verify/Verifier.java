@@ -28,6 +28,7 @@ public final class Verifier {
   private final NodeClient client;
   private final Duration timeout;
   private final List<String> findings = new ArrayList<>();
+  private boolean stoppedWaiting;
 
   /**
    * @param timeout the time limit of each step, for example reading one page of a log or waiting
@@ -42,6 +43,14 @@ public final class Verifier {
   /** Descriptions of all differences, and of the nodes that could not be compared. */
   public List<String> findings() {
     return List.copyOf(findings);
+  }
+
+  /**
+   * Whether a hold was still open at the time limit. This is no finding, because the stock can add
+   * up with open holds.
+   */
+  public boolean stoppedWaiting() {
+    return stoppedWaiting;
   }
 
   public VerifyReport verify() throws InterruptedException {
@@ -66,7 +75,9 @@ public final class Verifier {
     List<VerifyReport.Catalog> catalogVerdicts = catalogs.compare();
     findings.addAll(catalogs.findings());
 
-    Stock.Report after = reported(stock.readWithoutHolds(fence.records(), Deadline.in(timeout)));
+    Deadline settled = Deadline.in(timeout);
+    Stock.Report after = reported(stock.readWithoutHolds(fence.records(), settled));
+    stoppedWaiting = after != null && StockReader.held(after) > 0 && settled.passed();
     Node first = comparable.keySet().stream().findFirst().orElse(fence.leader());
     JournalComparison journals = new JournalComparison(client, timeout, first);
     var atFirst = journals.upTo(before == null ? 0 : before.records(), comparable.keySet());
