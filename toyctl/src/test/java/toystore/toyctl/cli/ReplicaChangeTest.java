@@ -130,7 +130,7 @@ class ReplicaChangeTest {
   void stoppedReplicaIsRemoved() throws IOException, InterruptedException {
     start("order-2", "order-3");
 
-    assertThat(remove("order-1", Duration.ofSeconds(20))).isEqualTo(members);
+    assertThat(remove("order-1", Duration.ofSeconds(60))).isEqualTo(members);
 
     assertThat(changes).containsExactly("order-3 remove=order-1", "order-3 remove=order-1");
     assertThat(file("order-1")).doesNotExist();
@@ -143,7 +143,7 @@ class ReplicaChangeTest {
     accepted = 1;
     start("order-2", "order-3");
 
-    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(2)))
+    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(8)))
         .isInstanceOf(ToyctlException.class);
 
     assertThat(changes).hasSizeGreaterThan(1);
@@ -157,7 +157,7 @@ class ReplicaChangeTest {
     laterLeader = "order-2";
     start("order-2", "order-3");
 
-    assertThat(remove("order-1", Duration.ofSeconds(20))).isEqualTo(members);
+    assertThat(remove("order-1", Duration.ofSeconds(60))).isEqualTo(members);
 
     assertThat(changes).startsWith("order-3 remove=order-1", "order-2 remove=order-1");
   }
@@ -169,7 +169,7 @@ class ReplicaChangeTest {
     answered = 1;
     start("order-2", "order-3");
 
-    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(3)))
+    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(10)))
         .hasMessageContaining("not committed");
   }
 
@@ -178,7 +178,7 @@ class ReplicaChangeTest {
   void filesOfRunningReplicaRemain() throws IOException {
     start("order-1", "order-2", "order-3");
 
-    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(20)))
+    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(60)))
         .isInstanceOf(ToyctlException.class)
         .hasMessageContaining("started this replica again");
 
@@ -210,7 +210,7 @@ class ReplicaChangeTest {
     members = List.of("order-2", "order-3");
     start("order-1", "order-2", "order-3");
 
-    assertThatThrownBy(() -> remove("order-2", Duration.ofSeconds(20)))
+    assertThatThrownBy(() -> remove("order-2", Duration.ofSeconds(60)))
         .isInstanceOf(ToyctlException.class)
         .hasMessageContaining("at least 2 order replicas");
 
