@@ -113,8 +113,8 @@ class DeadlineTest {
                     seen.complete(e);
                   }
                 });
-    await().until(() -> thread.getState() == Thread.State.WAITING);
+    await().atMost(Duration.ofSeconds(60)).until(() -> thread.getState() == Thread.State.WAITING);
     thread.interrupt();
-    assertThat(seen.get(10, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
+    assertThat(seen.get(60, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
   }
 }

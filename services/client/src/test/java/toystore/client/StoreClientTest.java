@@ -20,7 +20,7 @@ import toystore.tests.ports.TestPorts;
 
 class StoreClientTest {
   private static final Duration SHORT = Duration.ofMillis(300);
-  private static final Duration LONG = Duration.ofSeconds(20);
+  private static final Duration LONG = Duration.ofSeconds(60);
   private static final String UNAVAILABLE = "{\"error\":{\"code\":503,\"message\":\"no leader\"}}";
   private static final String PLACED = "{\"data\":{\"order_number\":7}}";
 
@@ -171,7 +171,12 @@ class StoreClientTest {
   void purchaseIsUndecidedAfterDeadline() throws Exception {
     StoreClient client = client(frontEnds.start(answer(503, UNAVAILABLE)));
 
-    assertThat(client.buyUntilDecided("Tux", 1, "k", Deadline.in(SHORT), () -> false))
+    // The first request of a JVM can take longer than the deadline of the purchase.
+    assertThat(client.products(Deadline.in(LONG))).isInstanceOf(StoreResult.Refused.class);
+    keys.clear();
+
+    assertThat(
+            client.buyUntilDecided("Tux", 1, "k", Deadline.in(Duration.ofSeconds(3)), () -> false))
         .isInstanceOf(PurchaseOutcome.Undecided.class);
     assertThat(keys).isNotEmpty().containsOnly("k");
   }

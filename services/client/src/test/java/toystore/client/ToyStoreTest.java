@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,15 @@ class ToyStoreTest {
       "{\"data\":{\"name\":\"Tux\",\"price\":1.5,\"quantity\":3,\"new\":1}}";
 
   private final TestFrontEnds frontEnds = new TestFrontEnds();
+
+  /** The first requests of a JVM can take so long that their front end counts as silent. */
+  @BeforeAll
+  static void warmUp() throws IOException, InterruptedException {
+    try (TestFrontEnds first = new TestFrontEnds();
+        ToyStore store = store(Duration.ofMinutes(2), first.start(answer(200, PLACED)))) {
+      assertThat(store.buy("Tux", 1).orderNumber()).isEqualTo(7);
+    }
+  }
 
   @AfterEach
   void close() {
@@ -138,7 +148,7 @@ class ToyStoreTest {
     String refusing = frontEnds.start(answer(503, error(503)));
     // The silent front end uses up the time, as any front end does if little of it is left.
     try (ToyStore store =
-        store(Duration.ofSeconds(3), refusing, frontEnds.start(frontEnds::hang))) {
+        store(Duration.ofSeconds(6), refusing, frontEnds.start(frontEnds::hang))) {
       assertThatThrownBy(
               () -> {
                 var _ =
@@ -235,11 +245,11 @@ class ToyStoreTest {
                   purchase.completeExceptionally(e);
                 }
               });
-      Awaitility.await().until(() -> frontEnds.keys.size() > before);
+      Awaitility.await().atMost(LONG).until(() -> frontEnds.keys.size() > before);
       store.close();
 
       assertThat(purchase)
-          .failsWithin(5, TimeUnit.SECONDS)
+          .failsWithin(15, TimeUnit.SECONDS)
           .withThrowableThat()
           .withCauseInstanceOf(UndecidedPurchaseException.class);
       assertThatThrownBy(() -> store.product("Tux")).hasMessageContaining("closed");
