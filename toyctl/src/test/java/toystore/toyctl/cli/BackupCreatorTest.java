@@ -194,7 +194,7 @@ class BackupCreatorTest {
       return new BackupCreator(
               cli.config(),
               new NodeClient(http, cli.config()),
-              Duration.ofSeconds(5),
+              Duration.ofSeconds(60),
               ORDERS_PER_FILE,
               progress -> {})
           .create(

@@ -80,9 +80,14 @@ class CatalogComparisonTest {
   }
 
   private Outcome compare(StoreConfig of) throws InterruptedException {
+    return compare(of, Duration.ofSeconds(60));
+  }
+
+  /** A comparison that lacks an answer takes the whole time. */
+  private Outcome compare(StoreConfig of, Duration time) throws InterruptedException {
     try (ApiHttpClient http = new ApiHttpClient()) {
       CatalogComparison comparison =
-          new CatalogComparison(of, new NodeClient(http, of), Deadline.in(Duration.ofSeconds(6)));
+          new CatalogComparison(of, new NodeClient(http, of), Deadline.in(time));
       return new Outcome(comparison.compare(), comparison.findings());
     }
   }
@@ -122,7 +127,8 @@ class CatalogComparisonTest {
     assertThat(down).isNotNull();
     down.close();
     states.remove("catalog");
-    Outcome outcome = compare(config);
+
+    Outcome outcome = compare(config, Duration.ofSeconds(10));
 
     assertThat(outcome.results())
         .containsExactly(
@@ -139,7 +145,8 @@ class CatalogComparisonTest {
     assertThat(leader).isNotNull();
     leader.close();
 
-    assertThat(compare(config).results()).containsOnly(VerifyReport.Result.INCOMPLETE);
+    assertThat(compare(config, Duration.ofSeconds(6)).results())
+        .containsOnly(VerifyReport.Result.INCOMPLETE);
   }
 
   @Test

@@ -55,6 +55,17 @@ class LeadershipChangeTest {
     return servers;
   }
 
+  /** The first requests of a JVM can take longer than a change of the leader waits for a probe. */
+  private static NodeClient warmClient(CliHarness cli, ApiHttpClient http)
+      throws IOException, InterruptedException {
+    NodeClient client = new NodeClient(http, cli.config());
+    for (Topology.Node node : cli.config().nodes(Role.ORDER)) {
+      var _ = client.get(node, ApiPaths.STATUS, Duration.ofSeconds(60));
+    }
+    var _ = client.probeAll(cli.config().nodes(Role.ORDER), Duration.ofSeconds(60));
+    return client;
+  }
+
   /** After a transfer, the other replicas decline leadership as long as the new leader leads. */
   @Test
   @DisplayName("Before a leader declines leadership, the other replicas accept it again")
@@ -62,8 +73,7 @@ class LeadershipChangeTest {
     CliHarness cli = CliHarness.onFreePorts(directory);
     List<FakeServer> servers = startReplicas(cli);
     try (ApiHttpClient http = new ApiHttpClient()) {
-      LeadershipChange change =
-          new LeadershipChange(cli.config(), new NodeClient(http, cli.config()));
+      LeadershipChange change = new LeadershipChange(cli.config(), warmClient(cli, http));
 
       assertThatThrownBy(
               () ->
@@ -76,7 +86,7 @@ class LeadershipChangeTest {
               Map.entry("order-1", 0L), Map.entry("order-2", 0L), Map.entry("order-3", 0L));
 
       declines.clear();
-      change.moveAwayFrom(cli.config().node("order-1"), Deadline.in(Duration.ofSeconds(10)));
+      change.moveAwayFrom(cli.config().node("order-1"), Deadline.in(Duration.ofSeconds(60)));
       assertThat(declines).containsOnlyKeys("order-1");
     } finally {
       servers.forEach(FakeServer::close);
@@ -90,10 +100,9 @@ class LeadershipChangeTest {
     CliHarness cli = CliHarness.onFreePorts(directory);
     List<FakeServer> servers = startReplicas(cli);
     try (ApiHttpClient http = new ApiHttpClient()) {
-      LeadershipChange change =
-          new LeadershipChange(cli.config(), new NodeClient(http, cli.config()));
+      LeadershipChange change = new LeadershipChange(cli.config(), warmClient(cli, http));
 
-      assertThat(change.moveTo(cli.config().node("order-3"), Deadline.in(Duration.ofSeconds(10))))
+      assertThat(change.moveTo(cli.config().node("order-3"), Deadline.in(Duration.ofSeconds(60))))
           .isFalse();
       assertThatThrownBy(
               () -> change.moveTo(cli.config().node("order-1"), Deadline.in(Duration.ofSeconds(3))))

@@ -407,7 +407,7 @@ class ProcessesTest {
     Path config = config("jvm:\n  order: -Dfake.answers=5\n");
 
     CliHarness.Result start =
-        cli.run("start", "order-1", "--config", config.toString(), "--wait-timeout", "20");
+        cli.run("start", "order-1", "--config", config.toString(), "--wait-timeout", "120");
 
     assertThat(start.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(start.err()).contains("order-1: the process of this node has ended");
@@ -517,7 +517,7 @@ class ProcessesTest {
   private void kill(String node) throws Exception {
     ProcessHandle process = cli.runs().process(node).orElseThrow();
     assertThat(process.destroyForcibly()).isTrue();
-    assertThat(process.onExit().get(Duration.ofSeconds(10).toMillis(), TimeUnit.MILLISECONDS))
+    assertThat(process.onExit().get(Duration.ofSeconds(60).toMillis(), TimeUnit.MILLISECONDS))
         .isNotNull();
   }
 

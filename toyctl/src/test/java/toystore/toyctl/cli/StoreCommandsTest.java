@@ -104,7 +104,7 @@ class StoreCommandsTest {
               return store.handle(request);
             });
 
-    two.succeeds("load", "--clients", "2", "--requests", "40");
+    two.succeeds("load", "--clients", "2", "--requests", "200");
     assertThat(first.get()).isGreaterThan(5);
     assertThat(second.get()).isGreaterThan(5);
   }
@@ -210,7 +210,7 @@ class StoreCommandsTest {
   @DisplayName("An import without an answer says which changes may be made")
   void undecidedImportSaysWhatMayBeDone() throws IOException {
     CliHarness.Result result =
-        importOf300Products(Reply.problem(503, "not decided yet"), "--timeout", "1");
+        importOf300Products(Reply.problem(503, "not decided yet"), "--timeout", "4");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(result.err())
@@ -263,7 +263,7 @@ class StoreCommandsTest {
   void undecidedPurchasePrintsKeyForRetry() {
     store.undecided = Integer.MAX_VALUE;
 
-    CliHarness.Result result = cli.run("buy", "Tux", "10", "--timeout", "0.3");
+    CliHarness.Result result = cli.run("buy", "Tux", "10", "--timeout", "3");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(result.err())
@@ -408,7 +408,7 @@ class StoreCommandsTest {
     store.undecided = Integer.MAX_VALUE;
     CliHarness.Result failed =
         cli.run(
-            "load", "--requests", "1", "--buy-probability", "1", "--timeout", "0.2", "-o", "json");
+            "load", "--requests", "1", "--buy-probability", "1", "--timeout", "3", "-o", "json");
     assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(failed.json().get("errors").asLong()).isEqualTo(1);
   }
@@ -461,7 +461,7 @@ class StoreCommandsTest {
     assertThat(bench.json().at("/latency_ms/mean").asDouble())
         .isGreaterThan(2 * bench.json().at("/service_ms/mean").asDouble());
     assertThat(bench.json().at("/service_ms/count").asLong())
-        .isLessThanOrEqualTo(100 - bench.json().get("behind").asLong());
+        .isLessThanOrEqualTo(300 - bench.json().get("behind").asLong());
   }
 
   @Test
@@ -500,7 +500,7 @@ class StoreCommandsTest {
   private CliHarness.Result bench(String... options) {
     List<String> line =
         new ArrayList<>(
-            List.of("bench", "--running", "--warm-up", "0s", "--duration", "1s", "-o", "json"));
+            List.of("bench", "--running", "--warm-up", "0s", "--duration", "3s", "-o", "json"));
     line.addAll(List.of(options));
     return cli.run(line.toArray(String[]::new));
   }

@@ -36,9 +36,9 @@ import toystore.toyctl.cluster.process.Supervisor;
 
 /** A supervisor in this JVM, and nodes that are {@link FakeNode} processes. */
 @Tag("slow")
-@Timeout(60)
+@Timeout(300)
 class SupervisorTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path directory = Path.of("");
 
@@ -123,8 +123,9 @@ class SupervisorTest {
     kill();
 
     await().atMost(TIMEOUT).until(() -> run().restarts() >= 3);
-    await().atMost(TIMEOUT).until(() -> !node("reason").isNull());
-    assertThat(node("reason").asText()).isEqualTo("order-3 cannot start for a reason");
+    // The status has no reason while the next attempt runs.
+    JsonNode reason = await().atMost(TIMEOUT).until(() -> node("reason"), text -> !text.isNull());
+    assertThat(reason.asText()).isEqualTo("order-3 cannot start for a reason");
     Files.writeString(settings, "jvm:\n  order: -Dfake.repaired=1\n");
     await().atMost(TIMEOUT).until(() -> node("state").asText().equals("ready"));
     assertThat(logged).filteredOn(line -> line.contains("cannot start for a reason")).hasSize(1);

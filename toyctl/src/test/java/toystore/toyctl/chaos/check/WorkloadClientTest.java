@@ -40,11 +40,13 @@ class WorkloadClientTest {
   /** Does not respond to the first request, and responds with 503 until two seconds have passed. */
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
-      if (requests.incrementAndGet() == 1) {
+      int request = requests.incrementAndGet();
+      if (request == 1) {
         firstNanos = System.nanoTime();
       } else {
+        // The second request gets 503 however late it arrives.
         boolean available =
-            System.nanoTime() - firstNanos > 2 * RequestProblems.LONG_WAIT.toNanos();
+            request > 2 && System.nanoTime() - firstNanos > 2 * RequestProblems.LONG_WAIT.toNanos();
         byte[] body =
             (available
                     ? "{\"data\":{\"order_number\":0}}"
@@ -64,7 +66,7 @@ class WorkloadClientTest {
         new WorkloadClient(
             new StoreClient(
                 http, List.of("http://127.0.0.1:" + frontEnd.getAddress().getPort()), 0),
-            Duration.ofSeconds(20),
+            Duration.ofSeconds(60),
             List.of("Tux"),
             WorkloadProfile.BUYERS,
             monitor,

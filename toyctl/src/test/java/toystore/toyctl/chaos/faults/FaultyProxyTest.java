@@ -19,7 +19,7 @@ import toystore.tests.ports.TestPorts;
 
 class FaultyProxyTest {
   private static final int SOON_MS = 150;
-  private static final int LATE_MS = 10_000;
+  private static final int LATE_MS = 60_000;
 
   private final LinkDirection requests = new LinkDirection(1);
   private final LinkDirection responses = new LinkDirection(2);

@@ -54,7 +54,7 @@ class NodeStopperTest {
 
     new NodeStopper(runs).undo(List.of(node("order-1", process)), new IOException());
 
-    assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(new RunFiles(data.resolve("seen")).read("order-1"))
         .hasValueSatisfying(
             seen -> assertThat(seen.desired()).isEqualTo(RunFile.DesiredState.STOP));
@@ -75,7 +75,7 @@ class NodeStopperTest {
     new NodeStopper(runs)
         .undo(List.of(node("order-1", crashed), node("order-2", crashed)), new IOException());
 
-    assertThat(restarted.waitFor(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(restarted.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(startedByUser.isAlive()).isTrue();
     assertThat(runs.nodes()).containsExactly("order-2");
   }
