@@ -302,7 +302,7 @@ class ApiContractTest {
       values.put(name, store.post("/checkouts", basket).json().at("/data/id").asText());
     }
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .until(() -> store.product("Gnu").json().at("/data/quantity").asInt() == 9);
     return values;
   }

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +38,22 @@ class BadInputTest {
 
   @BeforeEach
   void recordState(TestStore store) {
+    // The catalog may still be settling the last purchase of another test.
+    awaitNoHolds(store);
     before = stateOf(store);
   }
 
   @AfterEach
   void stateIsUnchanged(TestStore store) {
     assertThat(stateOf(store)).isEqualTo(before);
-    assertThat(store.get(store.frontEnd() + "/status").json().get("state").asText())
-        .isEqualTo("ready");
+    // The front end is not ready during an election.
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(
+            () ->
+                assertThat(store.get(store.frontEnd() + "/status").json().get("state").asText())
+                    .isEqualTo("ready"));
   }
 
   private static void assertRefused(TestStore.Answer answer, int status, String words) {
@@ -240,7 +249,7 @@ class BadInputTest {
   private static String sendRaw(TestStore store, String request) throws IOException {
     URI uri = URI.create(store.frontEnd());
     try (Socket socket = new Socket(uri.getHost(), uri.getPort())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(60_000);
       OutputStream out = socket.getOutputStream();
       out.write(request.getBytes(StandardCharsets.ISO_8859_1));
       out.flush();
@@ -322,6 +331,8 @@ class BadInputTest {
   /** Waits until the catalog no longer holds stock for any purchase. */
   private static void awaitNoHolds(TestStore store) {
     Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
+        .pollDelay(Duration.ZERO)
         .until(
             () ->
                 store

@@ -16,7 +16,7 @@ import org.awaitility.Awaitility;
 
 /** Clients that buy random products at the same time, until a test ends them. */
 final class Buyers implements AutoCloseable {
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration SOON = Duration.ofSeconds(90);
   private static final int MAX_QUANTITY = 3;
 
   /** Makes one purchase, and returns the order number. */

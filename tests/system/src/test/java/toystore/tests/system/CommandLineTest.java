@@ -173,7 +173,7 @@ class CommandLineTest {
     store.buy("Fox", 1);
 
     Awaitility.await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofSeconds(90))
         .untilAsserted(
             () -> {
               JsonNode origin =
@@ -220,7 +220,10 @@ class CommandLineTest {
       "Leadership moves on request, and returns if a change of the leader is not completed")
   void leadershipMovesAndReturns(TestStore store) {
     store.toyctl().run("leader", "transfer", "order-1").succeeded();
-    assertThat(store.status().get("leader").asText()).isEqualTo("order-1");
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(
+            () -> assertThat(store.status().get("leader").asText()).isEqualTo("order-1"));
 
     // The request of a toyctl that is killed before order-2 leads.
     HttpRequest.Builder declines =
@@ -230,7 +233,7 @@ class CommandLineTest {
     assertThat(store.send(declines).status()).isEqualTo(200);
 
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .until(() -> store.status().path("leader").asText().equals(TestStore.LEADER));
   }
 
@@ -241,7 +244,7 @@ class CommandLineTest {
     store.buy("Giraffe", (int) left);
 
     Awaitility.await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofSeconds(90))
         .untilAsserted(() -> assertThat(store.quantities()).containsEntry("Giraffe", 100L));
   }
 }

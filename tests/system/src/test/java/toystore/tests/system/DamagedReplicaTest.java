@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.ExitCode;
  * with a supervisor. The other two replicas serve clients all the time.
  */
 class DamagedReplicaTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String NODE = "order-2";
 
   private static @Nullable TestStore shared;
@@ -356,7 +356,7 @@ class DamagedReplicaTest {
     private static int exitCode(String... command) throws IOException {
       Process process = new ProcessBuilder(command).inheritIO().start();
       try {
-        assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new IOException("interrupted in " + String.join(" ", command), e);

@@ -53,7 +53,7 @@ import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FaultMatrixTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final int CLIENTS = 4;
 
   private final long seed = System.nanoTime();

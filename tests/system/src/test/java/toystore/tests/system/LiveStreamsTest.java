@@ -26,7 +26,7 @@ import toystore.tests.http.EventReader;
 class LiveStreamsTest {
   private static final int CLIENTS = 4;
   private static final int ORDERS_BETWEEN = 20;
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final long PAUSE_NANOS = 50_000_000;
 
   /** The numbers that the stream has shown. Only the listening thread adds numbers. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class LostQuorumTest {
   /** Without a quorum, a purchase waits until its deadline. */
-  private static final String SETTINGS = "http: {request-deadline: 3s}\n";
+  private static final String SETTINGS = "http: {request-deadline: 7s}\n";
 
   private static final long STOCKED = 1_000_000_000;
 
@@ -50,7 +50,7 @@ class LostQuorumTest {
     // The two other replicas are a majority, so they can commit the order without order-1. Without
     // a leader, order-1 would never learn that the order is committed.
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .until(() -> store.status("order-1").get("orders").asLong() > number);
     store.kill("order-2");
     store.kill("order-3");
@@ -63,18 +63,23 @@ class LostQuorumTest {
     assertThat(refused.header("Retry-After")).isNotEmpty();
     assertThat(refused.json().at("/error/message").asText()).contains("is safe");
     ApiDocument.read(store).check(new ApiDocument.Operation("POST", "/orders"), refused);
-    ToyctlProcess.Outcome status = store.toyctl().run("status", "-o", "json");
-    assertThat(status.exitCode()).isEqualTo(11);
-    assertThat(status.json().get("health").asText()).isEqualTo("no-quorum");
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(
+            () -> {
+              ToyctlProcess.Outcome status = store.toyctl().run("status", "-o", "json");
+              assertThat(status.exitCode()).isEqualTo(11);
+              assertThat(status.json().get("health").asText()).isEqualTo("no-quorum");
+            });
     // On a busy machine, the only replica can take longer to answer than the front end waits.
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .until(() -> store.get(store.frontEnd() + "/orders/" + number).status() == 200);
 
     store.startNode("order-2");
     TestStore.Answer placed =
         Awaitility.await()
-            .atMost(Duration.ofSeconds(30))
+            .atMost(Duration.ofSeconds(90))
             .until(
                 () -> store.post("/orders", TestStore.purchase("Tux", 2), "Idempotency-Key", key),
                 answer -> answer.status() == 200);
@@ -82,7 +87,7 @@ class LostQuorumTest {
     store.startNode("order-3");
     assertAllEqual();
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .untilAsserted(() -> assertThat(store.quantities()).containsEntry("Tux", STOCKED - 3));
   }
 

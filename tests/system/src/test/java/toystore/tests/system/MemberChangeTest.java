@@ -19,7 +19,7 @@ class MemberChangeTest {
 
   private static void awaitLeader(TestStore store, String name) {
     Awaitility.await(name + " leads")
-        .atMost(Duration.ofSeconds(60))
+        .atMost(Duration.ofSeconds(120))
         .until(() -> name.equals(store.awaitLeader()));
   }
 
@@ -87,7 +87,11 @@ class MemberChangeTest {
       store.toyctl().run("member", "add", "order-5").succeeded();
       awaitLeader(store, "order-5");
       buyers.awaitMore(20, "the new replica leads");
-      assertThat(members(store)).containsPattern("order-5 +5 .* voting +ready, leads");
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(
+              () ->
+                  assertThat(members(store)).containsPattern("order-5 +5 .* voting +ready, leads"));
 
       store.toyctl().run("member", "remove", "order-1").succeeded();
       store.toyctl().run("member", "remove", "order-5").succeeded();

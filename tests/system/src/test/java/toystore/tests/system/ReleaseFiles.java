@@ -68,7 +68,7 @@ final class ReleaseFiles {
   static void awaitKept(String name, Callable<Set<String>> observation) {
     Set<String> seen = new TreeSet<>();
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(

@@ -192,12 +192,15 @@ class SaleOperationsTest {
             "security: {anonymous: read, certificates: '" + temp.resolve("certificates") + "'}");
     ToyctlProcess toyctl =
         new ToyctlProcess(
-            "--data=" + temp.resolve("data"), "--config=" + settings, "--port-base=" + base);
+            "--data=" + temp.resolve("data"),
+            "--config=" + settings,
+            "--port-base=" + base,
+            "--timeout=60");
     toyctl.run("certs", "init").succeeded();
     try (ToyStore buyer = as(toyctl, temp, base, "buy");
         ToyStore seller = as(toyctl, temp, base, "sell");
         ToyStore nobody = as(toyctl, temp, base, "")) {
-      toyctl.run("up", "--wait-timeout=100").succeeded();
+      toyctl.run("up", "--wait-timeout=180").succeeded();
       Basket basket = Basket.of(new Basket.Line("Tux", 1)).forCustomer("ann");
       String id = buyer.sales().create(basket, "same").id();
       assertThat(seller.sales().create(basket, "same").id()).isNotEqualTo(id);

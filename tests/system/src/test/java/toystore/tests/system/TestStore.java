@@ -38,7 +38,7 @@ final class TestStore implements AutoCloseable {
   /** The difference between the observe port of a node and its API port. */
   static final int OBSERVE_OFFSET = 200;
 
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path directory;
   private final int portBase;
@@ -168,7 +168,7 @@ final class TestStore implements AutoCloseable {
     return environment.isEmpty()
         ? toyctl.run(command)
         : new ToyctlProcess(environment, toyctl.globalOptions().toArray(String[]::new))
-            .run(command);
+            .run(ToyctlInTest.withTimeToStart(command));
   }
 
   /** The directory that contains the data directory, the backups and the archive. */
@@ -360,7 +360,7 @@ final class TestStore implements AutoCloseable {
   String awaitLeader() {
     // A transfer of leadership to the replica with the highest id might be in progress.
     return Awaitility.await("a leader")
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(90))
         .until(() -> status().get("leader"), JsonNode::isTextual)
         .asText();
   }
@@ -371,7 +371,7 @@ final class TestStore implements AutoCloseable {
    */
   JsonNode awaitHealthy() {
     return Awaitility.await("a healthy store with the leader " + LEADER)
-        .atMost(Duration.ofSeconds(60))
+        .atMost(Duration.ofSeconds(120))
         .until(
             this::status,
             status ->

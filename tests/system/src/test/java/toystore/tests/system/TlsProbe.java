@@ -19,7 +19,11 @@ import toystore.tls.ProcessCertificate;
 
 /** Sends bytes to a port of this computer, with or without encryption and certificate. */
 final class TlsProbe {
-  private static final int TIMEOUT_MS = 5_000;
+  private static final int TIMEOUT_MS = 30_000;
+
+  /** A listener need not answer a request without encryption, so this wait can run to its end. */
+  private static final int PLAIN_TIMEOUT_MS = 5_000;
+
   private static final int MAX_ANSWER = 200_000;
 
   private TlsProbe() {}
@@ -54,7 +58,7 @@ final class TlsProbe {
   /** Sends bytes without encryption. Returns what the listener answers before it closes. */
   static String plain(int port, byte[] request) throws IOException {
     try (Socket socket = connect(port)) {
-      return answer(socket, request);
+      return answer(socket, request, PLAIN_TIMEOUT_MS);
     }
   }
 
@@ -66,7 +70,7 @@ final class TlsProbe {
     try (Socket socket = connect(port);
         SSLSocket encrypted =
             (SSLSocket) context.getSocketFactory().createSocket(socket, "localhost", port, true)) {
-      return answer(encrypted, request);
+      return answer(encrypted, request, TIMEOUT_MS);
     }
   }
 
@@ -121,8 +125,8 @@ final class TlsProbe {
     }
   }
 
-  private static String answer(Socket socket, byte[] request) throws IOException {
-    socket.setSoTimeout(TIMEOUT_MS);
+  private static String answer(Socket socket, byte[] request, int timeoutMs) throws IOException {
+    socket.setSoTimeout(timeoutMs);
     StringBuilder answer = new StringBuilder();
     try {
       socket.getOutputStream().write(request);

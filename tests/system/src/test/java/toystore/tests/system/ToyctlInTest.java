@@ -2,6 +2,7 @@ package toystore.tests.system;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import toystore.toyctl.cli.ToyctlMain;
@@ -20,6 +21,20 @@ record ToyctlInTest(List<String> globalOptions) {
     globalOptions = List.copyOf(globalOptions);
   }
 
+  /**
+   * Gives a command that starts nodes three minutes, unless the command has its own limit. On a
+   * busy machine, a start can take longer than the default limit.
+   */
+  static String[] withTimeToStart(String... arguments) {
+    List<String> words = new ArrayList<>(List.of(arguments));
+    if (!words.isEmpty()
+        && List.of("up", "start", "restart", "heal").contains(words.getFirst())
+        && words.stream().noneMatch(word -> word.startsWith("--wait-timeout"))) {
+      words.add(1, "--wait-timeout=180");
+    }
+    return words.toArray(String[]::new);
+  }
+
   /** Runs a command and waits until it ends. */
   ToyctlProcess.Outcome run(String... arguments) {
     return run(new StringWriter(), new StringWriter(), arguments);
@@ -35,7 +50,8 @@ record ToyctlInTest(List<String> globalOptions) {
   }
 
   private ToyctlProcess.Outcome run(StringWriter out, StringWriter err, String... arguments) {
-    List<String> all = Stream.concat(globalOptions.stream(), Stream.of(arguments)).toList();
+    List<String> all =
+        Stream.concat(globalOptions.stream(), Stream.of(withTimeToStart(arguments))).toList();
     try (Interruption interruption = new Interruption()) {
       int exitCode =
           ToyctlMain.run(

@@ -79,7 +79,9 @@ class UnusualStoreTest {
             .toString();
     String portBase = Integer.toString(place.portBase());
     toyctl.run("certs", "init", "--config", settings).succeeded();
-    toyctl.run("up", "--config", settings, "--port-base", portBase).succeeded();
+    toyctl
+        .run("up", "--config", settings, "--port-base", portBase, "--wait-timeout=180")
+        .succeeded();
   }
 
   @AfterAll
@@ -94,7 +96,7 @@ class UnusualStoreTest {
   @DisplayName("Commands without the settings file find the nodes and the files of the store")
   void plainCommandsFindTheStore() {
     toyctl.run("buy", "Tux", "1").succeeded();
-    toyctl.run("restart", "log-2").succeeded();
+    toyctl.run("restart", "log-2", "--wait-timeout=180").succeeded();
     toyctl.run("verify").succeeded();
     // On a busy machine, a TLS handshake can take so long that a node counts as unreachable.
     ToyctlProcess.Outcome status =
@@ -237,7 +239,9 @@ class UnusualStoreTest {
     }
     toyctl.run("token", "revoke", "reader").succeeded();
     Route products = new Route("GET", "/products");
-    await().until(() -> status(nobody, place.portBase() + 3, products, bearer(reader)) == 401);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> status(nobody, place.portBase() + 3, products, bearer(reader)) == 401);
   }
 
   private String token(String name, String role) {

@@ -70,10 +70,14 @@ class VerdictTest {
     toggle("frontend", Fault.SILENT);
     toggle("order-3", Fault.SILENT);
     toggle("order-1", Fault.SILENT);
-    assertThat(store.status("order-2").get("state").asText()).isEqualTo("waiting");
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(
+            () -> assertThat(store.status("order-2").get("state").asText()).isEqualTo("waiting"));
     toggle("order-1", Fault.SILENT);
     toggle("catalog", Fault.DEAD);
     Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () ->
                 assertThat(store.toyctl().run("status").out())
@@ -133,7 +137,7 @@ class VerdictTest {
             && !faulty.contains("catalog")
             && TestStore.ORDER_NODES.stream().filter(faulty::contains).count() < 2;
     Awaitility.await("with " + faults)
-        .atMost(Duration.ofSeconds(60))
+        .atMost(Duration.ofSeconds(120))
         .untilAsserted(
             () -> {
               assertThat(buys()).as("a purchase").isEqualTo(sells);

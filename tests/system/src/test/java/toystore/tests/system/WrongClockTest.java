@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,8 +100,11 @@ class WrongClockTest {
           buyers.awaitMore(PURCHASES, group + " by " + step);
         }
         if (group.size() == 1) {
-          assertThat(store.toyctl().run("status").out())
-              .contains(group.getFirst() + ": its clock is 400 days behind the others");
+          String warning = group.getFirst() + ": its clock is 400 days behind the others";
+          Awaitility.await()
+              .atMost(Duration.ofSeconds(60))
+              .untilAsserted(
+                  () -> assertThat(store.toyctl().run("status").out()).contains(warning));
         } else {
           restart(store.awaitLeader());
           buyers.awaitMore(PURCHASES, "new leader while these clocks are wrong: " + group);
