@@ -67,13 +67,21 @@ public interface FuzzTarget {
    * @return the number of inputs that were read
    */
   default long readMutations(List<byte[]> valid, Duration time) {
+    return readMutations(valid, time, 0);
+  }
+
+  /**
+   * Like {@link #readMutations(List, Duration)}, but a busy machine continues until it has read
+   * more than this number of inputs.
+   */
+  default long readMutations(List<byte[]> valid, Duration time, long inputs) {
     long seed = System.nanoTime();
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     long end = System.nanoTime() + time.toNanos();
     valid.forEach(this::readWithinLimits);
     long count = valid.size();
-    while (System.nanoTime() - end < 0) {
+    while (System.nanoTime() - end < 0 || count <= inputs) {
       readWithinLimits(mutate(valid, random));
       count++;
     }

@@ -198,21 +198,21 @@ class RaftFilesFuzzTest {
   @DisplayName("Each changed log is intact or damaged, and its intact entries can be used")
   void changedLogsAreIntactOrDamaged() throws IOException {
     FuzzTarget target = RaftFilesFuzzTest::readLog;
-    assertThat(target.readMutations(logs().toList(), TIME)).isGreaterThan(100);
+    assertThat(target.readMutations(logs().toList(), TIME, 100)).isGreaterThan(100);
   }
 
   @Test
   @DisplayName("Each changed vote is read or reported as damaged")
   void changedVotesAreReadOrReported() throws IOException {
     FuzzTarget target = RaftFilesFuzzTest::readVote;
-    assertThat(target.readMutations(votes().toList(), TIME)).isGreaterThan(100);
+    assertThat(target.readMutations(votes().toList(), TIME, 100)).isGreaterThan(100);
   }
 
   @Test
   @DisplayName("A file with any name is ignored or reported as damage")
   void anyFileNameIsIgnoredOrReported() {
     FuzzTarget target = RaftFilesFuzzTest::readName;
-    assertThat(target.readMutations(names().toList(), TIME)).isGreaterThan(100);
+    assertThat(target.readMutations(names().toList(), TIME, 100)).isGreaterThan(100);
   }
 
   @Test

@@ -161,14 +161,14 @@ class RaftMessageFuzzTest {
   @DisplayName("Each changed message decodes or is rejected")
   void changedMessagesDecodeOrAreRejected() {
     FuzzTarget target = RaftMessageFuzzTest::decode;
-    assertThat(target.readMutations(messages().toList(), TIME)).isGreaterThan(1_000);
+    assertThat(target.readMutations(messages().toList(), TIME, 1_000)).isGreaterThan(1_000);
   }
 
   @Test
   @DisplayName("Each changed greeting and frame is read, or ends the connection")
   void changedFramesAreReadOrEndTheConnection() throws IOException {
     FuzzTarget target = RaftMessageFuzzTest::receive;
-    assertThat(target.readMutations(connections().toList(), TIME)).isGreaterThan(1_000);
+    assertThat(target.readMutations(connections().toList(), TIME, 1_000)).isGreaterThan(1_000);
   }
 
   @EnabledIfEnvironmentVariable(named = "JAZZER_FUZZ", matches = ".+")
