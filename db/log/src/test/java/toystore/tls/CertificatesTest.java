@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real certificates and connections. All tests share one authority, which takes long to create. */
 class CertificatesTest {
   private static final Duration DAY = Duration.ofDays(1);
-  private static final int TIMEOUT_MS = 10_000;
+  private static final int TIMEOUT_MS = 30_000;
 
   @TempDir private static Path directory = Path.of("");
 

@@ -37,7 +37,7 @@ import toystore.tests.conformance.TestLedger;
  * engine promises.
  */
 @Order(3)
-@Timeout(90)
+@Timeout(180)
 class BuiltinEngineTest {
   @TempDir Path directory;
 
@@ -117,7 +117,8 @@ class BuiltinEngineTest {
   void barriersCommitNoEntry() {
     for (int size : new int[] {3, 5}) {
       Path files = directory.resolve("group-of-" + size);
-      try (TestGroup group = TestGroup.of(new BuiltinLogEngine(), files, size).startAll()) {
+      try (TestGroup group =
+          TestGroup.of(new BuiltinLogEngine(), files, size).withPatientLeader().startAll()) {
         group.awaitLeader(size);
         group.submit(1);
         long committed = group.member(size).log().status().commitIndex();

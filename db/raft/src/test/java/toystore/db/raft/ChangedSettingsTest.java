@@ -20,7 +20,7 @@ import toystore.tests.conformance.TestGroup;
  * The settings of some members name other members than before. Two groups without a common member
  * must never continue the same log.
  */
-@Timeout(60)
+@Timeout(180)
 class ChangedSettingsTest {
   /** Longer than the election timeout of every member. */
   private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(3);

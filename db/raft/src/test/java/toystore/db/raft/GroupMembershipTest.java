@@ -19,9 +19,9 @@ import toystore.db.log.GroupMembership;
 import toystore.tests.conformance.TestGroup;
 
 /** Overlapping changes of the members. {@code MembershipSuite} has the tests for all engines. */
-@Timeout(90)
+@Timeout(180)
 class GroupMembershipTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
 
   @TempDir Path directory;

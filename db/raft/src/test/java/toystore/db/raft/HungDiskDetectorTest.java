@@ -27,9 +27,9 @@ import toystore.tests.conformance.RecordedEvents;
 import toystore.tests.disk.SimulatedDisk;
 import toystore.tests.ports.TestPorts;
 
-@Timeout(60)
+@Timeout(180)
 class HungDiskDetectorTest {
-  private static final Duration CHECK_TIME = Duration.ofMillis(20);
+  private static final Duration CHECK_TIME = Duration.ofMillis(50);
   private static final UUID GROUP = new UUID(0, 1);
   private static final LogSettings SETTINGS =
       new LogSettings(

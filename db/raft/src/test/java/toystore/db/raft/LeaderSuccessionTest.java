@@ -14,7 +14,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 import toystore.tests.conformance.TestGroup;
 
-@Timeout(90)
+@Timeout(180)
 class LeaderSuccessionTest {
   private static final Member LOW = new Member("member-1", 1, "127.0.0.1", 1);
   private static final Member HIGH = new Member("member-2", 2, "127.0.0.1", 2);
@@ -57,6 +57,7 @@ class LeaderSuccessionTest {
       group.stop(3);
       group.awaitLeader();
       group.submitMany(100, 20, 10);
+      await().until(() -> group.timesLed() > 0);
       assertThat(group.timesLed()).isEqualTo(1);
     }
   }

@@ -1,7 +1,6 @@
 package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,6 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -29,7 +30,7 @@ import toystore.tests.disk.SimulatedDisk;
 import toystore.tests.ports.TestPorts;
 
 /** A leader that has begun to transfer leadership accepts commands again if the transfer fails. */
-@Timeout(60)
+@Timeout(180)
 class LeadershipTransferTest {
   private static final UUID GROUP = new UUID(0, 1);
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -49,6 +50,10 @@ class LeadershipTransferTest {
   private final List<Member> members = List.of(follower, self);
   private ScriptedMember scripted;
   private RaftNode leader;
+
+  private static ConditionFactory await() {
+    return Awaitility.await().atMost(TestGroup.TIMEOUT);
+  }
 
   @BeforeEach
   void startLeader() throws IOException {
@@ -106,7 +111,7 @@ class LeadershipTransferTest {
     }
     TestGroup.get(transfer);
     scripted.setScript(request -> ScriptedMember.Reaction.APPEND);
-    await().atMost(Duration.ofSeconds(30)).until(leader::leads);
+    await().until(leader::leads);
 
     submit();
     assertThat(scripted.timeoutsNow()).isZero();

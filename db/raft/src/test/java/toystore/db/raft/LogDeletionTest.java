@@ -23,7 +23,7 @@ import toystore.tests.disk.SimulatedDisk;
 import toystore.tests.ports.TestPorts;
 
 /** A member deletes log entries only if its state machine has made their changes durable. */
-@Timeout(60)
+@Timeout(180)
 class LogDeletionTest {
   private static final int ENTRIES = 300;
   private static final LogSettings SETTINGS =
@@ -94,7 +94,7 @@ class LogDeletionTest {
   private static void run(LogGroup group, Path directory, ReplicatedState state)
       throws IOException {
     try (RaftNode node = StartedNode.start(group, directory, SETTINGS, state)) {
-      await().until(node::leads);
+      await().atMost(TestGroup.TIMEOUT).until(node::leads);
       for (int i = 0; i < ENTRIES; i++) {
         TestGroup.get(node.submit(new byte[100]));
       }

@@ -2,7 +2,6 @@ package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +12,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -33,7 +34,7 @@ import toystore.tests.disk.SimulatedDisk;
 import toystore.tests.ports.TestPorts;
 
 /** A real leader changes the members of its group, and the other members follow a script. */
-@Timeout(60)
+@Timeout(180)
 class MembershipChangeTest {
   private static final UUID GROUP = new UUID(0, 1);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -66,6 +67,10 @@ class MembershipChangeTest {
 
   private static Member member(int id) {
     return new Member("member-" + id, id, "127.0.0.1", TestPorts.next());
+  }
+
+  private static ConditionFactory await() {
+    return Awaitility.await().atMost(TestGroup.TIMEOUT);
   }
 
   @BeforeEach

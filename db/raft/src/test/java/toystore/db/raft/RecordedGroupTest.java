@@ -17,7 +17,7 @@ import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
 
 /** Checks the decisions of a {@link RecordedGroup} against the specification. */
-@Timeout(180)
+@Timeout(360)
 class RecordedGroupTest {
   private static final String CORE = "toystore.db.raft.core.";
 

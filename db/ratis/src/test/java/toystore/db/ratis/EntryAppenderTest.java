@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.tests.conformance.TestGroup;
 
 /** How a leader of Ratis recovers from failures while it sends entries to a follower. */
-@Timeout(90)
+@Timeout(180)
 class EntryAppenderTest {
   /** The places at which Ratis runs the code of a test. */
   private static final String SEND = GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST;

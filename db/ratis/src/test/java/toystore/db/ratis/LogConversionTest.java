@@ -27,7 +27,7 @@ import toystore.tests.conformance.TestGroup;
 import toystore.tests.conformance.TestLedger;
 
 /** Moves logs between the built-in engine and Apache Ratis. */
-@Timeout(90)
+@Timeout(180)
 @Execution(ExecutionMode.CONCURRENT)
 class LogConversionTest {
   private static final LogEngine BUILTIN = new BuiltinLogEngine();

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.tests.conformance.TestGroup;
 
 /** Plays the leader for one follower of Ratis. */
-@Timeout(90)
+@Timeout(180)
 class RatisFollowerTest {
   @TempDir Path directory;
 

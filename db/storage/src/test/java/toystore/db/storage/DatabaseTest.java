@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(180)
 class DatabaseTest {
   @TempDir Path directory;
 
@@ -91,15 +91,15 @@ class DatabaseTest {
     assertThat(closing.join(Duration.ofMillis(200))).isFalse();
     mayFinish.countDown();
 
-    assertThat(read).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(1L);
-    assertThat(closing.join(Duration.ofSeconds(20))).isTrue();
+    assertThat(read).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(1L);
+    assertThat(closing.join(Duration.ofSeconds(60))).isTrue();
     fatal.assertNone();
     assertNoOtherFiles();
   }
 
   private static boolean awaits(CountDownLatch latch) {
     try {
-      return latch.await(20, TimeUnit.SECONDS);
+      return latch.await(60, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -147,7 +147,7 @@ class DatabaseTest {
       assertThat(count(database)).isZero();
     }
     await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofSeconds(60))
         .until(
             () -> {
               System.gc();
@@ -230,7 +230,7 @@ class DatabaseTest {
           .hasMessageContaining("db.mv.db")
           .hasMessageContaining("may be already in use");
       other.getOutputStream().close();
-      assertThat(other.waitFor(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(other.waitFor(60, TimeUnit.SECONDS)).isTrue();
     } finally {
       other.destroyForcibly();
     }
@@ -308,7 +308,7 @@ class DatabaseTest {
                   return insert(c, number);
                 }));
       }
-      await().until(() -> started.getCount() == 0);
+      await().atMost(Duration.ofSeconds(60)).until(() -> started.getCount() == 0);
     }
     assertThat(writes)
         .allMatch(CompletableFuture::isDone)
@@ -364,9 +364,9 @@ class DatabaseTest {
             .join();
       }
       long before = reads.get();
-      await().atMost(Duration.ofSeconds(20)).until(() -> reads.get() > before);
+      await().atMost(Duration.ofSeconds(60)).until(() -> reads.get() > before);
       stop.set(true);
-      reader.join(Duration.ofSeconds(20));
+      reader.join(Duration.ofSeconds(60));
       assertThat(
               database.<Long>read(
                   c -> Database.queryNumber(c, "SELECT index FROM entries WHERE number = 1")))

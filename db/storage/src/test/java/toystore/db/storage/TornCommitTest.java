@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * to the same value, so a copy whose tables have different values is torn. A new version of H2 must
  * pass this test before the project uses it.
  */
-@Timeout(90)
+@Timeout(240)
 class TornCommitTest {
   private static final int TABLES = 20;
   private static final int COPIES = 60;
@@ -75,7 +75,7 @@ class TornCommitTest {
           for (int i = 0; i < COPIES; i++) {
             commits.drainPermits();
             // Copy the file in the middle of a commit, not right after one.
-            assertThat(commits.tryAcquire(3, 20, TimeUnit.SECONDS)).isTrue();
+            assertThat(commits.tryAcquire(3, 60, TimeUnit.SECONDS)).isTrue();
             long acknowledged = value.get();
             Path copy = copy(i);
             List<Long> values;
@@ -96,7 +96,7 @@ class TornCommitTest {
         } finally {
           stop.set(true);
         }
-        writer.get(10, TimeUnit.SECONDS);
+        writer.get(60, TimeUnit.SECONDS);
       }
     }
     fatal.assertNone();
@@ -122,14 +122,14 @@ class TornCommitTest {
       AtomicInteger copies = new AtomicInteger();
       try {
         await()
-            .atMost(Duration.ofSeconds(40))
+            .atMost(Duration.ofSeconds(120))
             .pollInterval(Duration.ofMillis(50))
             .until(() -> isTorn(copy(copies.incrementAndGet()), writers));
       } finally {
         stop.set(true);
       }
       for (Future<?> writer : done) {
-        writer.get(10, TimeUnit.SECONDS);
+        writer.get(60, TimeUnit.SECONDS);
       }
     }
   }

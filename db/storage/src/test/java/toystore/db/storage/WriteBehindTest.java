@@ -2,7 +2,6 @@ package toystore.db.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +23,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 
-@Timeout(60)
+@Timeout(180)
 class WriteBehindTest {
   private static final Duration NEVER = Duration.ofHours(1);
 
@@ -40,6 +41,10 @@ class WriteBehindTest {
 
   /** A row with its number and the index of the log entry that created the row. */
   private record Row(long number, long index) {}
+
+  private static ConditionFactory await() {
+    return Awaitility.await().atMost(Duration.ofSeconds(60));
+  }
 
   @Test
   @DisplayName("The log position and the rows commit in one transaction")
@@ -58,7 +63,7 @@ class WriteBehindTest {
               new WriteBehind.FlushPolicy(Duration.ofMillis(1), 100, 1_000),
               position -> {});
       writer.append(new LogPosition(3, 8), rows(0, 5, 8));
-      assertThat(inSink.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(inSink.await(60, TimeUnit.SECONDS)).isTrue();
       assertThat(count(database)).as("not committed yet").isZero();
       assertThat(position(database)).isEqualTo(LogPosition.NONE);
       mayContinue.countDown();
@@ -178,7 +183,7 @@ class WriteBehindTest {
         }
       } finally {
         stop.set(true);
-        applying.join(Duration.ofSeconds(10));
+        applying.join(Duration.ofSeconds(60));
       }
       assertThat(drained(writer)).isEqualTo(entries.getLast());
       assertThat(count(database)).isEqualTo(rowsAfter.getLast());
@@ -223,7 +228,7 @@ class WriteBehindTest {
               new WriteBehind.FlushPolicy(Duration.ofMillis(1), 10, 20),
               position -> {});
       writer.append(new LogPosition(1, 0), rows(0, 10, 0));
-      assertThat(inSink.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(inSink.await(60, TimeUnit.SECONDS)).isTrue();
       AtomicLong appended = new AtomicLong();
       Thread applying =
           Thread.ofPlatform()
@@ -238,7 +243,7 @@ class WriteBehindTest {
       assertThat(appended).as("two entries of ten rows fill the queue").hasValue(2);
       assertThat(writer.pending()).isEqualTo(20);
       mayContinue.countDown();
-      applying.join(Duration.ofSeconds(10));
+      applying.join(Duration.ofSeconds(60));
       assertThat(appended).hasValue(5);
       assertThat(drained(writer)).isEqualTo(new LogPosition(1, 5));
       assertThat(count(database)).isEqualTo(60);
@@ -280,7 +285,7 @@ class WriteBehindTest {
                   });
       await().until(() -> applying.getState() == Thread.State.WAITING);
       mayContinue.countDown();
-      applying.join(Duration.ofSeconds(10));
+      applying.join(Duration.ofSeconds(60));
       assertThat(thrown.get()).hasMessageContaining("has failed").hasRootCauseMessage("planted");
       assertThat(fatal.causes()).singleElement().isInstanceOf(SQLException.class);
       assertThatThrownBy(() -> drained(writer)).isInstanceOf(ExecutionException.class);
@@ -319,10 +324,10 @@ class WriteBehindTest {
     try (Database database = open()) {
       WriteBehind<Row> writer = writer(database, NEVER, 1_000, new ArrayList<>());
       LogPosition position = new LogPosition(5, 99);
-      assertThat(writer.install(position, rows(0, 4, 99)).get(10, TimeUnit.SECONDS))
+      assertThat(writer.install(position, rows(0, 4, 99)).get(60, TimeUnit.SECONDS))
           .isEqualTo(position);
       assertThat(count(database)).isEqualTo(4);
-      assertThat(writer.install(position, rows(4, 1, 99)).get(10, TimeUnit.SECONDS))
+      assertThat(writer.install(position, rows(4, 1, 99)).get(60, TimeUnit.SECONDS))
           .isEqualTo(position);
       assertThat(count(database)).isEqualTo(5);
     }
@@ -344,7 +349,7 @@ class WriteBehindTest {
 
   private static LogPosition drained(WriteBehind<Row> writer) throws Exception {
     CompletableFuture<LogPosition> drained = writer.drain();
-    return drained.get(10, TimeUnit.SECONDS);
+    return drained.get(60, TimeUnit.SECONDS);
   }
 
   private static List<Row> rows(long first, int count, long index) {

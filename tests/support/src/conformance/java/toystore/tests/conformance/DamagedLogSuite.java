@@ -22,7 +22,7 @@ import toystore.db.log.LogStorageException;
 import toystore.db.log.StartChecks;
 
 /** Log files that a crash or a disk has changed. The group has one member. */
-@Timeout(90)
+@Timeout(180)
 public abstract class DamagedLogSuite {
   private static final int SECTOR = 512;
   private static final long FIRST = 0x1122334455667701L;

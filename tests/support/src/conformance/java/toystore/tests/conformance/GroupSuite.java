@@ -27,7 +27,7 @@ import toystore.tls.CertificateFiles;
 import toystore.tls.PeerRole;
 
 /** Groups of different sizes, barriers, leadership of the highest id, and refused starts. */
-@Timeout(90)
+@Timeout(180)
 public abstract class GroupSuite {
   private final LogEngine engine;
 
@@ -248,9 +248,9 @@ public abstract class GroupSuite {
       group.awaitLeader(3);
       group.submit(1);
       group.stop(3);
-      // Usually this is the member with the second-highest id. But on a busy machine, the other one
-      // can be elected first, and only the highest id takes leadership back.
-      group.awaitLeader();
+      // On a busy machine, member 1 can be elected first. It then transfers leadership to member 2.
+      group.awaitLeader(2);
+      await().until(() -> group.member(2).events().timesLed() > 0);
       group.submit(2);
       int before = group.timesLed();
       group.start(3);

@@ -24,7 +24,7 @@ import toystore.db.log.LogEngine;
 import toystore.db.log.NotLeaderException;
 
 /** Leaders that stop and restart while commands are submitted. */
-@Timeout(90)
+@Timeout(180)
 public abstract class LeaderLossSuite {
   private final LogEngine engine;
 

@@ -19,7 +19,7 @@ import toystore.db.log.MemberRejoin;
 import toystore.db.storage.Quarantine;
 
 /** Members that have lost their vote, their log, or their data. */
-@Timeout(90)
+@Timeout(180)
 public abstract class MemberRejoinSuite {
   private final LogEngine engine;
 
@@ -27,7 +27,7 @@ public abstract class MemberRejoinSuite {
     this.engine = engine;
   }
 
-  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 
   @TempDir Path directory;

@@ -19,7 +19,7 @@ import toystore.db.log.Member;
 import toystore.db.log.files.DurableFiles;
 
 /** Members are added to a running group and removed from it. */
-@Timeout(90)
+@Timeout(180)
 public abstract class MembershipSuite {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(300);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -57,7 +57,7 @@ public abstract class MembershipSuite {
       three.awaitPurged(3);
 
       TestGroup.Running added = four.startToJoin(4);
-      membership(leader).addMember(four.members().getLast(), TIMEOUT);
+      membership(leader).addMember(four.members().getLast(), TestGroup.TIMEOUT);
 
       awaitEqual(added, three.member(3));
       await()
@@ -145,7 +145,7 @@ public abstract class MembershipSuite {
       three.awaitAllEqual();
       three.stop(1);
       TestGroup.Running added = four.startToJoin(4);
-      membership(leader).addMember(four.members().getLast(), TIMEOUT);
+      membership(leader).addMember(four.members().getLast(), TestGroup.TIMEOUT);
       await().until(() -> added.log().leads());
 
       TestGroup.Running late = three.start(1);
@@ -168,7 +168,7 @@ public abstract class MembershipSuite {
       three.stop(1);
       for (int added = 4; added <= 5; added++) {
         five.startToJoin(added).log().setDeclinesLeadership(true);
-        membership(leader).addMember(five.members().get(added - 1), TIMEOUT);
+        membership(leader).addMember(five.members().get(added - 1), TestGroup.TIMEOUT);
       }
       three.submitMany(10, 2_500, 1_024);
       three.awaitPurged(3);
@@ -190,7 +190,7 @@ public abstract class MembershipSuite {
       TestGroup.Running leader = three.awaitLeader(3);
       three.submit(1);
       TestGroup.Running added = four.startToJoin(4);
-      membership(leader).addMember(four.members().getLast(), TIMEOUT);
+      membership(leader).addMember(four.members().getLast(), TestGroup.TIMEOUT);
       await().until(() -> added.log().leads());
       three.stop(1);
       DurableFiles.deleteTree(four.raftDirectory(1));

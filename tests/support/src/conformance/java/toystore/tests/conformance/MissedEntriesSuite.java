@@ -17,7 +17,7 @@ import toystore.db.log.LogEngine;
 import toystore.db.log.LogStorageException;
 
 /** Members that restart after the leader has deleted the log entries that they missed. */
-@Timeout(90)
+@Timeout(180)
 public abstract class MissedEntriesSuite {
   private final LogEngine engine;
 

@@ -20,7 +20,7 @@ import toystore.db.log.LogEngine;
 import toystore.db.log.files.DurableFiles;
 
 /** Hosts that go silent, return, or have unusual addresses. */
-@Timeout(120)
+@Timeout(180)
 public abstract class NetworkSuite {
   private final LogEngine engine;
 

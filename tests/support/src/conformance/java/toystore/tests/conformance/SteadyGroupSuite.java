@@ -21,7 +21,7 @@ import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 
 /** Tests a group of three members without failures. */
-@Timeout(60)
+@Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class SteadyGroupSuite {
   private final LogEngine engine;

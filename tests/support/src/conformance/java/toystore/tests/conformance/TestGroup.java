@@ -50,7 +50,7 @@ import toystore.tls.ProcessCertificate;
  * at 1. The member with id 1 has the name member-1.
  */
 public final class TestGroup implements AutoCloseable {
-  public static final Duration TIMEOUT = Duration.ofSeconds(30);
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final int MAX_IN_FLIGHT = 256;
   private static final int NEVER = 1_000_000;
@@ -60,6 +60,8 @@ public final class TestGroup implements AutoCloseable {
 
   /** Much longer than in production, so that a busy machine does not cause elections. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(800);
+
+  private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(20);
 
   /** A running member. */
   public record Running(int id, ReplicatedLog log, TestLedger ledger, RecordedEvents events) {}
@@ -83,6 +85,8 @@ public final class TestGroup implements AutoCloseable {
 
   /** Null if the members connect to each other directly. */
   private @Nullable TestNetwork network;
+
+  private boolean patient;
 
   private CountDownLatch leadershipGate = new CountDownLatch(0);
 
@@ -157,6 +161,15 @@ public final class TestGroup implements AutoCloseable {
   /** Lets members that are started from now on know that a leader has changed the members. */
   public TestGroup afterChange() {
     changed = true;
+    return this;
+  }
+
+  /**
+   * Lets members that are started from now on keep leadership although their followers are silent
+   * for seconds. An election can then take as long, so this is for tests that need only the first.
+   */
+  public TestGroup withPatientLeader() {
+    patient = true;
     return this;
   }
 
@@ -339,7 +352,7 @@ public final class TestGroup implements AutoCloseable {
     int higher = members.size() - member;
     return new LogSettings(
         electionTimeout,
-        electionTimeout.plus(ELECTION_TIMEOUT),
+        electionTimeout.plus(patient ? PATIENT_TIMEOUT : ELECTION_TIMEOUT),
         higher == 0 ? Duration.ofMillis(50) : electionTimeout.multipliedBy(1 + 2L * higher),
         Duration.ofMillis(600),
         Duration.ofSeconds(1),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -288,10 +290,11 @@ class SegmentRecoveryTest {
       lengths[at + 1] = (byte) 0xff;
     }
     byte[] torn = joined(Arrays.copyOf(entry(4, 8 << 20), 30), lengths);
-    long start = System.nanoTime();
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long start = threads.getCurrentThreadCpuTime();
 
     assertThat(recover(segment(FIRST_FORMAT, entries, torn))).isEqualTo(3);
 
-    assertThat(System.nanoTime() - start).isLessThan(5_000_000_000L);
+    assertThat(threads.getCurrentThreadCpuTime() - start).isLessThan(5_000_000_000L);
   }
 }

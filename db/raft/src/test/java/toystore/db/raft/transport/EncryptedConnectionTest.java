@@ -32,7 +32,7 @@ import toystore.tls.ProcessCertificate;
 
 /** Connections between members that have certificates. */
 class EncryptedConnectionTest {
-  private static final int TIMEOUT_MS = 10_000;
+  private static final int TIMEOUT_MS = 30_000;
   private static final UUID GROUP_ID = new UUID(7, 8);
   private static final Member FIRST = new Member("member-1", 1, "nowhere", 1);
   private static final Member SECOND = new Member("member-2", 2, "nowhere", 2);

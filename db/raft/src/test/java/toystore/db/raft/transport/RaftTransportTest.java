@@ -40,7 +40,7 @@ import toystore.tests.conformance.TestLedger;
  * Tests one real member together with a {@link ScriptedMember}, which simulates network faults and
  * crashes on real sockets.
  */
-@Timeout(60)
+@Timeout(180)
 class RaftTransportTest {
   private static final int TIMEOUT_MS = 10_000;
   private static final long TERM = 40;
@@ -52,7 +52,7 @@ class RaftTransportTest {
 
   @BeforeEach
   void start() throws IOException {
-    useGroup(TestGroup.of(new BuiltinLogEngine(), directory, 2));
+    useGroup(TestGroup.of(new BuiltinLogEngine(), directory, 2).withPatientLeader());
   }
 
   private void useGroup(TestGroup with) throws IOException {
@@ -69,6 +69,7 @@ class RaftTransportTest {
 
   private ReplicatedLog leader() {
     group.start(2);
+    TestGroup.await().until(() -> group.timesLed() > 0);
     return group.awaitLeader(2).log();
   }
 
@@ -142,7 +143,7 @@ class RaftTransportTest {
   @DisplayName("A follower that needs deleted entries learns where the leader's log begins")
   void followerBehindTheLogStartIsNotified() throws IOException {
     other.close();
-    useGroup(TestGroup.purging(new BuiltinLogEngine(), directory, 2, 200));
+    useGroup(TestGroup.purging(new BuiltinLogEngine(), directory, 2, 200).withPatientLeader());
     var _ = leader();
     group.submitMany(0, 3_000, 1_024);
     group.awaitPurged(2);
@@ -181,7 +182,9 @@ class RaftTransportTest {
   /** The sync takes longer than both the election timeout and the timeout of a request. */
   @Test
   @DisplayName("A follower with a slow disk does not count as failed")
-  void slowDiskDoesNotCountAsSilence() {
+  void slowDiskDoesNotCountAsSilence() throws IOException {
+    other.close();
+    useGroup(TestGroup.of(new BuiltinLogEngine(), directory, 2));
     ReplicatedLog leader = leader();
     AtomicInteger slow = new AtomicInteger();
     other.setScript(

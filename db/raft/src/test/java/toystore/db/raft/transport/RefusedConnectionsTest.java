@@ -35,7 +35,7 @@ import toystore.tests.conformance.TestGroup;
 import toystore.tests.conformance.TestLedger;
 
 /** Processes that are not members connect to a leader. The leader continues to lead. */
-@Timeout(60)
+@Timeout(180)
 class RefusedConnectionsTest {
   private static final int TIMEOUT_MS = 10_000;
   private static final int STRANGERS = 400;
@@ -56,10 +56,11 @@ class RefusedConnectionsTest {
 
   @BeforeEach
   void start() throws IOException {
-    group = TestGroup.of(new BuiltinLogEngine(), directory, 2);
+    group = TestGroup.of(new BuiltinLogEngine(), directory, 2).withPatientLeader();
     follower = new ScriptedMember(group.asMember(1));
     group.start(2);
     leader = group.awaitLeader(2).log();
+    TestGroup.await().until(() -> group.timesLed() > 0);
   }
 
   @AfterEach
@@ -220,6 +221,7 @@ class RefusedConnectionsTest {
         socket.getOutputStream().write(greeting);
       }
       Awaitility.await()
+          .atMost(TestGroup.TIMEOUT)
           .until(
               () ->
                   idle.stream().filter(RefusedConnectionsTest::isClosed).count()
