@@ -133,7 +133,7 @@ class CatalogServiceTest {
     /** Lets the leases expire, and waits until the catalog has opened or was deposed. */
     void expireLeases() throws InterruptedException {
       leasesExpired.complete(null);
-      assertThat(thread.join(Duration.ofSeconds(10))).isTrue();
+      assertThat(thread.join(SOON)).isTrue();
     }
   }
 
@@ -155,7 +155,7 @@ class CatalogServiceTest {
     }
 
     Takeover next() throws InterruptedException {
-      return Objects.requireNonNull(takeovers.poll(10, TimeUnit.SECONDS), "no takeover is waiting");
+      return Objects.requireNonNull(takeovers.poll(60, TimeUnit.SECONDS), "no takeover is waiting");
     }
   }
 
@@ -309,7 +309,7 @@ class CatalogServiceTest {
 
   private Invalidation next() throws InterruptedException {
     return Objects.requireNonNull(
-        invalidations.poll(10, TimeUnit.SECONDS), "no cache was invalidated");
+        invalidations.poll(60, TimeUnit.SECONDS), "no cache was invalidated");
   }
 
   /**

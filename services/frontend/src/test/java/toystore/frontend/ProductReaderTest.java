@@ -2,7 +2,6 @@ package toystore.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -20,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -147,6 +148,10 @@ class ProductReaderTest {
     return reader;
   }
 
+  private static ConditionFactory await() {
+    return Awaitility.await().atMost(Duration.ofSeconds(60));
+  }
+
   @AfterEach
   void close() {
     if (renewer != null) {
@@ -168,6 +173,13 @@ class ProductReaderTest {
               // A grant in transit can arrive after the clock was advanced.
               assertThat(cache).isNotNull().returns(false, ProductCache::leaseValid);
             });
+  }
+
+  /** The first query loads classes, which can take longer than a short deadline. */
+  private static ProductReader.Found firstAnswer(ProductReader reader) {
+    return await()
+        .ignoreExceptionsInstanceOf(ApiException.class)
+        .until(() -> reader.product("Tux"), found -> true);
   }
 
   private static void assertFresh(ProductReader.Found found, long version) {
@@ -221,7 +233,7 @@ class ProductReaderTest {
   void byDefaultOldStatesAreNeverShown() throws Exception {
     ProductReader reader = reader(config(SHORT_DEADLINE, false));
     answer = before -> found(7, true);
-    assertFresh(reader.product("Tux"), 7);
+    assertFresh(firstAnswer(reader), 7);
     stopCatalogFor(LEASE);
 
     assertUnavailable(reader, "Tux");
@@ -313,7 +325,7 @@ class ProductReaderTest {
   void aQueryWaitsIfNoStateIsKnown() throws Exception {
     ProductReader reader = reader(config(SHORT_DEADLINE, true));
     answer = before -> found(7, true);
-    assertFresh(reader.product("Tux"), 7);
+    assertFresh(firstAnswer(reader), 7);
     stopCatalogFor(LEASE);
     assertOld(reader.product("Tux"), 7, LEASE);
 

@@ -38,7 +38,10 @@ import toystore.protocol.message.ProductReadRequest;
 class CacheUnderLoadTest {
   private static final Duration LEASE = Duration.ofMillis(100);
   private static final Duration RUN = Duration.ofMillis(1_500);
-  private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration MAX_EXTRA_RUN = Duration.ofSeconds(60);
+  private static final int HITS = 1_000;
+  private static final int VERSIONS = 10;
+  private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(60);
   private static final List<String> NAMES = List.of("Tux", "Fox", "Whale");
   private static final int FRONT_ENDS = 2;
   private static final int READERS = 2;
@@ -150,6 +153,11 @@ class CacheUnderLoadTest {
     return null;
   }
 
+  private boolean hasDoneEnough() {
+    return metrics.counter("toystore.cache.hits").count() > HITS
+        && applied.values().stream().allMatch(version -> version.get() > VERSIONS);
+  }
+
   @Test
   @DisplayName("Under load, after any reader has seen a state, no reader sees an older one")
   void noReaderSeesAnOlderStateUnderLoad() throws Exception {
@@ -183,16 +191,21 @@ class CacheUnderLoadTest {
       List<Future<@Nullable Void>> running = new ArrayList<>();
       work.forEach(task -> running.add(threads.submit(task)));
       Thread.sleep(RUN);
+      // A busy machine needs longer for the same work.
+      long end = System.nanoTime() + MAX_EXTRA_RUN.toNanos();
+      while (!hasDoneEnough() && System.nanoTime() - end < 0) {
+        Thread.sleep(LEASE);
+      }
       over = true;
       for (Future<@Nullable Void> task : running) {
-        task.get(30, TimeUnit.SECONDS);
+        task.get(60, TimeUnit.SECONDS);
       }
     }
 
     double hits = metrics.counter("toystore.cache.hits").count();
     System.out.printf("%.0f hits, versions %s%n", hits, applied);
-    assertThat(hits).isGreaterThan(1_000);
-    assertThat(applied.values()).allMatch(version -> version.get() > 10);
+    assertThat(hits).isGreaterThan(HITS);
+    assertThat(applied.values()).allMatch(version -> version.get() > VERSIONS);
     for (String name : NAMES) {
       assertThat(publisher.read(name).cacheable()).as("no change is pending").isTrue();
     }

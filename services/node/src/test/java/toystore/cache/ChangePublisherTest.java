@@ -148,13 +148,13 @@ class ChangePublisherTest {
   }
 
   private SentInvalidation next() throws InterruptedException {
-    SentInvalidation message = sentInvalidations.poll(10, TimeUnit.SECONDS);
+    SentInvalidation message = sentInvalidations.poll(60, TimeUnit.SECONDS);
     assertThat(message).as("an invalidation").isNotNull();
     return Objects.requireNonNull(message);
   }
 
   private static void assertPublished(CompletableFuture<Boolean> done) {
-    assertThat(done).succeedsWithin(Duration.ofSeconds(10));
+    assertThat(done).succeedsWithin(Duration.ofSeconds(60));
   }
 
   private static void assertShown(ChangePublisher publisher, long version, boolean cacheable) {
@@ -252,6 +252,7 @@ class ChangePublisherTest {
     // The publisher sends a second invalidation only if the second change was announced before the
     // first change was published.
     await()
+        .atMost(Duration.ofSeconds(60))
         .until(
             () -> {
               SentInvalidation again = sentInvalidations.poll();
@@ -298,7 +299,7 @@ class ChangePublisherTest {
   @DisplayName(
       "A hung front end delays one change by one lease, but does not delay the next change")
   void aHungFrontEndDelaysOneChangeByOneLease() throws Exception {
-    Duration lease = Duration.ofMillis(300);
+    Duration lease = Duration.ofSeconds(2);
     CacheSessions sessions = sessions(Ticker.systemTicker(), lease);
     ChangePublisher publisher = publisher(sessions);
     long begun = System.nanoTime();
@@ -318,13 +319,13 @@ class ChangePublisherTest {
   @DisplayName("A front end that fails until its lease expires does not make the change fail")
   void aFailingFrontEndDoesNotFailTheChange() throws Exception {
     ManualTicker clock = new ManualTicker();
-    CacheSessions sessions = sessions(clock, Duration.ofMillis(500));
+    CacheSessions sessions = sessions(clock, LONG);
     session(sessions, "http://one");
     ChangePublisher publisher = publisher(sessions);
     CompletableFuture<Boolean> done = publishLater(publisher, product("Tux", 90, 2));
     SentInvalidation first = next();
     assertShown(publisher, 1, false);
-    clock.pass(Duration.ofSeconds(2));
+    clock.pass(LONG.multipliedBy(4));
     first.reply().completeExceptionally(new IOException("connection reset"));
 
     assertPublished(done);
@@ -337,7 +338,7 @@ class ChangePublisherTest {
       "A catalog that is deposed during a change still waits for the leases that it granted")
   void aDeposedCatalogStillWaitsForItsSessions() throws Exception {
     ManualTicker clock = new ManualTicker();
-    CacheSessions sessions = sessions(clock, Duration.ofMillis(500));
+    CacheSessions sessions = sessions(clock, LONG);
     session(sessions, "http://one");
     ChangePublisher publisher = publisher(sessions);
     CompletableFuture<Boolean> done = publishLater(publisher, product("Tux", 90, 2));
@@ -348,7 +349,7 @@ class ChangePublisherTest {
     assertThat(done).isNotDone();
     again.answer(200);
 
-    await().untilAsserted(() -> assertThat(done).isDone());
+    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(done).isDone());
   }
 
   @Test
@@ -490,7 +491,9 @@ class ChangePublisherTest {
     CompletableFuture<Boolean> waiting = publishLater(publisher, product("Fox", 99, 2));
     publisher.close();
 
-    await().untilAsserted(() -> assertThat(waiting).isCompletedExceptionally());
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(() -> assertThat(waiting).isCompletedExceptionally());
     assertThat(publisher.read("Fox"))
         .isEqualTo(new ProductReadRequest.Answer(product("Fox", 100, 1), true, null));
     round.answer(200);

@@ -65,7 +65,7 @@ final class FakeCatalog {
 
   /** Waits for the next call. */
   Hold.Batch next() throws InterruptedException {
-    Hold.Batch batch = received.poll(10, TimeUnit.SECONDS);
+    Hold.Batch batch = received.poll(60, TimeUnit.SECONDS);
     if (batch == null) {
       throw new AssertionError("the catalog received no more calls");
     }

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +30,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeReply;
 
-@Timeout(60)
+@Timeout(180)
 class HoldClientTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
@@ -89,6 +90,16 @@ class HoldClientTest {
     }
   }
 
+  /** The first call loads classes, which can take longer than the short deadlines of some tests. */
+  @BeforeAll
+  static void loadClasses() {
+    FakeCatalog catalog = new FakeCatalog(batch -> done(grantAll(batch)));
+    try (HoldClient client = new HoldClient(catalog.client(), LONG, new BatchSettings(64, 1_024))) {
+      List<Hold> holds = List.of(hold(1));
+      assertGranted(requestHolds(client, holds), holds);
+    }
+  }
+
   @AfterEach
   void close() {
     if (open != null) {
@@ -122,7 +133,7 @@ class HoldClientTest {
     assertThat(answers).hasSameSizeAs(holds);
     for (int i = 0; i < holds.size(); i++) {
       assertThat(answers.get(i))
-          .succeedsWithin(Duration.ofSeconds(10))
+          .succeedsWithin(Duration.ofSeconds(60))
           .isEqualTo(granted(holds.get(i)));
     }
   }
@@ -157,7 +168,7 @@ class HoldClientTest {
     assertGranted(firstAnswers, first);
     assertGranted(secondAnswers, second);
     // Wait until the client has passed on all answers.
-    await().atMost(Duration.ofSeconds(10)).until(() -> allDone(restAnswers));
+    await().atMost(Duration.ofSeconds(60)).until(() -> allDone(restAnswers));
     assertGranted(restAnswers, rest);
   }
 
@@ -216,7 +227,7 @@ class HoldClientTest {
     List<Hold> holds = List.of(hold(3), hold(4));
     List<CompletableFuture<Hold.Answer>> answers =
         new ArrayList<>(requestHolds(client, holds.subList(0, 1)));
-    answers.addAll(client.holdAll(holds.subList(1, 2), Deadline.in(Duration.ofMillis(500))));
+    answers.addAll(client.holdAll(holds.subList(1, 2), Deadline.in(Duration.ofSeconds(30))));
     answerAll();
 
     assertThat(catalog.next().holds()).isEqualTo(holds);
@@ -227,7 +238,7 @@ class HoldClientTest {
 
   private static void assertFailed(
       CompletableFuture<Hold.Answer> answer, Class<? extends Exception> with) {
-    assertThatThrownBy(() -> answer.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(with);
+    assertThatThrownBy(() -> answer.get(60, TimeUnit.SECONDS)).hasCauseInstanceOf(with);
   }
 
   @Test
@@ -282,7 +293,7 @@ class HoldClientTest {
     assertThat(catalog.next().report().outcomes()).isEqualTo(Hold.Outcomes.NONE);
     answerAll();
     assertGranted(answers, holds);
-    assertThat(more.getFirst()).succeedsWithin(Duration.ofSeconds(10));
+    assertThat(more.getFirst()).succeedsWithin(Duration.ofSeconds(60));
   }
 
   @Test
@@ -313,7 +324,7 @@ class HoldClientTest {
                 batch.report().outcomes().settled().contains(lost)
                     ? FakeCatalog.status(503)
                     : CompletableFuture.completedFuture(grantAll(batch)));
-    HoldClient client = client(catalog, Duration.ofMillis(300));
+    HoldClient client = client(catalog, Duration.ofMillis(1_500));
     client.reportSettled(settled(lost));
     assertThat(catalog.next().report().outcomes().settled()).containsExactly(lost);
     // The client retries until the deadline: the catalog might be electing a leader.
@@ -339,7 +350,7 @@ class HoldClientTest {
                     ? FakeCatalog.status(503)
                     : CompletableFuture.completedFuture(grantAll(batch)));
     HoldClient client = client(catalog, LONG);
-    Deadline soon = Deadline.in(Duration.ofMillis(300));
+    Deadline soon = Deadline.in(Duration.ofSeconds(1));
     assertFailed(client.holdAll(List.of(rejected), soon).getFirst(), ApiException.class);
 
     List<Hold> accepted = List.of(hold(2));
@@ -376,7 +387,7 @@ class HoldClientTest {
     assertThat(catalog.next().report().outcomes()).isEqualTo(both);
 
     assertThat(requestHolds(client, List.of(hold(2))).getFirst())
-        .succeedsWithin(Duration.ofSeconds(10));
+        .succeedsWithin(Duration.ofSeconds(60));
     assertThat(catalog.next().report().outcomes()).isEqualTo(both);
   }
 

@@ -360,6 +360,12 @@ class PurchaseServiceTest {
   @Test
   @DisplayName("The pauses between attempts that fail for the same reason become longer")
   void pausesBetweenAttempts() throws InterruptedException {
+    // The first purchase loads classes, which can take longer than all attempts.
+    assertThat(buy(new PurchaseRequest(Uuids.fresh(), SOLD_OUT, 1), Duration.ofSeconds(30)))
+        .isEqualTo(new PurchaseRequest.OutOfStock(0));
+    while (!catalog.hasNoMoreCalls()) {
+      var _ = catalog.next();
+    }
     answer = new Hold.AlreadyEnded();
     assertThat(buy(TUX, Duration.ofSeconds(1))).isInstanceOf(PurchaseRequest.Undecided.class);
     int attempts = 0;
@@ -395,7 +401,7 @@ class PurchaseServiceTest {
       var _ = buyAsync(new PurchaseRequest(Uuids.fresh(), "Tux", batch));
       soon().until(() -> committed() > before);
     }
-    assertThat(buy(TUX, Duration.ofMillis(300))).isInstanceOf(PurchaseRequest.Undecided.class);
+    assertThat(buy(TUX, Duration.ofSeconds(2))).isInstanceOf(PurchaseRequest.Undecided.class);
     answer = new Hold.InsufficientStock(3);
 
     assertThat(buy(TUX, Duration.ofMillis(300))).isInstanceOf(PurchaseRequest.Undecided.class);

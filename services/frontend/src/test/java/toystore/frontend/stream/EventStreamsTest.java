@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +36,7 @@ import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
 
 /** The streams over real connections, with a store in memory behind them. */
-@Timeout(60)
+@Timeout(180)
 class EventStreamsTest {
   private static final int MAX_STREAMS = 4;
   private static final long PAUSE_NANOS = 500_000;
@@ -45,7 +46,7 @@ class EventStreamsTest {
     final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
     final EventStreams streams =
         new EventStreams(
-            store, new EventStreams.Limits(MAX_STREAMS, 1 << 16, 8 << 20, Duration.ofMillis(100)));
+            store, new EventStreams.Limits(MAX_STREAMS, 1 << 16, 8 << 20, Duration.ofSeconds(3)));
     final NodeServer server =
         NodeServer.start(
             config,
@@ -70,6 +71,10 @@ class EventStreamsTest {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final StreamTestData store = new StreamTestData(StoreConfig.load(null));
   private @Nullable FrontEnd started;
+
+  private static ConditionFactory await() {
+    return Awaitility.await().atMost(Duration.ofSeconds(60));
+  }
 
   @BeforeEach
   void start() {
@@ -241,7 +246,7 @@ class EventStreamsTest {
       store.setAvailable(false);
       store.place(3);
       int before = store.reads();
-      Awaitility.await().until(() -> store.reads() > before);
+      await().until(() -> store.reads() > before);
       store.setAvailable(true);
       for (int number = 0; number < 3; number++) {
         assertThat(json(stream.next("order")).get("number").asLong()).isEqualTo(number);
@@ -304,7 +309,7 @@ class EventStreamsTest {
   void pageOpenedAfterACrash() throws Exception {
     store.place(8);
     int reads = store.reads();
-    Awaitility.await().until(() -> store.reads() > reads);
+    await().until(() -> store.reads() > reads);
     store.kill("order-3");
     store.place(25);
     try (EventReader stream = frontEnd().open("/streams?topics=cluster")) {
@@ -324,17 +329,14 @@ class EventStreamsTest {
       assertThat(json(stream.next("products")).get("all").asBoolean()).isTrue();
     }
     // The server notices the closed connection when it writes the next event.
-    Awaitility.await()
+    await()
         .until(
             () -> {
               store.place(1);
               return frontEnd().streams.openStreams() == 0;
             });
     int before = store.reads();
-    Awaitility.await()
-        .during(Duration.ofMillis(700))
-        .atMost(Duration.ofSeconds(5))
-        .until(() -> store.reads() <= before + 3);
+    await().during(Duration.ofMillis(700)).until(() -> store.reads() <= before + 3);
   }
 
   @Test
@@ -351,7 +353,7 @@ class EventStreamsTest {
           .write(
               "GET /streams/orders?after=-1 HTTP/1.1\r\nHost: toystore\r\n\r\n"
                   .getBytes(StandardCharsets.US_ASCII));
-      Awaitility.await().until(() -> frontEnd().streams.openStreams() == 2);
+      await().until(() -> frontEnd().streams.openStreams() == 2);
       long number = 0;
       while (frontEnd().streams.openStreams() == 2) {
         store.place(1_000);

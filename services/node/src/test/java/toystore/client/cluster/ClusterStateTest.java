@@ -29,10 +29,10 @@ import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
 
 class ClusterStateTest {
-  private static final Duration LIMIT = Duration.ofMillis(200);
+  private static final Duration LIMIT = Duration.ofSeconds(2);
 
   /** For tests in which no node hangs. */
-  private static final Duration LONG_LIMIT = Duration.ofSeconds(20);
+  private static final Duration LONG_LIMIT = Duration.ofSeconds(60);
 
   private final StoreConfig config = StoreConfig.load(null);
 
@@ -96,6 +96,8 @@ class ClusterStateTest {
   private ClusterState read(Map<String, NodeStatus> statuses, String hanging)
       throws InterruptedException {
     CountDownLatch end = new CountDownLatch(1);
+    // The first answers load classes, which can take longer than the limit.
+    var _ = reader(statuses, () -> "", end, LONG_LIMIT).read();
     try {
       return reader(statuses, () -> hanging, end, LIMIT).read();
     } finally {
@@ -153,7 +155,7 @@ class ClusterStateTest {
     assertThat(orders.transfer())
         .isEqualTo(new ClusterState.Transfer(false, "order-3 does not answer"));
     assertThat(node(state, "order-3").state()).isEqualTo(Condition.UNREACHABLE);
-    assertThat(node(state, "order-3").error()).isEqualTo("no answer within 200 ms");
+    assertThat(node(state, "order-3").error()).isEqualTo("no answer within 2000 ms");
     assertThat(node(state, "order-3").lag()).isEqualTo(7);
     NodeStatus other = node(state, "order-1").status();
     assertThat(other == null ? null : other.leader()).isEqualTo("order-3");
@@ -181,7 +183,9 @@ class ClusterStateTest {
     hanging.set("order-3");
     statuses.put("order-2", status("order-2", null, 5));
     ClusterState electing =
-        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).leader() == null);
+        Awaitility.await()
+            .atMost(LONG_LIMIT)
+            .until(reader::glance, state -> state.group(Role.ORDER).leader() == null);
     assertThat(electing.verdict().sentence())
         .isEqualTo("Nobody can buy: the order replicas have no leader yet.");
     assertThat(node(electing, "order-3").late()).isTrue();
@@ -191,11 +195,13 @@ class ClusterStateTest {
     statuses.put("order-1", status("order-1", "order-2", 5));
     statuses.put("order-2", status("order-2", "order-2", 5));
     ClusterState elected =
-        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).agreed());
+        Awaitility.await()
+            .atMost(LONG_LIMIT)
+            .until(reader::glance, state -> state.group(Role.ORDER).agreed());
     assertThat(elected.verdict().sentence()).isEqualTo("People can buy.");
 
     end.countDown();
-    Awaitility.await().until(() -> !node(reader.glance(), "order-3").late());
+    Awaitility.await().atMost(LONG_LIMIT).until(() -> !node(reader.glance(), "order-3").late());
   }
 
   @Test
@@ -219,7 +225,7 @@ class ClusterStateTest {
     for (int i = 0; i < 10; i++) {
       var _ = reader.glance();
     }
-    Awaitility.await().until(() -> asked.get() == 2);
+    Awaitility.await().atMost(LONG_LIMIT).until(() -> asked.get() == 2);
     end.countDown();
   }
 

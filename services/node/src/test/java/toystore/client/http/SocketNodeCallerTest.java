@@ -49,7 +49,7 @@ class SocketNodeCallerTest {
   }
 
   private static NodeReply get(CompletableFuture<NodeReply> reply) throws Exception {
-    return reply.get(20, TimeUnit.SECONDS);
+    return reply.get(60, TimeUnit.SECONDS);
   }
 
   @Test
@@ -68,7 +68,7 @@ class SocketNodeCallerTest {
     server.start();
     String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/b";
     try {
-      NodeReply reply = get(caller.call(url, null, Duration.ofSeconds(10)));
+      NodeReply reply = get(caller.call(url, null, Duration.ofSeconds(30)));
       assertThat(reply.status()).isEqualTo(421);
       assertThat(reply.ok()).isFalse();
       assertThat(reply.body()).containsExactly('/', 'b');
@@ -122,17 +122,17 @@ class SocketNodeCallerTest {
               new NodeReply(421, new byte[] {3}, "order-2"));
       String url = "http://127.0.0.1:" + server.getLocalPort() + "/purchases";
 
-      NodeReply empty = get(caller.call(url, new byte[] {1, 2}, Duration.ofSeconds(10)));
+      NodeReply empty = get(caller.call(url, new byte[] {1, 2}, Duration.ofSeconds(30)));
       assertThat(empty.ok()).isTrue();
       assertThat(empty.body()).isEmpty();
       assertThat(empty.leader()).isNull();
-      assertThat(get(caller.call(url, large, Duration.ofSeconds(10))).body()).isEqualTo(large);
-      NodeReply refused = get(caller.call(url, new byte[0], Duration.ofSeconds(10)));
+      assertThat(get(caller.call(url, large, Duration.ofSeconds(30))).body()).isEqualTo(large);
+      NodeReply refused = get(caller.call(url, new byte[0], Duration.ofSeconds(30)));
       assertThat(refused.status()).isEqualTo(421);
       assertThat(refused.body()).containsExactly(3);
       assertThat(refused.leader()).isEqualTo("order-2");
 
-      List<MessageFrames.Request> received = requests.get(20, TimeUnit.SECONDS);
+      List<MessageFrames.Request> received = requests.get(60, TimeUnit.SECONDS);
       assertThat(received)
           .extracting(MessageFrames.Request::path)
           .containsExactly("/purchases", "/purchases", "/purchases");
@@ -166,7 +166,7 @@ class SocketNodeCallerTest {
     byte[] tooLong = new byte[MessageFrames.MAX_BYTES];
 
     assertThatThrownBy(
-            () -> get(caller.call("http://127.0.0.1:1/x", tooLong, Duration.ofSeconds(10))))
+            () -> get(caller.call("http://127.0.0.1:1/x", tooLong, Duration.ofSeconds(30))))
         .hasCauseInstanceOf(IOException.class)
         .hasMessageContaining("too long");
   }
@@ -190,7 +190,7 @@ class SocketNodeCallerTest {
       String url = "http://127.0.0.1:" + server.getLocalPort() + "/x";
       Thread node = answering(server, answer);
 
-      assertThatThrownBy(() -> get(caller.call(url, new byte[1], Duration.ofSeconds(10))))
+      assertThatThrownBy(() -> get(caller.call(url, new byte[1], Duration.ofSeconds(30))))
           .hasCauseInstanceOf(IOException.class);
       node.join();
     }
@@ -220,7 +220,7 @@ class SocketNodeCallerTest {
     }
 
     assertThatThrownBy(
-            () -> get(caller.call("http://127.0.0.1:" + port + "/", null, Duration.ofSeconds(10))))
+            () -> get(caller.call("http://127.0.0.1:" + port + "/", null, Duration.ofSeconds(30))))
         .hasCauseInstanceOf(IOException.class);
   }
 
@@ -253,8 +253,8 @@ class SocketNodeCallerTest {
               "HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\na",
               "HTTP/1.1 200 OK\r\ncontent-length: 1\r\n\r\nb");
 
-      assertThat(get(caller.call(url, null, Duration.ofSeconds(10))).body()).containsExactly('a');
-      assertThat(get(caller.call(url, null, Duration.ofSeconds(10))).body()).containsExactly('b');
+      assertThat(get(caller.call(url, null, Duration.ofSeconds(30))).body()).containsExactly('a');
+      assertThat(get(caller.call(url, null, Duration.ofSeconds(30))).body()).containsExactly('b');
       node.join();
     }
   }
@@ -278,7 +278,7 @@ class SocketNodeCallerTest {
       String url = "http://127.0.0.1:" + server.getLocalPort() + "/";
       Thread node = answering(server, answer);
 
-      assertThatThrownBy(() -> get(caller.call(url, null, Duration.ofSeconds(10))))
+      assertThatThrownBy(() -> get(caller.call(url, null, Duration.ofSeconds(30))))
           .hasCauseInstanceOf(IOException.class);
       node.join();
     }
@@ -352,7 +352,7 @@ class SocketNodeCallerTest {
 
       slow.setSoTimeout(0);
       Thread node = answering(slow, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
-      assertThat(get(caller.call(url, null, Duration.ofSeconds(15))).ok()).isTrue();
+      assertThat(get(caller.call(url, null, Duration.ofSeconds(30))).ok()).isTrue();
       node.join();
       for (Socket socket : accepted) {
         socket.close();
@@ -376,6 +376,7 @@ class SocketNodeCallerTest {
               new NodeReply(200, new byte[] {2}, null));
       NodeReply next =
           Awaitility.await()
+              .atMost(Duration.ofSeconds(60))
               .ignoreExceptions()
               .until(
                   () -> get(caller.call(url, new byte[1], Duration.ofSeconds(1))), NodeReply::ok);

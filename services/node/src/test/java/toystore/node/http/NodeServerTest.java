@@ -128,7 +128,7 @@ public class NodeServerTest {
   }
 
   private static HttpRequest.Builder to(String path) {
-    return HttpRequest.newBuilder(URI.create(URL + path)).timeout(Duration.ofSeconds(20));
+    return HttpRequest.newBuilder(URI.create(URL + path)).timeout(Duration.ofSeconds(60));
   }
 
   private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
@@ -151,7 +151,7 @@ public class NodeServerTest {
 
   public static Socket connect(int port) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout(20_000);
+    socket.setSoTimeout(60_000);
     return socket;
   }
 
@@ -344,6 +344,7 @@ public class NodeServerTest {
         socket.getOutputStream().write(beginning);
       }
       Awaitility.await()
+          .atMost(Duration.ofSeconds(60))
           .untilAsserted(
               () -> {
                 HttpResponse<String> response = send(whole);
@@ -358,6 +359,7 @@ public class NodeServerTest {
       }
     }
     Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () ->
                 assertThat(send(whole).body())

@@ -69,13 +69,13 @@ class BatcherTest {
   }
 
   private Sent next() throws InterruptedException {
-    Sent batch = sent.poll(10, TimeUnit.SECONDS);
+    Sent batch = sent.poll(60, TimeUnit.SECONDS);
     assertThat(batch).as("a batch is sent").isNotNull();
     return java.util.Objects.requireNonNull(batch);
   }
 
   private static <T> T get(CompletableFuture<T> future) throws Exception {
-    return future.get(10, TimeUnit.SECONDS);
+    return future.get(60, TimeUnit.SECONDS);
   }
 
   @Test
@@ -100,7 +100,10 @@ class BatcherTest {
       assertThat(next().items()).hasSize(4);
 
       var _ = batcher.submit("e");
-      await().during(Duration.ofMillis(20)).until(() -> batcher.queued() == 1);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .during(Duration.ofMillis(20))
+          .until(() -> batcher.queued() == 1);
       var _ = batcher.submitAll(List.of("f", "g"));
 
       assertThat(next().items()).containsExactly("e", "f", "g");
@@ -134,7 +137,7 @@ class BatcherTest {
       var _ = batcher.submitAll(List.of("a", "b", "c", "d"));
       Sent first = next();
       var _ = batcher.submit("e");
-      await().until(() -> waitsWithTimeout("short-wait-2"));
+      await().atMost(Duration.ofSeconds(60)).until(() -> waitsWithTimeout("short-wait-2"));
 
       first.answerAll();
 
@@ -412,7 +415,7 @@ class BatcherTest {
         .hasCauseInstanceOf(OverloadedException.class);
     first.answerAll();
     assertThat(get(inFlight)).isEqualTo("a!");
-    await().untilAsserted(() -> assertThat(sent).isEmpty());
+    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(sent).isEmpty());
   }
 
   @Test

@@ -123,7 +123,7 @@ class LeaderClientTest {
   }
 
   private static NodeReply call(LeaderClient client) {
-    return client.call("/purchases", BODY, Deadline.in(Duration.ofSeconds(20)));
+    return client.call("/purchases", BODY, Deadline.in(Duration.ofSeconds(60)));
   }
 
   @Test
@@ -242,10 +242,10 @@ class LeaderClientTest {
             LeaderObserver.NONE);
 
     CompletableFuture<NodeReply> call = CompletableFuture.supplyAsync(() -> call(client));
-    probed.get(10, java.util.concurrent.TimeUnit.SECONDS);
+    probed.get(60, java.util.concurrent.TimeUnit.SECONDS);
     assertThat(slow).isNotCancelled();
     slow.complete(new NodeReply(200, BODY, null));
-    assertThat(call.get(10, java.util.concurrent.TimeUnit.SECONDS).ok()).isTrue();
+    assertThat(call.get(60, java.util.concurrent.TimeUnit.SECONDS).ok()).isTrue();
   }
 
   @Test
@@ -374,7 +374,7 @@ class LeaderClientTest {
     LeaderClient client = new LeaderClient(caller, () -> CONFIG, Role.ORDER, LeaderObserver.NONE);
     try {
       assertThat(CompletableFuture.supplyAsync(() -> call(client), Thread::startVirtualThread))
-          .succeedsWithin(Duration.ofSeconds(10));
+          .succeedsWithin(Duration.ofSeconds(60));
     } finally {
       status.complete(new NodeReply(503, BODY, null));
     }

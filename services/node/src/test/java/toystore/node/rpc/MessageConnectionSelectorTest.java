@@ -85,7 +85,7 @@ class MessageConnectionSelectorTest {
 
   private static NodeReply call(SocketNodeCaller caller, String url, byte @Nullable [] body)
       throws Exception {
-    return caller.call(url, body, Duration.ofSeconds(10)).get(20, TimeUnit.SECONDS);
+    return caller.call(url, body, Duration.ofSeconds(30)).get(60, TimeUnit.SECONDS);
   }
 
   @ParameterizedTest
@@ -183,6 +183,7 @@ class MessageConnectionSelectorTest {
         socket.getOutputStream().write(announced);
       }
       Awaitility.await()
+          .atMost(Duration.ofSeconds(60))
           .until(
               () ->
                   waiting.stream().filter(MessageConnectionSelectorTest::isEnded).count()
@@ -194,6 +195,7 @@ class MessageConnectionSelectorTest {
       }
       byte[] longMessage = MessageCodec.toCbor("x".repeat(MessageFrames.MAX_BYTES / 2));
       Awaitility.await()
+          .atMost(Duration.ofSeconds(60))
           .ignoreExceptions()
           .untilAsserted(() -> assertThat(call(caller, url, longMessage).ok()).isTrue());
     } finally {

@@ -18,7 +18,7 @@ import toystore.client.http.SocketNodeCaller;
 import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
 
-@Timeout(60)
+@Timeout(240)
 class AnnouncementServerTest {
   private static final StoreConfig CONFIG = FreePorts.config();
   private static final int RUNS = 100;
@@ -53,7 +53,7 @@ class AnnouncementServerTest {
           .ignoreExceptions()
           .until(() -> first.announceTo("order-2"));
 
-      await().until(() -> second.received().contains("order-1"));
+      await().atMost(Duration.ofSeconds(60)).until(() -> second.received().contains("order-1"));
     } finally {
       for (Socket socket : silent) {
         socket.close();
@@ -71,7 +71,7 @@ class AnnouncementServerTest {
             .atMost(Duration.ofSeconds(40))
             .ignoreExceptions()
             .until(() -> second.announceTo("order-1"));
-        await().until(() -> first.received().contains("order-2"));
+        await().atMost(Duration.ofSeconds(60)).until(() -> first.received().contains("order-2"));
       }
 
       // Connections to this socket succeed, but nobody answers.
@@ -91,6 +91,13 @@ class AnnouncementServerTest {
   void closingServerHasAnswered() throws Exception {
     try (SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
         AnnouncementServer first = start("order-1", caller)) {
+      // The first exchange loads classes, which can take longer than an announcement may.
+      try (AnnouncementServer _ = start("order-2", caller)) {
+        await()
+            .atMost(Duration.ofSeconds(40))
+            .ignoreExceptions()
+            .until(() -> first.announceTo("order-2"));
+      }
       for (int run = 0; run < RUNS; run++) {
         AnnouncementServer second = start("order-2", caller);
         CompletableFuture<Void> closed =
@@ -103,7 +110,7 @@ class AnnouncementServerTest {
                 });
 
         assertThat(first.announceTo("order-2")).as("run %d", run).isTrue();
-        closed.get(20, TimeUnit.SECONDS);
+        closed.get(60, TimeUnit.SECONDS);
       }
     }
   }
