@@ -113,7 +113,7 @@ class DeadlineTest {
                     seen.complete(e);
                   }
                 });
-    await().atMost(Duration.ofSeconds(60)).until(() -> thread.getState() == Thread.State.WAITING);
+    await().until(() -> thread.getState() == Thread.State.WAITING);
     thread.interrupt();
     assertThat(seen.get(60, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
   }

@@ -1,6 +1,5 @@
 package toystore.frontend;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,9 +29,7 @@ class PurchaseReadinessTest {
       for (String node : List.of("order-1", "order-3", "", "catalog", "")) {
         silent.set(node);
         boolean leads = node.equals("order-3") || node.equals("catalog");
-        Awaitility.await("readiness without " + node)
-            .atMost(Duration.ofSeconds(60))
-            .until(() -> readiness.ready() != leads);
+        Awaitility.await("readiness without " + node).until(() -> readiness.ready() != leads);
       }
     }
   }

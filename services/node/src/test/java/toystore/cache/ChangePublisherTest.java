@@ -252,7 +252,6 @@ class ChangePublisherTest {
     // The publisher sends a second invalidation only if the second change was announced before the
     // first change was published.
     await()
-        .atMost(Duration.ofSeconds(60))
         .until(
             () -> {
               SentInvalidation again = sentInvalidations.poll();
@@ -349,7 +348,7 @@ class ChangePublisherTest {
     assertThat(done).isNotDone();
     again.answer(200);
 
-    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(done).isDone());
+    await().untilAsserted(() -> assertThat(done).isDone());
   }
 
   @Test
@@ -491,9 +490,7 @@ class ChangePublisherTest {
     CompletableFuture<Boolean> waiting = publishLater(publisher, product("Fox", 99, 2));
     publisher.close();
 
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(() -> assertThat(waiting).isCompletedExceptionally());
+    await().untilAsserted(() -> assertThat(waiting).isCompletedExceptionally());
     assertThat(publisher.read("Fox"))
         .isEqualTo(new ProductReadRequest.Answer(product("Fox", 100, 1), true, null));
     round.answer(200);

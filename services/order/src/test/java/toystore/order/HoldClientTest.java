@@ -168,7 +168,7 @@ class HoldClientTest {
     assertGranted(firstAnswers, first);
     assertGranted(secondAnswers, second);
     // Wait until the client has passed on all answers.
-    await().atMost(Duration.ofSeconds(60)).until(() -> allDone(restAnswers));
+    await().until(() -> allDone(restAnswers));
     assertGranted(restAnswers, rest);
   }
 

@@ -203,9 +203,7 @@ class ProcessesTest {
     String starting = config("jvm: {common: -Dfake.starting=true}").toString();
     assertThat(cli.run("start", node, "--wait-timeout", "1", "--config", starting).exitCode())
         .isEqualTo(ExitCode.TIMED_OUT);
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> "starting".equals(states(cli.run("status", "-o", "json")).get(node)));
+    await().until(() -> "starting".equals(states(cli.run("status", "-o", "json")).get(node)));
 
     CliHarness.Result late = cli.run("start", node, "--wait-timeout", "6");
 

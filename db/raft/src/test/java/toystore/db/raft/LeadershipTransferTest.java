@@ -1,6 +1,7 @@
 package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,8 +10,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -50,10 +49,6 @@ class LeadershipTransferTest {
   private final List<Member> members = List.of(follower, self);
   private ScriptedMember scripted;
   private RaftNode leader;
-
-  private static ConditionFactory await() {
-    return Awaitility.await().atMost(TestGroup.TIMEOUT);
-  }
 
   @BeforeEach
   void startLeader() throws IOException {

@@ -94,7 +94,7 @@ class LogDeletionTest {
   private static void run(LogGroup group, Path directory, ReplicatedState state)
       throws IOException {
     try (RaftNode node = StartedNode.start(group, directory, SETTINGS, state)) {
-      await().atMost(TestGroup.TIMEOUT).until(node::leads);
+      await().until(node::leads);
       for (int i = 0; i < ENTRIES; i++) {
         TestGroup.get(node.submit(new byte[100]));
       }

@@ -2,6 +2,7 @@ package toystore.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,8 +13,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -67,10 +66,6 @@ class MembershipChangeTest {
 
   private static Member member(int id) {
     return new Member("member-" + id, id, "127.0.0.1", TestPorts.next());
-  }
-
-  private static ConditionFactory await() {
-    return Awaitility.await().atMost(TestGroup.TIMEOUT);
   }
 
   @BeforeEach

@@ -74,7 +74,6 @@ public final class RecordedGroup implements Function<Path, String> {
 
   private int awaitLeader() {
     return await()
-        .atMost(Duration.ofSeconds(60))
         .until(
             () ->
                 running.entrySet().stream()
@@ -103,9 +102,7 @@ public final class RecordedGroup implements Function<Path, String> {
   }
 
   private void submitCommand() {
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> leader().submit(new byte[] {1}).handle((applied, e) -> e == null).get());
+    await().until(() -> leader().submit(new byte[] {1}).handle((applied, e) -> e == null).get());
   }
 
   private void start(int id, Path directory) throws IOException {

@@ -105,7 +105,7 @@ class ThreadOrderTest {
   private RaftNode startLeader(LogGroup group) throws IOException {
     RaftNode node = StartedNode.start(group, disk.root().resolve("raft"), SETTINGS, commands);
     started = node;
-    await().atMost(TestGroup.TIMEOUT).until(node::leads);
+    await().until(node::leads);
     return node;
   }
 
@@ -158,7 +158,6 @@ class ThreadOrderTest {
   /** Waits until a thread has ended or cannot continue. */
   private static void awaitStop(Thread thread) {
     await()
-        .atMost(TestGroup.TIMEOUT)
         .until(
             () ->
                 switch (thread.getState()) {
@@ -184,16 +183,14 @@ class ThreadOrderTest {
       var _ = leader.barrier().thenRun(() -> awaitLatchUnlessIn(closer, closed));
       var _ = leader.submit(new byte[] {2});
       closer.start();
-      await().atMost(TestGroup.TIMEOUT).until(() -> waitsInApplier(closer));
+      await().until(() -> waitsInApplier(closer));
 
       mayApply.countDown();
       closer.join();
 
       assertThat(commands.applied).containsExactly((byte) 1, (byte) 2);
       closed.countDown();
-      await("the end of the applying thread")
-          .atMost(TestGroup.TIMEOUT)
-          .until(() -> !applying.isAlive());
+      await("the end of the applying thread").until(() -> !applying.isAlive());
     } finally {
       // Otherwise, the member could not be closed after a failure.
       mayApply.countDown();

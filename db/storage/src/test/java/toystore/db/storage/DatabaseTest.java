@@ -147,7 +147,6 @@ class DatabaseTest {
       assertThat(count(database)).isZero();
     }
     await()
-        .atMost(Duration.ofSeconds(60))
         .until(
             () -> {
               System.gc();
@@ -308,7 +307,7 @@ class DatabaseTest {
                   return insert(c, number);
                 }));
       }
-      await().atMost(Duration.ofSeconds(60)).until(() -> started.getCount() == 0);
+      await().until(() -> started.getCount() == 0);
     }
     assertThat(writes)
         .allMatch(CompletableFuture::isDone)
@@ -364,7 +363,7 @@ class DatabaseTest {
             .join();
       }
       long before = reads.get();
-      await().atMost(Duration.ofSeconds(60)).until(() -> reads.get() > before);
+      await().until(() -> reads.get() > before);
       stop.set(true);
       reader.join(Duration.ofSeconds(60));
       assertThat(

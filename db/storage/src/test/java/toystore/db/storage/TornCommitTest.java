@@ -122,7 +122,7 @@ class TornCommitTest {
       AtomicInteger copies = new AtomicInteger();
       try {
         await()
-            .atMost(Duration.ofSeconds(120))
+            .atMost(Duration.ofMinutes(2))
             .pollInterval(Duration.ofMillis(50))
             .until(() -> isTorn(copy(copies.incrementAndGet()), writers));
       } finally {

@@ -376,7 +376,6 @@ class SocketNodeCallerTest {
               new NodeReply(200, new byte[] {2}, null));
       NodeReply next =
           Awaitility.await()
-              .atMost(Duration.ofSeconds(60))
               .ignoreExceptions()
               .until(
                   () -> get(caller.call(url, new byte[1], Duration.ofSeconds(1))), NodeReply::ok);

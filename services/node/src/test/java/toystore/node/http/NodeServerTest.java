@@ -344,7 +344,6 @@ public class NodeServerTest {
         socket.getOutputStream().write(beginning);
       }
       Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
           .untilAsserted(
               () -> {
                 HttpResponse<String> response = send(whole);
@@ -359,7 +358,6 @@ public class NodeServerTest {
       }
     }
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () ->
                 assertThat(send(whole).body())

@@ -100,10 +100,7 @@ class BatcherTest {
       assertThat(next().items()).hasSize(4);
 
       var _ = batcher.submit("e");
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .during(Duration.ofMillis(20))
-          .until(() -> batcher.queued() == 1);
+      await().during(Duration.ofMillis(20)).until(() -> batcher.queued() == 1);
       var _ = batcher.submitAll(List.of("f", "g"));
 
       assertThat(next().items()).containsExactly("e", "f", "g");
@@ -137,7 +134,7 @@ class BatcherTest {
       var _ = batcher.submitAll(List.of("a", "b", "c", "d"));
       Sent first = next();
       var _ = batcher.submit("e");
-      await().atMost(Duration.ofSeconds(60)).until(() -> waitsWithTimeout("short-wait-2"));
+      await().until(() -> waitsWithTimeout("short-wait-2"));
 
       first.answerAll();
 
@@ -415,7 +412,7 @@ class BatcherTest {
         .hasCauseInstanceOf(OverloadedException.class);
     first.answerAll();
     assertThat(get(inFlight)).isEqualTo("a!");
-    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(sent).isEmpty());
+    await().untilAsserted(() -> assertThat(sent).isEmpty());
   }
 
   @Test

@@ -183,7 +183,6 @@ class MessageConnectionSelectorTest {
         socket.getOutputStream().write(announced);
       }
       Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
           .until(
               () ->
                   waiting.stream().filter(MessageConnectionSelectorTest::isEnded).count()
@@ -195,7 +194,6 @@ class MessageConnectionSelectorTest {
       }
       byte[] longMessage = MessageCodec.toCbor("x".repeat(MessageFrames.MAX_BYTES / 2));
       Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
           .ignoreExceptions()
           .untilAsserted(() -> assertThat(call(caller, url, longMessage).ok()).isTrue());
     } finally {

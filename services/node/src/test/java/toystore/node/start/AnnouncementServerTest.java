@@ -53,7 +53,7 @@ class AnnouncementServerTest {
           .ignoreExceptions()
           .until(() -> first.announceTo("order-2"));
 
-      await().atMost(Duration.ofSeconds(60)).until(() -> second.received().contains("order-1"));
+      await().until(() -> second.received().contains("order-1"));
     } finally {
       for (Socket socket : silent) {
         socket.close();
@@ -71,7 +71,7 @@ class AnnouncementServerTest {
             .atMost(Duration.ofSeconds(40))
             .ignoreExceptions()
             .until(() -> second.announceTo("order-1"));
-        await().atMost(Duration.ofSeconds(60)).until(() -> first.received().contains("order-2"));
+        await().until(() -> first.received().contains("order-2"));
       }
 
       // Connections to this socket succeed, but nobody answers.

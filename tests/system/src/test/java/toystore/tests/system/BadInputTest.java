@@ -48,7 +48,6 @@ class BadInputTest {
     assertThat(stateOf(store)).isEqualTo(before);
     // The front end is not ready during an election.
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         .pollDelay(Duration.ZERO)
         .untilAsserted(
             () ->
@@ -331,7 +330,6 @@ class BadInputTest {
   /** Waits until the catalog no longer holds stock for any purchase. */
   private static void awaitNoHolds(TestStore store) {
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         .pollDelay(Duration.ZERO)
         .until(
             () ->

@@ -221,7 +221,6 @@ class CommandLineTest {
   void leadershipMovesAndReturns(TestStore store) {
     store.toyctl().run("leader", "transfer", "order-1").succeeded();
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () -> assertThat(store.status().get("leader").asText()).isEqualTo("order-1"));
 

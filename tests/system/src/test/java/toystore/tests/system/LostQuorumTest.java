@@ -64,7 +64,6 @@ class LostQuorumTest {
     assertThat(refused.json().at("/error/message").asText()).contains("is safe");
     ApiDocument.read(store).check(new ApiDocument.Operation("POST", "/orders"), refused);
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () -> {
               ToyctlProcess.Outcome status = store.toyctl().run("status", "-o", "json");

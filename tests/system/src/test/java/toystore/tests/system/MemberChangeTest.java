@@ -19,7 +19,7 @@ class MemberChangeTest {
 
   private static void awaitLeader(TestStore store, String name) {
     Awaitility.await(name + " leads")
-        .atMost(Duration.ofSeconds(120))
+        .atMost(Duration.ofMinutes(2))
         .until(() -> name.equals(store.awaitLeader()));
   }
 
@@ -88,7 +88,6 @@ class MemberChangeTest {
       awaitLeader(store, "order-5");
       buyers.awaitMore(20, "the new replica leads");
       Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
           .untilAsserted(
               () ->
                   assertThat(members(store)).containsPattern("order-5 +5 .* voting +ready, leads"));

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(SharedStore.NAME)
 class MetricsTest {
   private static final int MAX_BYTES = 85_000;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String OPEN_METRICS = "application/openmetrics-text";
 
   /**
@@ -159,7 +158,6 @@ class MetricsTest {
         .forEach(
             (role, url) ->
                 Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(10))
                     .untilAsserted(
                         () ->
@@ -188,7 +186,6 @@ class MetricsTest {
             "toystore_batch_size_sum{hop=\"purchases\"}",
             "toystore_batch_items_total{step=\"purchases\"}")) {
       Awaitility.await()
-          .atMost(PATIENCE)
           .untilAsserted(
               () ->
                   assertThat(scrape(store, store.frontEnd()))
@@ -209,11 +206,8 @@ class MetricsTest {
     TestStore.Answer reserved =
         store.post("/checkouts", "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}");
     String checkout = "/checkouts/" + reserved.json().at("/data/id").asText();
+    Awaitility.await().until(() -> sum(store, "toystore_reservations_open", replicas) >= 3);
     Awaitility.await()
-        .atMost(PATIENCE)
-        .until(() -> sum(store, "toystore_reservations_open", replicas) >= 3);
-    Awaitility.await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 sum(store, "toystore_stock{product=\"Tux\",state=\"reserved\"}", store.catalog())
@@ -221,11 +215,8 @@ class MetricsTest {
     assertThat(store.post(checkout + "/release", "{}").status()).isEqualTo(200);
     assertThat(store.post(checkout + "/confirm", "{}").status()).isEqualTo(409);
 
+    Awaitility.await().until(() -> sum(store, released, replicas) == releasedBefore + 1);
     Awaitility.await()
-        .atMost(PATIENCE)
-        .until(() -> sum(store, released, replicas) == releasedBefore + 1);
-    Awaitility.await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> assertThat(sum(store, refused, store.frontEnd())).isEqualTo(refusedBefore + 1));
   }
@@ -245,7 +236,6 @@ class MetricsTest {
     // The front end records a purchase after it has sent the response.
     TestStore.Answer answer =
         Awaitility.await()
-            .atMost(PATIENCE)
             .until(
                 () ->
                     store.send(
@@ -276,7 +266,6 @@ class MetricsTest {
     // Another replica may have become the leader since the purchase.
     for (String step : List.of("commit", "sync", "apply")) {
       Awaitility.await()
-          .atMost(PATIENCE)
           .until(
               () ->
                   IntStream.rangeClosed(1, 3)

@@ -33,7 +33,7 @@ import toystore.toyctl.cluster.process.DetachedProcess;
 @Tag("slow")
 class ReverseProxyTest {
   private static final Pattern CONFIGURATION = Pattern.compile("(?s)```nginx\n(.*?)```");
-  private static final Duration LIMIT = Duration.ofSeconds(120);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** Lets nginx run as any user, with all its files in one directory. */
   private static final String MAIN_FILE =

@@ -371,7 +371,7 @@ final class TestStore implements AutoCloseable {
    */
   JsonNode awaitHealthy() {
     return Awaitility.await("a healthy store with the leader " + LEADER)
-        .atMost(Duration.ofSeconds(120))
+        .atMost(Duration.ofMinutes(2))
         .until(
             this::status,
             status ->

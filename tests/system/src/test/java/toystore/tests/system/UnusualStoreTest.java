@@ -109,7 +109,6 @@ class UnusualStoreTest {
     ToyctlProcess other =
         new ToyctlProcess(Map.of("TOYSTORE_CACHE_SIZE", "77"), "--data", data.toString());
     await("the settings of the restarted node")
-        .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () ->
                 assertThat(other.run("status").out())
@@ -239,9 +238,7 @@ class UnusualStoreTest {
     }
     toyctl.run("token", "revoke", "reader").succeeded();
     Route products = new Route("GET", "/products");
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> status(nobody, place.portBase() + 3, products, bearer(reader)) == 401);
+    await().until(() -> status(nobody, place.portBase() + 3, products, bearer(reader)) == 401);
   }
 
   private String token(String name, String role) {

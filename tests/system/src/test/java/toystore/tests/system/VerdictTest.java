@@ -71,13 +71,11 @@ class VerdictTest {
     toggle("order-3", Fault.SILENT);
     toggle("order-1", Fault.SILENT);
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () -> assertThat(store.status("order-2").get("state").asText()).isEqualTo("waiting"));
     toggle("order-1", Fault.SILENT);
     toggle("catalog", Fault.DEAD);
     Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
         .untilAsserted(
             () ->
                 assertThat(store.toyctl().run("status").out())
@@ -137,7 +135,7 @@ class VerdictTest {
             && !faulty.contains("catalog")
             && TestStore.ORDER_NODES.stream().filter(faulty::contains).count() < 2;
     Awaitility.await("with " + faults)
-        .atMost(Duration.ofSeconds(120))
+        .atMost(Duration.ofMinutes(2))
         .untilAsserted(
             () -> {
               assertThat(buys()).as("a purchase").isEqualTo(sells);
@@ -168,7 +166,6 @@ class VerdictTest {
   private static void checkFrontEnd(boolean sells) {
     JsonNode cluster =
         Awaitility.await("the front end listens")
-            .atMost(Duration.ofSeconds(60))
             .ignoreExceptions()
             .until(() -> store.get(store.frontEnd() + "/cluster"), answer -> answer.status() == 200)
             .json();

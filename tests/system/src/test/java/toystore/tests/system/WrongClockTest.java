@@ -102,7 +102,6 @@ class WrongClockTest {
         if (group.size() == 1) {
           String warning = group.getFirst() + ": its clock is 400 days behind the others";
           Awaitility.await()
-              .atMost(Duration.ofSeconds(60))
               .untilAsserted(
                   () -> assertThat(store.toyctl().run("status").out()).contains(warning));
         } else {

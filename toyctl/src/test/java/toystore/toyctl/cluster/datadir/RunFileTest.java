@@ -128,7 +128,7 @@ class RunFileTest {
   @DisplayName("A process that waited for a deleted lock file takes the lock of the new file")
   void deletedLockFileExcludesNobody() throws Exception {
     RunFiles runs = new RunFiles(data);
-    Deadline deadline = Deadline.in(Duration.ofSeconds(120));
+    Deadline deadline = Deadline.in(Duration.ofMinutes(2));
     CompletableFuture<Closeable> next = new CompletableFuture<>();
     Thread waiting;
     try (Closeable _ = runs.lock(deadline)) {
@@ -143,9 +143,7 @@ class RunFileTest {
                     }
                   });
       // The thread pauses between two attempts to lock the file, so it has already opened the file.
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+      await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
       Files.delete(runs.lockPath());
     }
     try (Closeable _ = next.get()) {

@@ -221,7 +221,6 @@ class RefusedConnectionsTest {
         socket.getOutputStream().write(greeting);
       }
       Awaitility.await()
-          .atMost(TestGroup.TIMEOUT)
           .until(
               () ->
                   idle.stream().filter(RefusedConnectionsTest::isClosed).count()
