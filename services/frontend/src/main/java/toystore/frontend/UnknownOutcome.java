@@ -32,8 +32,9 @@ final class UnknownOutcome {
     return ApiException.unavailable(
         "the outcome is not known yet ("
             + (reason == null ? "no answer" : reason)
-            + "); repeating the request"
-            + (keyed ? " with the same Idempotency-Key" : "")
-            + " is safe");
+            + "); repeating the request "
+            + (keyed
+                ? "with the same Idempotency-Key is safe; without a key, it can take effect twice"
+                : "is safe"));
   }
 }

@@ -190,11 +190,12 @@ class PurchaseForwarderTest {
       assertThatThrownBy(() -> forwarder.buy(TUX))
           .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(503))
           .hasMessageContaining("the same Idempotency-Key is safe")
+          .hasMessageContaining("without a key, it can take effect twice")
           .message()
           .doesNotContain("Exception")
           .doesNotContain("toystore.");
       assertThat(Duration.ofNanos(System.nanoTime() - begun))
-          .isBetween(Duration.ofMillis(290), Duration.ofSeconds(30));
+          .isBetween(Duration.ofMillis(290), Duration.ofSeconds(9));
       forwarder.close();
     }
     assertThat(idsReceived()).containsExactly(TUX.orderId());
