@@ -34,8 +34,8 @@ final class VerifyCommand implements Callable<Integer> {
         context
             .output()
             .warn(
-                "verify: stock was still held at the time limit, so the catalog's last answer was"
-                    + " checked; a longer --timeout waits longer");
+                "verify: stopped waiting at the time limit (--timeout) and checked the catalog's"
+                    + " last answer, in which stock was still held");
       }
       if (report.result() != VerifyReport.Result.EQUAL) {
         context.output().hint("toyctl status");
