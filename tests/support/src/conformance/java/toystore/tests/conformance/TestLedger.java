@@ -49,6 +49,9 @@ public final class TestLedger implements ReplicatedState, AutoCloseable {
   private final List<Long> ids;
   private LogPosition applied;
 
+  /** The log may still apply the entries up to this position. It may repeat no other entry. */
+  private LogPosition installed = LogPosition.NONE;
+
   TestLedger(Path file, PeerLedgers peers, Consumer<Throwable> onFatal) {
     this.peers = peers;
     this.database =
@@ -112,6 +115,9 @@ public final class TestLedger implements ReplicatedState, AutoCloseable {
 
   @Override
   public synchronized Object apply(LogPosition position, byte[] command) {
+    if (position.index() <= installed.index()) {
+      return position;
+    }
     long id = ByteBuffer.wrap(command).getLong();
     if (id == POISON) {
       throw new IllegalArgumentException("planted");
@@ -124,7 +130,9 @@ public final class TestLedger implements ReplicatedState, AutoCloseable {
 
   @Override
   public synchronized void skip(LogPosition position) {
-    advance(position, List.of());
+    if (position.index() > installed.index()) {
+      advance(position, List.of());
+    }
   }
 
   private void advance(LogPosition position, List<Row> rows) {
@@ -155,14 +163,19 @@ public final class TestLedger implements ReplicatedState, AutoCloseable {
     if (installsToFail.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
       throw new IOException("planted: " + leader + " does not answer");
     }
-    Missed missed = peers.of(leader).missedAfter(size());
+    int before = size();
+    Missed missed = peers.of(leader).missedAfter(before);
     synchronized (this) {
+      // The log may have applied entries in the meantime.
       List<Row> rows = new ArrayList<>();
-      for (long id : missed.ids()) {
+      for (long id : missed.ids().stream().skip(ids.size() - before).toList()) {
         rows.add(new Row(ids.size(), id));
         ids.add(id);
       }
-      applied = missed.position();
+      if (missed.position().index() > applied.index()) {
+        applied = missed.position();
+      }
+      installed = applied;
       return writer.install(applied, rows).join();
     }
   }
@@ -177,7 +190,7 @@ public final class TestLedger implements ReplicatedState, AutoCloseable {
   }
 
   private synchronized Missed missedAfter(int size) {
-    return new Missed(applied, List.copyOf(ids.subList(size, ids.size())));
+    return new Missed(applied, ids.stream().skip(size).toList());
   }
 
   private static List<Long> allIds(Connection connection) throws SQLException {
