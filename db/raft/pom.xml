@@ -59,8 +59,6 @@
                 <configuration>
                   <targetClasses>${mutants.classes}</targetClasses>
                   <targetTests>${mutants.tests}</targetTests>
-                  <!-- The simulations take too long to repeat them for each mutant. -->
-                  <excludedTestClasses><param>*.RaftProtocolTest</param><param>*.RaftTraceTest</param></excludedTestClasses>
                   <threads>1</threads>
                   <timeoutConstant>3000</timeoutConstant>
                   <timestampedReports>false</timestampedReports>

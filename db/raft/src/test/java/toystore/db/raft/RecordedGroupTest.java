@@ -12,15 +12,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.db.raft.core.TraceChecker;
+import toystore.db.raft.core.Raft;
+import toystore.db.raft.model.RecordedDecisions;
+import toystore.db.raft.model.TraceChecker;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
 
 /** Checks the decisions of a {@link RecordedGroup} against the specification. */
 @Timeout(360)
 class RecordedGroupTest {
-  private static final String CORE = "toystore.db.raft.core.";
-
   /** The methods of the class Raft that change the state of a member. */
   private static final List<String> DECISIONS =
       List.of(
@@ -64,7 +64,8 @@ class RecordedGroupTest {
   private String record(String name, ClassLoader classFiles) throws Exception {
     Map<String, String> replaced = new HashMap<>();
     DECISIONS.forEach(
-        decision -> replaced.put(CORE + "Raft." + decision, CORE + "RecordedDecisions"));
+        decision ->
+            replaced.put(Raft.class.getName() + "." + decision, RecordedDecisions.class.getName()));
     ReplacingLoader loader =
         new ReplacingLoader(classFiles, List.of("toystore.db.raft."), replaced);
     Function<Path, String> group =

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -34,17 +33,8 @@ class ConventionsTest {
       List.of("toystore.catalog..", "toystore.order..", "toystore.frontend..");
   private static final String TOYCTL = "toystore.toyctl..";
 
-  private static final Pattern SIMULATION_NAME =
-      Pattern.compile(
-          ".*Simulat.*|.*World.*|ImpossibleMessages|InMemoryEntryLog|SafetyChecker|StepDescription");
-
-  /** The classes of the simulation. They are in the same package as the class Raft. */
   private static final DescribedPredicate<JavaClass> SIMULATION =
-      DescribedPredicate.describe(
-          "classes of the simulation",
-          type ->
-              type.getPackageName().equals("toystore.db.raft.core")
-                  && SIMULATION_NAME.matcher(topLevelName(type.getBaseComponentType())).matches());
+      resideInAPackage("toystore.db.raft.model..");
 
   private static JavaClasses store;
 
@@ -201,7 +191,6 @@ class ConventionsTest {
     noClasses()
         .that()
         .resideInAPackage("toystore.db.raft.core..")
-        .and(DescribedPredicate.not(SIMULATION))
         .should()
         .dependOnClassesThat(
             resideInAPackage("toystore..")

@@ -87,8 +87,11 @@ public final class MemberChanges {
     return appendMembers(members, now);
   }
 
-  /** Appends a list of members without any check. */
-  LogEntry appendMembers(Collection<Member> members, long now) {
+  /**
+   * Appends a list of members without any check, so that a simulation can plant a mistake. A node
+   * calls {@link #proposeMembers}.
+   */
+  public LogEntry appendMembers(Collection<Member> members, long now) {
     LogEntry entry = Membership.entry(new LogPosition(raft.term(), log.lastIndex() + 1), members);
     membership.beforeAppend(List.of(entry));
     log.append(List.of(entry));

@@ -1,14 +1,14 @@
 package toystore.db.raft.core;
 
 /** Limits the terms in messages. */
-final class TermLimit {
+public final class TermLimit {
   /**
    * The largest number by which a message may raise the term of this member. An election raises the
    * term by one. Even a group that held a new election every 50 ms would need seven years to exceed
    * this limit, so a member that returns after a long time is still accepted. A message with an
    * absurd term would otherwise leave no higher term for later elections.
    */
-  static final long MAX_TERM_STEP = 1L << 32;
+  public static final long MAX_TERM_STEP = 1L << 32;
 
   private TermLimit() {}
 

@@ -1,0 +1,64 @@
+package toystore.db.raft.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.raft.core.Raft;
+
+/** Runs {@link Raft} in thousands of random simulations with network faults and crashes. */
+@Timeout(120)
+class RaftProtocolTest {
+  private static final int SIMULATIONS = 3_000;
+  private static final int STEPS = 400;
+
+  /** Every twentieth simulation has this many steps, which allow several changes of leader. */
+  private static final int MANY_STEPS = 4_000;
+
+  private final long seed = System.nanoTime();
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 5})
+  @DisplayName("No committed entry is lost or changed, and all members agree once the faults end")
+  void committedEntriesSurviveAndMembersAgree(int size) {
+    System.out.println("seed " + seed);
+    long committed = 0;
+    for (int i = 0; i < SIMULATIONS; i++) {
+      RaftSimulation simulation = new RaftSimulation(seed + i, size, RaftSimulation.Mistake.NONE);
+      try {
+        simulation.run(steps(i));
+        simulation.recover();
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("in the simulation with seed " + (seed + i), e);
+      }
+      committed += simulation.committedCount();
+    }
+    assertThat(committed).as("committed entries").isGreaterThan(SIMULATIONS);
+  }
+
+  private static int steps(int simulation) {
+    return simulation % 20 == 19 ? MANY_STEPS : STEPS;
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @DisplayName("The simulation detects planted mistakes")
+  void simulationDetectsPlantedMistakes(RaftSimulation.Mistake mistake) {
+    System.out.println("seed " + seed);
+    for (int i = 0; i < 20 * SIMULATIONS; i++) {
+      int size = mistake == RaftSimulation.Mistake.TRUSTS_ONE_FOLLOWER ? 5 : 3;
+      RaftSimulation simulation = new RaftSimulation(seed + i, size, mistake);
+      try {
+        // Some mistakes show only after many steps.
+        simulation.run(MANY_STEPS);
+      } catch (AssertionError | RuntimeException e) {
+        return;
+      }
+    }
+    fail("no simulation detected the mistake");
+  }
+}
