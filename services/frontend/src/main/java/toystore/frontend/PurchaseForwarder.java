@@ -64,8 +64,7 @@ final class PurchaseForwarder implements AutoCloseable {
 
   /**
    * Sends a purchase to the order leader, and retries until the outcome is known. The returned
-   * answer is final, so it is never {@link PurchaseRequest.Undecided}, except for {@link
-   * PurchaseRequest#NEEDS_CUSTOMER}.
+   * answer is final, so it is never {@link PurchaseRequest.Undecided}.
    *
    * @throws ApiException with status 503 if the deadline passes before the outcome is known
    */
@@ -81,8 +80,7 @@ final class PurchaseForwarder implements AutoCloseable {
       try {
         PurchaseRequest.Answer answer =
             deadline.await(batches.submit(new DeadlineItem<>(readable, deadline)));
-        if (!(answer instanceof PurchaseRequest.Undecided undecided)
-            || answer.equals(PurchaseRequest.NEEDS_CUSTOMER)) {
+        if (!(answer instanceof PurchaseRequest.Undecided undecided)) {
           return answer;
         }
         sent = true;

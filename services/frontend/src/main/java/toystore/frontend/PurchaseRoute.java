@@ -89,7 +89,9 @@ final class PurchaseRoute implements PurchaseMetrics.PurchaseHandler {
                   "this Idempotency-Key was used for another purchase, order "
                       + reused.number()
                       + "; a new purchase needs a new key"));
-      case PurchaseRequest.Undecided _ -> throw ApiException.needsCustomer(body.name());
+      case PurchaseRequest.NeedsCustomer _ -> throw ApiException.needsCustomer(body.name());
+      case PurchaseRequest.Undecided _ ->
+          throw new IllegalStateException("the answer is not final");
     };
   }
 

@@ -160,7 +160,7 @@ final class PurchaseService {
         case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough) ->
             refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left()));
         case AwaitedResult.Value<Hold.Answer>(Hold.NeedsCustomer _) ->
-            refused.put(pending, PurchaseRequest.NEEDS_CUSTOMER);
+            refused.put(pending, new PurchaseRequest.NeedsCustomer());
         case AwaitedResult.Value<Hold.Answer>(Hold.NoSuchProduct unknown) ->
             refused.put(pending, new PurchaseRequest.UnknownProduct());
       }

@@ -37,7 +37,9 @@ public final class RecordCodec {
       new ClassValue<>() {
         @Override
         protected Map<Integer, Class<?>> computeValue(Class<?> type) {
+          // A record without a tag is sent in the form of another one.
           return Stream.of(type.getPermittedSubclasses())
+              .filter(kind -> kind.isAnnotationPresent(CborTag.class))
               .collect(Collectors.toMap(kind -> (int) tag(kind), kind -> kind));
         }
       };

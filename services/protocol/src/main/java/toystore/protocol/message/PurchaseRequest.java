@@ -38,18 +38,32 @@ public record PurchaseRequest(
 
   /** The answers of the order leader to the purchases of a {@link Batch}, in the same order. */
   public record Answers(List<Answer> answers) implements CborValue {
+    /**
+     * The released encoding of {@link NeedsCustomer}. A front end that is not upgraded yet would
+     * lose the whole batch to a new tag.
+     */
+    private static final Answer NEEDS_CUSTOMER =
+        new Undecided("the product has a limit, so a purchase needs a customer");
+
     public Answers {
       answers = List.copyOf(answers);
     }
 
     @Override
     public void write(CborWriter out) {
-      out.list(answers, RecordCodec::writeTagged);
+      out.list(
+          answers.stream().map(a -> a instanceof NeedsCustomer ? NEEDS_CUSTOMER : a).toList(),
+          RecordCodec::writeTagged);
     }
 
     /** Reads the encoding that {@link #write} produces. */
     public static Answers read(CborReader in) throws IOException {
-      return new Answers(in.list(i -> RecordCodec.readTagged(i, Answer.class)));
+      return new Answers(in.list(Answers::readOne));
+    }
+
+    private static Answer readOne(CborReader in) throws IOException {
+      Answer answer = RecordCodec.readTagged(in, Answer.class);
+      return answer.equals(NEEDS_CUSTOMER) ? new NeedsCustomer() : answer;
     }
   }
 
@@ -97,10 +111,6 @@ public record PurchaseRequest(
   @CborTag(4)
   public record Undecided(String why) implements Answer {}
 
-  /**
-   * The final answer for a product with a limit. It has a known type, because a front end that is
-   * not upgraded yet would lose the whole batch to a new one.
-   */
-  public static final Answer NEEDS_CUSTOMER =
-      new Undecided("the product has a limit, so a purchase needs a customer");
+  /** The product has a limit and the purchase has no customer, so nothing was bought. */
+  public record NeedsCustomer() implements Answer {}
 }

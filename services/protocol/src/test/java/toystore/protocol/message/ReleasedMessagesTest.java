@@ -84,6 +84,18 @@ class ReleasedMessagesTest {
   }
 
   @Test
+  @DisplayName("The answer that a purchase needs a customer travels as an undecided one")
+  void needsCustomerKeepsItsEncoding() throws IOException {
+    var answers = new PurchaseRequest.Answers(List.of(new PurchaseRequest.NeedsCustomer()));
+    var released =
+        new PurchaseRequest.Undecided("the product has a limit, so a purchase needs a customer");
+    byte[] bytes = MessageCodec.toCbor(new PurchaseRequest.Answers(List.of(released)));
+
+    assertThat(MessageCodec.toCbor(answers)).isEqualTo(bytes);
+    assertThat(MessageCodec.fromCbor(bytes, PurchaseRequest.Answers.class)).isEqualTo(answers);
+  }
+
+  @Test
   @DisplayName("Messages have the released bytes")
   void writesReleasedBytes() throws IOException {
     try (InputStream in = requireNonNull(getClass().getResourceAsStream("released.hex"))) {
