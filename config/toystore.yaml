@@ -34,7 +34,7 @@ frontends: 1
 security:
   # The directory with the certificates of this store, as an absolute path. With certificates, all
   # connections to the nodes and between them use TLS, and a node answers only who has a certificate
-  # of the store. 'toyctl certs init' creates the directory; docs/operations.md explains it. The value
+  # of the store. 'toyctl certs init' creates the directory; docs/security.md explains it. The value
   # may be empty only if all nodes listen on the loopback interface.
   certificates: ''
   # What clients may do that have neither a certificate nor an access token: none, read (products,
@@ -132,7 +132,7 @@ storage:
 replication:
   # The engine that replicates the logs of the catalog and of the orders: builtin or ratis. The
   # engine builtin is part of this store. The engine ratis is Apache Ratis; it needs more memory and
-  # starts more slowly (see docs/operations.md#engines). After the first start, only 'toyctl engine convert' can
+  # starts more slowly (see docs/data.md#engines). After the first start, only 'toyctl engine convert' can
   # change the engine.
   engine: builtin
 

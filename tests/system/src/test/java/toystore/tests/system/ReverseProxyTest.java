@@ -75,7 +75,7 @@ class ReverseProxyTest {
     encrypted = "https://" + encryptedAddress + "/store/";
     plain = "http://" + plainAddress + "/store/";
     Matcher manual =
-        CONFIGURATION.matcher(Files.readString(SourceTree.HOME.resolve("docs/operations.md")));
+        CONFIGURATION.matcher(Files.readString(SourceTree.HOME.resolve("docs/three-hosts.md")));
     assertThat(manual.find()).isTrue();
     String configuration =
         manual
