@@ -1,5 +1,5 @@
 # Alerts for conditions that need an operator. A crash causes, for example, a leader change or a hold
-# (reserved stock) without an outcome. The store repairs such effects by itself, so they raise no
+# of stock without an outcome. The store repairs such effects by itself, so they raise no
 # alert. prometheus-rules-test.yml tests each alert.
 #
 # Prometheus reads the metrics and evaluates the alerts every 2 s, so NodeDown fires within 10 s

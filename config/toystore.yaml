@@ -98,7 +98,7 @@ catalog:
   restock-interval: 10s
   # The number of units that a product has after a restock. The value 0 turns automatic restocking off.
   restock-to: 100
-  # A hold (stock that is reserved for one purchase) without an outcome after this time is in doubt.
+  # A hold (stock that is set aside for one request) without an outcome after this time is in doubt.
   # The catalog then asks the order log for the outcome.
   doubt-after: 10s
   # How long the catalog keeps holds that have ended. With these holds, the catalog recognizes late
@@ -132,8 +132,8 @@ storage:
 replication:
   # The engine that replicates the logs of the catalog and of the orders: builtin or ratis. The
   # engine builtin is part of this store. The engine ratis is Apache Ratis; it needs more memory and
-  # starts more slowly (see docs/data.md#engines). After the first start, only 'toyctl engine convert' can
-  # change the engine.
+  # starts more slowly (see docs/data.md#engines). After the first start, only
+  # 'toyctl engine convert' can change the engine.
   engine: builtin
 
 raft:

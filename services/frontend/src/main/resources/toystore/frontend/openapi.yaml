@@ -1323,7 +1323,9 @@ components:
         name: {$ref: "#/components/schemas/Name"}
         price: {$ref: "#/components/schemas/Price"}
         quantity:
-          description: The number of units that can be bought now.
+          description: |
+            The number of units that can be bought now. It includes neither the units that checkouts
+            have reserved nor those that the store holds for undecided requests.
           type: integer
           minimum: 0
         reserved: {description: The units in reserved checkouts., type: integer, minimum: 0}

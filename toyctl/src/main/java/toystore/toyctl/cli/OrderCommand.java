@@ -121,7 +121,7 @@ final class OrderCommand {
       description = {
         "Explains how an order came into the order log.",
         "Shows which replica placed the order, its log entry, what became of the stock that was"
-            + " reserved for it, and when each replica got the order."
+            + " held for it, and when each replica got the order."
       })
   static final class WhyCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -7,8 +7,8 @@ import toystore.protocol.codec.JsonWritable;
 /**
  * A product as clients see it.
  *
- * @param quantity the number of units that can be bought now. Units that are reserved for purchases
- *     in progress do not count
+ * @param quantity the number of units that can be bought now. Units that are held for requests in
+ *     progress, or reserved by checkouts, do not count
  */
 @SuppressWarnings("deprecation") // JsonWritable is part of the released API.
 public record Product(String name, Price price, long quantity) implements JsonWritable {
