@@ -29,6 +29,7 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.replica.LeaderReadCheck;
 import toystore.node.replica.Replica;
+import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
@@ -84,7 +85,7 @@ final class CatalogRoutes {
   }
 
   NodeRoutes routes() {
-    return new NodeRoutes()
+    return UpgradeGate.tellLevel(new NodeRoutes())
         .message(
             ApiPaths.HOLDS,
             Hold.Batch.class,
@@ -129,10 +130,6 @@ final class CatalogRoutes {
             SalePaths.FULL + ApiPaths.PRODUCTS + "/{name}",
             replica.readGuard().leaderOnly(this::product))
         .get(SalePaths.FULL + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
-        .get(
-            Access.NODE,
-            SalePaths.KNOWN,
-            (request, response) -> ApiResponses.sendJson(request, response, true))
         .get(ApiPaths.PRODUCTS + "/{name}", replica.readGuard().leaderOnly(this::product))
         .get(ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.HOLDS + "/{id}", replica.readGuard().leaderOnly(this::holdStatus))

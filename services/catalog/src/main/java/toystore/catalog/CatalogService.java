@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -30,6 +31,7 @@ import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.OrdersSince;
@@ -76,6 +78,7 @@ final class CatalogService {
 
   private final LeadershipProof proof = new LeadershipProof(Ticker.systemTicker());
   private final UpgradeGate gate = new UpgradeGate();
+  private final AtomicInteger toldLevel = new AtomicInteger(FeatureLevel.CHECKOUTS);
 
   /** Holds from before this time of the log are doubtful, however young they are. */
   private final AtomicLong doubtBeforeMs = new AtomicLong();
@@ -176,6 +179,7 @@ final class CatalogService {
   BasketHold.Answers baskets(BasketHold.Batch batch) throws Exception {
     doubtBeforeMs.accumulateAndGet(proposer.timeMs() - batch.ownedForMs(), Math::max);
     accounted.awaitCompared(CatalogProposer.TIMEOUT);
+    observe(batch.moves());
     BasketHold.Answers answers = follow(batch.moves(), batch.released(), batch.holds());
     if (answers.followed() > batch.moves().count()) {
       // The call is late, or the order replicas got older files.
@@ -227,10 +231,17 @@ final class CatalogService {
     return doubtBeforeMs.get();
   }
 
-  /** Waits until corrections may be made: the stock is right, and every replica knows them. */
-  private void awaitUpgraded() throws InterruptedException {
-    accounted.awaitCompared(CatalogProposer.TIMEOUT);
-    gate.await(() -> state.followed() > 0, () -> "one runs an older version or does not answer");
+  /** Notes the feature level in a page from the order leader. A late page may have a lower one. */
+  void observe(StockMove.Page moves) {
+    toldLevel.accumulateAndGet(FeatureLevel.of(true, moves.level()), Math::max);
+  }
+
+  /**
+   * The feature level of the store. The cursor shows that the journal has begun. A catalog learns
+   * any higher level from the comparison with which its leadership begins.
+   */
+  private int level() {
+    return FeatureLevel.of(state.followed() > 0, toldLevel.get());
   }
 
   /**
@@ -376,11 +387,16 @@ final class CatalogService {
    * @throws ApiException if one of the changes is impossible; then nothing has changed
    */
   ProductChanges.Changed edit(ProductChanges request, boolean identified) throws Exception {
-    if (request.needsUpgrade()) {
-      awaitUpgraded();
+    int needed = request.level();
+    if (needed > FeatureLevel.NONE) {
+      // A correction needs a stock that is right.
+      accounted.awaitCompared(CatalogProposer.TIMEOUT);
+      gate.await(() -> level() >= needed, () -> "one runs an older version or does not answer");
     }
     boolean ownKey =
-        identified && KeyIds.isShared(request.id()) && gate.opens(() -> state.followed() > 0);
+        identified
+            && KeyIds.isShared(request.id())
+            && gate.opens(() -> level() >= FeatureLevel.CHECKOUTS);
     publishMissed();
     Set<String> names =
         request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());

@@ -153,6 +153,7 @@ final class OrderComparison implements LeadershipListener {
         return;
       }
       StockMove.Page page = decode(reply, StockMove.Page.class);
+      service.observe(page);
       end = Math.min(end, page.count());
       if (page.count() < from) {
         LOG.log(

@@ -21,6 +21,7 @@ import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.tls.CertificateFiles;
@@ -62,7 +63,10 @@ public final class FrontendMain {
         node.onStop(
             "purchases",
             new PurchaseForwarder(
-                orders, config, () -> tokens != null && tokens.replicasUpgraded(), node.metrics()));
+                orders,
+                config,
+                () -> tokens != null && tokens.featureLevel() >= FeatureLevel.CHECKOUTS,
+                node.metrics()));
     PurchaseReadiness readiness = node.onStop("readiness", new PurchaseReadiness(catalog, orders));
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
     ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller);

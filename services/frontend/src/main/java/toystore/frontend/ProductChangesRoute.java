@@ -15,6 +15,7 @@ import toystore.node.http.RequestParameters;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.sale.SalePaths;
@@ -42,7 +43,7 @@ final class ProductChangesRoute {
             body, PurchaseRoute.orderId(request), client == null ? null : client.name());
     byte[] answer =
         call(
-            changes.needsUpgrade() ? SalePaths.CHANGES : ApiPaths.PRODUCT_CHANGES,
+            changes.level() > FeatureLevel.NONE ? SalePaths.CHANGES : ApiPaths.PRODUCT_CHANGES,
             MessageCodec.toCbor(changes));
     ApiResponses.sendData(
         request, response, MessageCodec.fromCbor(answer, ProductChanges.Changed.class).products());

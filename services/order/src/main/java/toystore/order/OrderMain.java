@@ -3,6 +3,7 @@ package toystore.order;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import toystore.client.http.SocketNodeCaller;
 import toystore.config.Role;
@@ -11,26 +12,54 @@ import toystore.config.Topology;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
 import toystore.node.engine.LogEngines;
+import toystore.node.http.NodeRoutes;
 import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.node.replica.PeerReader;
 import toystore.node.replica.ReachabilityMonitor;
 import toystore.node.replica.Replica;
+import toystore.node.replica.UpgradeGate;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
+import toystore.order.archive.ArchiveRoutes;
+import toystore.order.checkout.BasketClient;
+import toystore.order.checkout.CheckoutFeature;
+import toystore.order.checkout.SaleMaintenance;
+import toystore.order.checkout.SaleMetrics;
+import toystore.order.checkout.SaleRoutes;
+import toystore.order.checkout.SaleService;
+import toystore.order.feed.FeedRoutes;
+import toystore.order.journal.Journal;
+import toystore.order.log.BatchDecider;
 import toystore.order.log.CatchUpReport;
+import toystore.order.log.JournalReads;
+import toystore.order.log.LeaderTasks;
+import toystore.order.log.LevelUpgrade;
 import toystore.order.log.LogPrefix;
 import toystore.order.log.OrderBackup;
 import toystore.order.log.OrderCatchUp;
+import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderHistoryReader;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogScrub;
 import toystore.order.log.OrderPage;
 import toystore.order.log.OrderProposer;
 import toystore.order.log.OrderRecovery;
+import toystore.order.log.OrderRoutes;
 import toystore.order.log.OrderTables;
 import toystore.order.log.TombstonePruning;
+import toystore.order.purchase.HoldClient;
+import toystore.order.purchase.PurchaseRoutes;
+import toystore.order.purchase.PurchaseService;
+import toystore.order.token.ClientKeys;
+import toystore.order.token.TokenFeature;
+import toystore.order.token.TokenRoutes;
+import toystore.order.token.TokenService;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
 
 /** The process of an order replica: {@code --node order-3 --data DIR}. */
 public final class OrderMain {
@@ -43,6 +72,11 @@ public final class OrderMain {
 
   public static void main(String[] args) {
     Node.run(args, Role.ORDER, OrderMain::assemble);
+  }
+
+  /** The features that have entries in the journal, in the order in which they see a command. */
+  public static List<OrderFeature> features(Journal journal) {
+    return List.of(new CheckoutFeature(journal), new TokenFeature(journal));
   }
 
   private static void assemble(Node node) {
@@ -59,7 +93,8 @@ public final class OrderMain {
             new LogEngines(new BuiltinLogEngine()),
             "orders",
             OrderTables.MIGRATIONS,
-            (database, flushPolicy) -> new OrderLog(database, flushPolicy, missedOrders),
+            (database, flushPolicy) ->
+                new OrderLog(database, flushPolicy, missedOrders, OrderMain::features),
             OrderRecovery::reconcile);
     OrderLog log = replica.state();
     replica.onLeadership(log.leaderObserver());
@@ -97,30 +132,40 @@ public final class OrderMain {
     bindMetrics(node.metrics(), replica);
     Duration timeout = config.http().requestDeadline();
     ClientKeys keys = new ClientKeys(log, config.security().encrypted());
-    OrderRoutes orders = new OrderRoutes(replica, purchases, keys, proposer, histories, timeout);
-    ArchiveRoutes archive =
-        new ArchiveRoutes(replica, proposer, catalog, peers, node::config, timeout);
+    LeaderTasks tasks = node.onStop("leader tasks", new LeaderTasks(replica.log()));
+    LevelUpgrade upgrade = new LevelUpgrade(log.journal(), proposer, peers, node::config);
+    tasks.repeat(() -> upgrade.tryToRaise(FeatureLevel.NEWEST), () -> {});
+
     BasketClient baskets = new BasketClient(catalog, holds, log.journal());
     replica.onLeadership(baskets);
-    SaleUpgrade upgrade = new SaleUpgrade(log.journal(), proposer, peers, node::config);
-    SaleMetrics.bind(
-        node.metrics(),
-        log,
-        node.onStop(
-            "checkouts", new SaleMaintenance(replica.log(), log, proposer, baskets, upgrade)));
-    SaleRoutes sales =
-        new SaleRoutes(replica, new SaleService(log, proposer, baskets), keys, upgrade, timeout);
-    TokenRoutes tokens =
-        new TokenRoutes(
-            replica.readGuard(),
-            new TokenService(
-                log.journal(),
-                proposer::changeTokens,
-                () -> node.config().nodes(Role.FRONTEND).stream().map(Topology.Node::name).toList(),
-                () -> replica.log().status().term(),
-                System::nanoTime));
+    SaleService sales = new SaleService(log, proposer, baskets);
+    SaleMaintenance maintenance = new SaleMaintenance(tasks, log, proposer);
+    maintenance.start(baskets);
+    SaleMetrics.bind(node.metrics(), log, maintenance);
+
+    TokenService tokens =
+        new TokenService(
+            log,
+            proposer::changeTokens,
+            () -> node.config().nodes(Role.FRONTEND).stream().map(Topology.Node::name).toList(),
+            () -> replica.log().status().term(),
+            System::nanoTime);
+    BatchDecider<PurchaseRequest, PurchaseRequest.Answer> buying =
+        (batch, deadline) -> keys.buy(batch, own -> purchases.buy(own, deadline));
+    BatchDecider<SaleRequest, SaleAnswer> selling =
+        (batch, deadline) -> keys.sell(batch, own -> sales.decide(own, deadline));
+
+    NodeRoutes routes = new NodeRoutes();
+    JournalReads reads = new JournalReads(replica, timeout);
+    new OrderRoutes(replica, proposer, histories, timeout).addTo(routes);
+    new PurchaseRoutes(replica, buying, proposer).addTo(routes);
+    new SaleRoutes(replica, selling, upgrade, reads, timeout).addTo(routes);
+    new FeedRoutes(replica, reads, timeout).addTo(routes);
+    new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
+    new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
+    reads.addTo(routes);
     node.serve(
-        replica.withMemberRoutes(tokens.addTo(archive.addTo(sales.addTo(orders.routes())))),
+        replica.withMemberRoutes(UpgradeGate.tellLevel(routes)),
         () -> {
           // Read first, so that "ready" never comes with orders or a report from before that.
           boolean caughtUp = replica.caughtUp();

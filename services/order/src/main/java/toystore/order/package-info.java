@@ -1,4 +1,4 @@
-/** The process of an order replica: its HTTP endpoints, and the decisions of a leader. */
+/** The process of an order replica, which puts the log and the features together. */
 @NullMarked
 package toystore.order;
 

@@ -22,9 +22,10 @@ import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.SaleChain;
-import toystore.protocol.sale.SaleRecord;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.backup.BackupDirectory;
 
@@ -65,16 +66,9 @@ class BackupRestoreTest {
         files.add(file.finish());
       }
     }
-    SaleRecord begun =
-        new SaleRecord(
-                0,
-                new SaleRecord.Stamp(1, 1, begunMs),
-                0,
-                SaleRecord.Kind.BEGUN,
-                null,
-                null,
-                null,
-                "")
+    JournalRecord begun =
+        new JournalRecord(
+                0, new JournalRecord.Stamp(1, 1, begunMs), 0, new JournalEntry.Begun(), "")
             .after(new RunningHash(), RunningHash.START);
     BackupFiles.writeManifest(
         target,

@@ -26,14 +26,16 @@ import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.Stock;
 import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.RequestKey;
 import toystore.protocol.sale.SalePaths;
-import toystore.protocol.sale.SaleRecord;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.cluster.ExitCode;
@@ -53,7 +55,7 @@ class VerifierTest {
   private @Nullable String leader = "order-3";
   private final Map<String, ArchivedOrders> archived = new HashMap<>();
   private int pageSize = 5;
-  private final Map<String, SaleRecord> journals = new HashMap<>();
+  private final Map<String, JournalRecord> journals = new HashMap<>();
 
   @BeforeEach
   void openStore() throws IOException {
@@ -405,7 +407,7 @@ class VerifierTest {
       case SalePaths.JOURNAL ->
           Reply.ok(
               MessageCodec.toCbor(
-                  new SaleRecord.Page(List.of(requireNonNull(journals.get(node))))));
+                  new JournalRecord.Page(List.of(requireNonNull(journals.get(node))))));
       case ApiPaths.ARCHIVE ->
           archived.containsKey(node)
               ? Reply.ok(archived.get(node))
@@ -439,7 +441,7 @@ class VerifierTest {
     assertThat(result.err()).contains("record 0 of the journal is the first that differs");
   }
 
-  private static SaleRecord reservation(String customer) {
+  private static JournalRecord reservation(String customer) {
     var checkout =
         new CheckoutRow(
             new UUID(0, 0),
@@ -452,8 +454,12 @@ class VerifierTest {
             9,
             -1,
             List.of(new CheckoutRow.Line("Tux", 3, 1599, 1)));
-    return new SaleRecord(
-            0, new SaleRecord.Stamp(1, 0, 0), 0, SaleRecord.Kind.RESERVED, null, checkout, null, "")
+    return new JournalRecord(
+            0,
+            new JournalRecord.Stamp(1, 0, 0),
+            0,
+            new CheckoutEntry.Reserved(new RequestKey(checkout.id(), checkout.id()), checkout),
+            "")
         .after(new RunningHash(), RunningHash.START);
   }
 

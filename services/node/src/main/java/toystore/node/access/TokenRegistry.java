@@ -39,7 +39,7 @@ public final class TokenRegistry {
   private volatile Map<String, AccessToken> byHash = Map.of();
   private volatile long nextCheck;
   private volatile long leaseEnd;
-  private volatile boolean upgraded;
+  private volatile int featureLevel;
 
   // The lock of this object guards the other fields.
   private String tag = "";
@@ -64,9 +64,9 @@ public final class TokenRegistry {
     return clock.read() - leaseEnd < 0;
   }
 
-  /** Whether the order leader has said that all replicas run this version. */
-  public boolean replicasUpgraded() {
-    return upgraded;
+  /** The feature level of the store, as the order leader has last told it. */
+  public int featureLevel() {
+    return featureLevel;
   }
 
   /** The token with this secret, or null if there is none. */
@@ -103,7 +103,7 @@ public final class TokenRegistry {
     if (!tag.equals(poll.tag()) || !poll.changes().isEmpty()) {
       publish();
     }
-    upgraded = answer.upgraded();
+    featureLevel = answer.featureLevel();
     leaseEnd = sentNanos + TokenMessages.LEASE.toNanos();
   }
 

@@ -1,22 +1,44 @@
 package toystore.node.replica;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import toystore.client.Deadline;
+import toystore.node.access.Access;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.SalePaths;
 
-/** Refuses requests that need checkouts until all replicas know them. */
+/** Holds requests back until the store has what they need, such as a {@link FeatureLevel}. */
 public final class UpgradeGate {
   /** A store that has just started begins its journal within this time. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** Only the first requests wait. Later ones learn the reason at once. */
   private final AtomicReference<Deadline> waitUntil = new AtomicReference<>();
+
+  /** Lets a replica tell the order leader which feature level it knows. */
+  public static NodeRoutes tellLevel(NodeRoutes routes) {
+    Object known = requireNonNullElse(FeatureLevel.asAdded(FeatureLevel.NEWEST), true);
+    return routes.get(
+        Access.NODE,
+        SalePaths.KNOWN,
+        (request, response) -> ApiResponses.sendJson(request, response, known));
+  }
+
+  /** The feature level that a replica knows, from the body of its answer. */
+  public static int toldLevel(byte[] body) throws IOException {
+    // Jackson reads true as 1.
+    return Json.tree(body).asInt();
+  }
 
   /**
    * Returns once the store is upgraded.

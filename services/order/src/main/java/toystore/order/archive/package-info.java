@@ -1,4 +1,4 @@
-/** What an order replica keeps of the orders that were archived and dropped. */
+/** The checks and routes with which an operator drops archived orders. */
 @NullMarked
 package toystore.order.archive;
 

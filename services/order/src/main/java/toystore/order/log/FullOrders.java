@@ -4,20 +4,21 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import toystore.order.sale.Journal;
+import toystore.order.journal.Journal;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Price;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.SaleRecord;
 
 /**
  * Makes the full views of orders. Consecutive orders of a checkout need one read. Not thread-safe.
  */
 public final class FullOrders {
   private final Journal.View journal;
-  private @Nullable SaleRecord last;
+  private @Nullable JournalRecord last;
 
   public FullOrders(Journal.View journal) {
     this.journal = journal;
@@ -35,8 +36,8 @@ public final class FullOrders {
     if (last == null || order.number() < last.orders() || order.number() >= last.ordersAfter()) {
       last = requireNonNull(journal.placing(order.number()));
     }
-    CheckoutRow checkout = requireNonNull(last.checkout());
-    String id = last.kind() == SaleRecord.Kind.PURCHASED ? null : checkout.id().toString();
+    CheckoutRow checkout = ((CheckoutEntry) last.entry()).checkout();
+    String id = last.entry() instanceof CheckoutEntry.Purchased ? null : checkout.id().toString();
     return view(order, id, checkout.customer(), checkout.reference());
   }
 

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import toystore.order.sale.Journal;
-import toystore.order.sale.SaleBook;
-import toystore.protocol.sale.SaleChain;
-import toystore.protocol.sale.SaleRecord;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalBook;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
 
 /**
  * The journal's part of a page of missed orders. A replica gets the records before the orders, and
@@ -18,14 +18,14 @@ final class JournalCatchUp {
   private JournalCatchUp() {}
 
   /** The next records from a number up to an end, which lies between two entries. */
-  static List<SaleRecord> page(Journal.View journal, long from, long end) {
-    List<SaleRecord> page = new ArrayList<>(journal.page(from, end));
+  static List<JournalRecord> page(Journal.View journal, long from, long end) {
+    List<JournalRecord> page = new ArrayList<>(journal.page(from, end));
     if (!page.isEmpty()) {
       long entry = page.getLast().stamp().logIndex();
       // A restore ends any number of checkouts at one index, which no entry of the new log has.
       journal
           .between(from + page.size(), end)
-          .takeWhile(record -> record.stamp().logIndex() == entry && !record.fromRestore())
+          .takeWhile(record -> record.stamp().logIndex() == entry && !record.entry().fromRestore())
           .forEach(page::add);
     }
     return page;
@@ -36,15 +36,15 @@ final class JournalCatchUp {
    *
    * @throws IOException if they do not continue it
    */
-  static List<SaleRecord> missing(SaleBook journal, OrderPage page) throws IOException {
-    SaleRecord last = journal.last();
+  static List<JournalRecord> missing(JournalBook journal, OrderPage page) throws IOException {
+    JournalRecord last = journal.last();
     SaleChain chain = last == null ? new SaleChain() : new SaleChain(journal.count(), last.hash());
-    List<SaleRecord> missing =
+    List<JournalRecord> missing =
         Stream.ofNullable(page.journal())
             .flatMap(List::stream)
             .filter(record -> record.number() >= journal.count())
             .toList();
-    for (SaleRecord record : missing) {
+    for (JournalRecord record : missing) {
       chain.add(record);
     }
     return missing;

@@ -1,6 +1,5 @@
 package toystore.order.log;
 
-import toystore.order.archive.ArchivedRange;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 
@@ -29,7 +28,7 @@ public record LogPrefix(long orders, String hash) {
   }
 
   /** The orders up to and including a row. */
-  static LogPrefix upTo(LoggedOrder row) {
+  public static LogPrefix upTo(LoggedOrder row) {
     return new LogPrefix(row.number() + 1, row.hash());
   }
 }

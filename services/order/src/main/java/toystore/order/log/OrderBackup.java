@@ -12,8 +12,8 @@ import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.SaleRecord;
 
 /**
  * Reads orders from a backup for a replica that is being restored. The replica installs them like
@@ -41,7 +41,7 @@ public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Ke
     BackupManifest.Journal stated = backup.manifest().journal();
     if (reader == null && stated != null) {
       journal = journal == null ? new JournalFile(directory, stated) : journal;
-      List<SaleRecord> records = journal.nextPage();
+      List<JournalRecord> records = journal.nextPage();
       if (!records.isEmpty()) {
         return new OrderPage(
                 LogPosition.NONE,

@@ -3,8 +3,10 @@ package toystore.order.log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.DamagedFileException;
@@ -15,16 +17,13 @@ import toystore.db.storage.WriteBehind;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.order.archive.ArchiveTables;
-import toystore.order.archive.ArchivedRange;
-import toystore.order.sale.Journal;
-import toystore.order.sale.JournalTables;
-import toystore.order.sale.SaleRules;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.SaleRecord;
 
 /**
  * The order log of one replica: consecutively numbered orders, and tombstones of holds to which no
@@ -41,9 +40,10 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   private final LogClock clock = new LogClock();
   private final ApplyTimes applyTimes = new ApplyTimes();
   private final Journal journal;
+  private final List<OrderFeature> features;
   private final IdIndex<PlacedOrder> orderIds;
   private final boolean restoring;
-  private volatile Consumer<SaleRecord> onOwnRecord = _ -> {};
+  private volatile Consumer<JournalRecord> onOwnRecord = _ -> {};
 
   /** The last term in which this replica has led. */
   private volatile long ownTerm;
@@ -55,22 +55,27 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
    * Opens the order log in an H2 file, and checks the newest rows of the file.
    *
    * @param otherReplicas where to fetch missed orders
+   * @param features makes the features for the journal in this file
    * @throws DamagedFileException if a row is missing or was changed after it was written
    */
   public OrderLog(
       Database database,
       WriteBehind.FlushPolicy flushPolicy,
-      MissedStateFetcher.Source<OrderPage.Key, OrderPage> otherReplicas) {
+      MissedStateFetcher.Source<OrderPage.Key, OrderPage> otherReplicas,
+      Function<Journal, List<OrderFeature>> features) {
     this.database = database;
     OrderVerification.verifyNewest(database);
     this.orderIds = OrderIds.open(database);
     this.journal = new Journal(database);
+    this.features = features.apply(journal);
+    this.features.forEach(journal::register);
     this.verification = new OrderVerification(database, orderIds, journal);
     this.restoring = otherReplicas instanceof OrderBackup;
     this.writer =
         new WriteBehind<>(
             database, OrderTables.sink(journal, orderIds), flushPolicy, this::persisted);
-    this.state = new OrderStateMachine(database, journal, orderIds, writer.persisted());
+    this.state =
+        new OrderStateMachine(database, journal, this.features, orderIds, writer.persisted());
     clock.observe(state.logTimeMs());
     this.ordersAtStart = state.prefix().orders();
     this.fetcher = new MissedStateFetcher<>(otherReplicas);
@@ -157,28 +162,18 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /** Records that changes after this position may have been lost. */
-  void markRestored(LogPosition position) {
-    SaleRecord last = journal().last();
-    closeCheckouts(position, last == null ? new SaleRecord.Stamp(0, 0, 0) : last.stamp());
-  }
-
-  /**
-   * The shop may have refunded any checkout since the backup, so none may be confirmed any more.
-   */
-  private synchronized void closeCheckouts(LogPosition position, SaleRecord.Stamp last) {
+  synchronized void markRestored(LogPosition position) {
+    JournalRecord record = journal().last();
+    JournalRecord.Stamp last = record == null ? new JournalRecord.Stamp(0, 0, 0) : record.stamp();
     List<OrderRowChange> changes = new ArrayList<>();
-    SaleRules rules =
-        state.rules(new SaleRecord.Stamp(position.index(), last.timeMs(), last.wallMs()), changes);
-    rules.restored();
+    JournalWriter restore =
+        state.writer(
+            new JournalRecord.Stamp(position.index(), last.timeMs(), last.wallMs()), changes);
+    restore.append(new JournalEntry.Restored());
     while (!changes.isEmpty()) {
       var _ = writer.install(position, List.copyOf(changes)).join();
       changes.clear();
-      ByteBudget budget = new ByteBudget();
-      rules.abandon(
-          journal().open(-1, 1_000).stream()
-              .takeWhile(open -> budget.admits(open.bytes()))
-              .map(JournalTables.Open::number)
-              .toList());
+      features.forEach(feature -> feature.continueRestore(restore));
     }
   }
 
@@ -216,7 +211,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
       complete = last >= newest;
       tombstones = complete ? state.tombstones().all() : List.of();
     }
-    List<SaleRecord> records = JournalCatchUp.page(journal(), known.records(), counts.records());
+    List<JournalRecord> records = JournalCatchUp.page(journal(), known.records(), counts.records());
     if (known.records() + records.size() < counts.records()) {
       return new OrderPage(position, time, false, List.of(), List.of(), List.of(), known)
           .withJournal(known, records);
@@ -262,8 +257,17 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return database.read(query);
   }
 
-  LogPrefix archivedPrefix() {
+  public LogPrefix archivedPrefix() {
     return state.archived();
+  }
+
+  /** The feature of this class, which the log must have. */
+  public <F extends OrderFeature> F feature(Class<F> type) {
+    return type.cast(features.stream().filter(type::isInstance).findFirst().orElseThrow());
+  }
+
+  boolean isOutdated(UUID orderId) {
+    return state.isOutdated(orderId);
   }
 
   public Journal.View journal() {
@@ -292,7 +296,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /** Sets who learns of each record that this replica has made as the leader. */
-  public void onOwnRecord(Consumer<SaleRecord> observer) {
+  public void onOwnRecord(Consumer<JournalRecord> observer) {
     onOwnRecord = observer;
   }
 

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.order.sale.SaleStep;
-import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
@@ -19,6 +17,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.TokenChange;
 
 /**
@@ -153,26 +152,35 @@ public sealed interface OrderLogCommand extends CborRecord {
   @CborTag(7)
   record Archive(long timeMs, long first, long end, String hash) implements OrderLogCommand {}
 
+  /** A command that adds records to the journal. The first one also begins the journal. */
+  sealed interface ToJournal extends OrderLogCommand {
+    /** The leader's wall clock, which orders and tokens show to clients. */
+    long wallMs();
+  }
+
   /**
-   * Decides requests about checkouts, and expires reservations. The first such command begins the
-   * journal. The result is a list with one {@link toystore.protocol.sale.SaleAnswer} for each step.
+   * Decides requests about checkouts, and expires reservations. The result is a list with one
+   * {@link toystore.protocol.sale.SaleAnswer} for each step.
    *
-   * @param wallMs the leader's wall clock, which the orders show to clients
    * @param due the numbers of checkouts whose deadline has probably passed
-   * @param tokens changes of the access tokens, which the journal also records
    */
   @CborTag(8)
-  record Sell(
-      long timeMs,
-      long wallMs,
-      List<SaleStep> steps,
-      List<Long> due,
-      @Added @Nullable List<TokenChange> tokens)
-      implements OrderLogCommand {
-    public Sell(long timeMs, long wallMs, List<SaleStep> steps, List<Long> due) {
-      this(timeMs, wallMs, steps, due, null);
+  record Sell(long timeMs, long wallMs, List<SaleStep> steps, List<Long> due)
+      implements ToJournal {}
+
+  /** Changes the access tokens. It has no tag of its own; see {@link SellOrTokens}. */
+  record ChangeTokens(long timeMs, long wallMs, List<TokenChange> changes) implements ToJournal {
+    @Override
+    public byte[] encode() {
+      return CborWriter.bytes(
+          RecordCodec.tag(Sell.class),
+          new SellOrTokens(timeMs, wallMs, List.of(), List.of(), changes));
     }
   }
+
+  /** Raises the feature level above that of checkouts. */
+  @CborTag(9)
+  record RaiseLevel(long timeMs, long wallMs, int level) implements ToJournal {}
 
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}
@@ -204,6 +212,7 @@ public sealed interface OrderLogCommand extends CborRecord {
         switch (bytes[0]) {
           case 1 -> Place::readWithoutClock;
           case 2 -> Resolve::readWithoutOrders;
+          case 8 -> SellOrTokens::readCommand;
           default -> RecordCodec.decoder(OrderLogCommand.class, bytes[0]);
         };
     if (reading == null) {

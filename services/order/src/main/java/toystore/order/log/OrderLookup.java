@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.IdIndex;
-import toystore.order.archive.ArchiveTables;
-import toystore.order.archive.ArchivedRange;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;

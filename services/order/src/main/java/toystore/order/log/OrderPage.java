@@ -6,10 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.order.archive.ArchivedRange;
 import toystore.protocol.codec.Added;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.SaleRecord;
 
 /**
  * A page of the orders that a replica missed and fetches from another replica.
@@ -31,7 +30,7 @@ public record OrderPage(
     List<LoggedOrder> rows,
     List<OrderRowChange.Tombstoned> tombstones,
     Key next,
-    @Added @Nullable List<SaleRecord> journal)
+    @Added @Nullable List<JournalRecord> journal)
     implements MissedStateFetcher.Page<OrderPage.Key> {
   /** A page without records of the journal. */
   OrderPage(
@@ -46,7 +45,7 @@ public record OrderPage(
   }
 
   /** This page with the records that follow those which the replica had before it. */
-  OrderPage withJournal(Key known, List<SaleRecord> records) {
+  OrderPage withJournal(Key known, List<JournalRecord> records) {
     long count = known.records() + records.size();
     return new OrderPage(
         position,

@@ -1,5 +1,6 @@
 package toystore.order.log;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -10,10 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.metrics.BatchSizes;
+import toystore.node.metrics.Meters;
 import toystore.node.replica.LeaderReadCheck;
-import toystore.order.sale.SaleStep;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.TokenChange;
 
 /** Proposes commands to the replicated order log while this replica leads. */
@@ -31,6 +34,12 @@ public final class OrderProposer {
     this.log = log;
     this.replicated = replicated;
     this.batchSizes = new BatchSizes(metrics, "orders", "log");
+  }
+
+  /** Counts the orders of all features. */
+  public static Counter placedCounter(MeterRegistry metrics) {
+    return Meters.counter(
+        metrics, "toystore.orders.placed", "Orders that this replica has placed as leader.");
   }
 
   /** The estimated current time of the log, in milliseconds since 1970. */
@@ -59,7 +68,7 @@ public final class OrderProposer {
 
   /** Whether the log would void each further purchase with this id. */
   public boolean isOutdated(UUID orderId) {
-    return log.journal().forbids(orderId, log.head().orders());
+    return log.isOutdated(orderId);
   }
 
   @SuppressWarnings("unchecked")
@@ -86,12 +95,27 @@ public final class OrderProposer {
             .result();
   }
 
+  /** Begins the journal, or notes the time of a restore. Any release with a journal can read it. */
+  public void beginJournal(Duration timeout) throws Exception {
+    var _ = sell(List.of(), List.of(), timeout);
+  }
+
+  /** Logs that all replicas know a {@link FeatureLevel}. */
+  void raiseLevel(int level, Duration timeout) throws Exception {
+    if (level == FeatureLevel.CHECKOUTS) {
+      beginJournal(timeout);
+    } else {
+      var _ =
+          submit(
+              new OrderLogCommand.RaiseLevel(timeMs(), System.currentTimeMillis(), level), timeout);
+    }
+  }
+
   /** Changes the access tokens with one entry. The journal must have begun. */
   public void changeTokens(List<TokenChange> changes) throws Exception {
     var _ =
         submit(
-            new OrderLogCommand.Sell(
-                timeMs(), System.currentTimeMillis(), List.of(), List.of(), changes),
+            new OrderLogCommand.ChangeTokens(timeMs(), System.currentTimeMillis(), changes),
             TIMEOUT);
   }
 

@@ -11,9 +11,9 @@ import toystore.db.storage.StorageException;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.SaleChain;
-import toystore.protocol.sale.SaleRecord;
 
 /** The part of an order replica in a recovery from the last host. */
 public final class OrderRecovery {
@@ -23,7 +23,7 @@ public final class OrderRecovery {
   public static void reconcile(
       OrderLog log, long term, RecoveryFiles.Task task, RecoveryFiles files) throws IOException {
     long orders = log.head().orders();
-    SaleRecord record = log.journal().last();
+    JournalRecord record = log.journal().last();
     if (record != null && record.ordersAfter() > orders) {
       throw new StorageException(
           "it was still copying missed orders from another replica, and has checkouts without their orders. Restore a backup");
@@ -73,7 +73,7 @@ public final class OrderRecovery {
     }
     SaleChain chain = new SaleChain();
     while (chain.next() < log.journal().count()) {
-      for (SaleRecord record : log.journal().page(chain.next(), log.journal().count())) {
+      for (JournalRecord record : log.journal().page(chain.next(), log.journal().count())) {
         chain.add(record);
       }
     }

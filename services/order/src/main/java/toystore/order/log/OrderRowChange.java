@@ -2,9 +2,7 @@ package toystore.order.log;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.order.archive.ArchivedOrder;
-import toystore.order.archive.ArchivedRange;
-import toystore.order.sale.JournalRows;
+import toystore.order.journal.JournalRows;
 import toystore.protocol.message.LoggedOrder;
 
 /** A change of a row that is to be written to H2. */

@@ -13,21 +13,19 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.IdIndex;
-import toystore.order.archive.ArchivedRange;
-import toystore.order.sale.Journal;
-import toystore.order.sale.SaleRules;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalWriter;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRecord;
 
 /**
  * Applies the commands of the order log in memory and collects the changes of rows that they make.
  * The lock of {@link OrderLog} guards this class, except for {@link #prefix}, {@link #archived},
- * {@link #logTimeMs} and {@link #lookup}.
+ * {@link #logTimeMs}, {@link #isOutdated} and {@link #lookup}.
  */
 final class OrderStateMachine implements OrderNumbering.LogView {
   private final Database database;
@@ -37,6 +35,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
   private final Tombstones tombstones;
   private final LogTerms terms;
   private final Journal journal;
+  private final List<OrderFeature> features;
 
   private LogPosition applied;
   private volatile LogPrefix prefix;
@@ -49,7 +48,12 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    * @param applied the log position whose state the file contains
    */
   OrderStateMachine(
-      Database database, Journal journal, IdIndex<PlacedOrder> orderIds, LogPosition applied) {
+      Database database,
+      Journal journal,
+      List<OrderFeature> features,
+      IdIndex<PlacedOrder> orderIds,
+      LogPosition applied) {
+    this.features = features;
     this.journal = journal;
     this.applied = applied;
     this.database = database;
@@ -130,7 +134,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           case OrderLogCommand.Place place -> place(place, position, changes);
           case OrderLogCommand.Resolve resolve -> resolve(resolve, position, changes);
           case OrderLogCommand.Prune prune -> prune(prune, changes);
-          case OrderLogCommand.Sell sell -> sell(sell, position, changes);
+          case OrderLogCommand.ToJournal toJournal -> record(toJournal, position, changes);
           case OrderLogCommand.Fence fence -> prefix.orders();
           case OrderLogCommand.Archive archive -> archive(archive, changes);
         };
@@ -170,33 +174,35 @@ final class OrderStateMachine implements OrderNumbering.LogView {
     changes.add(new OrderRowChange.Placed(row));
   }
 
-  private List<SaleAnswer> sell(
-      OrderLogCommand.Sell sell, LogPosition position, List<OrderRowChange> changes) {
+  private List<?> record(
+      OrderLogCommand.ToJournal command, LogPosition position, List<OrderRowChange> changes) {
     Journal.View book = journal.forLog();
-    SaleRecord last = book.last();
+    JournalRecord last = book.last();
     if (last != null && last.stamp().logIndex() >= position.index()) {
       // An interrupted catch-up has brought the records of this entry, but perhaps not its orders.
-      SaleRecord record = book.placing(prefix.orders());
+      JournalRecord record = book.placing(prefix.orders());
       while (record != null && record.stamp().logIndex() == position.index()) {
         placeOrders(record, changes);
         record = book.placing(prefix.orders());
       }
       return List.of();
     }
-    SaleRules rules =
-        rules(new SaleRecord.Stamp(position.index(), logTimeMs, sell.wallMs()), changes);
-    rules.begin();
-    rules.expire(sell.due());
-    if (sell.tokens() != null) {
-      sell.tokens().forEach(rules::change);
+    JournalWriter writer =
+        writer(new JournalRecord.Stamp(position.index(), logTimeMs, command.wallMs()), changes);
+    writer.begin();
+    if (command instanceof OrderLogCommand.RaiseLevel raise) {
+      writer.raise(raise.level());
     }
-    return sell.steps().stream().map(rules::decide).toList();
+
+    List<Object> answers = new ArrayList<>();
+    features.forEach(feature -> answers.addAll(feature.apply(command, writer)));
+    return answers;
   }
 
-  /** The rules of checkouts for one entry, which add to this state and to the changes. */
-  SaleRules rules(SaleRecord.Stamp stamp, List<OrderRowChange> changes) {
-    SaleRules.Orders orders =
-        new SaleRules.Orders() {
+  /** Adds records for one entry to this state and to the changes. */
+  JournalWriter writer(JournalRecord.Stamp stamp, List<OrderRowChange> changes) {
+    JournalWriter.Orders orders =
+        new JournalWriter.Orders() {
           @Override
           public long nextNumber() {
             return prefix.orders();
@@ -208,20 +214,25 @@ final class OrderStateMachine implements OrderNumbering.LogView {
           }
 
           @Override
+          public boolean isOutdated(UUID orderId) {
+            return OrderStateMachine.this.isOutdated(orderId);
+          }
+
+          @Override
           public boolean isVoid(UUID holdId, long askedAtMs) {
             return OrderNumbering.isVoid(OrderStateMachine.this, holdId, askedAtMs);
           }
 
           @Override
-          public void append(SaleRecord record) {
+          public void append(JournalRecord record) {
             changes.add(new OrderRowChange.Recorded(journal.add(record)));
             placeOrders(record, changes);
           }
         };
-    return new SaleRules(journal.forLog(), orders, stamp);
+    return new JournalWriter(journal.forLog(), orders, stamp);
   }
 
-  private void placeOrders(SaleRecord record, List<OrderRowChange> changes) {
+  private void placeOrders(JournalRecord record, List<OrderRowChange> changes) {
     while (prefix.orders() < record.ordersAfter()) {
       append(record.order(hasher, prefix.orders(), prefix.hash()), changes);
     }
@@ -305,7 +316,13 @@ final class OrderStateMachine implements OrderNumbering.LogView {
 
   @Override
   public boolean isOutdated(UUID orderId) {
-    return journal.forLog().forbids(orderId, prefix.orders());
+    for (OrderFeature feature : features) {
+      if (feature.forbids(orderId, prefix.orders())) {
+        return true;
+      }
+    }
+
+    return false;
   }
 
   @Override
@@ -326,7 +343,7 @@ final class OrderStateMachine implements OrderNumbering.LogView {
    */
   OrderPageInstall prepare(OrderPage page) throws IOException {
     List<OrderRowChange> changes = new ArrayList<>(page.rows().size() + 1);
-    List<SaleRecord> records = JournalCatchUp.missing(journal.forLog(), page);
+    List<JournalRecord> records = JournalCatchUp.missing(journal.forLog(), page);
     LogPrefix dropped = prepareRanges(page.ranges(), changes);
     LogPrefix after = prefix.orLonger(dropped);
     for (LoggedOrder row : page.rows()) {

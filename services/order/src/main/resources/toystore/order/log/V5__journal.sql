@@ -1,4 +1,4 @@
--- The journal of checkouts and cancellations. Each body is a SaleRecord as CBOR. Rows are never changed or deleted.
+-- The journal of checkouts and cancellations. Each body is a JournalRecord as CBOR. Rows are never changed or deleted.
 -- The other tables of this script follow from these rows.
 CREATE TABLE IF NOT EXISTS journal(number BIGINT PRIMARY KEY, body VARBINARY NOT NULL);
 

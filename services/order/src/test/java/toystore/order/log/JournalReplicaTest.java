@@ -29,16 +29,19 @@ import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
-import toystore.order.sale.JournalRows;
-import toystore.order.sale.SaleStep;
+import toystore.order.OrderMain;
+import toystore.order.checkout.CheckoutFeature;
+import toystore.order.checkout.SaleIndex;
+import toystore.order.feed.FeedReader;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRecord;
 import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
 
 /** Applies checkouts to real files. The test itself is the replicated log. */
 @Timeout(120)
@@ -56,7 +59,10 @@ class JournalReplicaTest {
             directory.resolve(name), OrderTables.MIGRATIONS, new Database.Sizes(1024, 2), _ -> {});
     databases.put(name, database);
     return new OrderLog(
-        database, new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000), source);
+        database,
+        new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
+        source,
+        OrderMain::features);
   }
 
   private OrderLog leader() {
@@ -144,7 +150,7 @@ class JournalReplicaTest {
 
     for (long number = -1; number <= log.journal().count(); number++) {
       long after = number;
-      assertThat(log.journal().list(JournalRows.withCustomer("a"), after, 3))
+      assertThat(log.journal().list(SaleIndex.withCustomer("a"), after, 3))
           .isEqualTo(numbers.stream().filter(next -> next > after).limit(3).toList());
     }
     assertThat(log.verification().scrubJournal(0, 1_000)).isZero();
@@ -208,7 +214,7 @@ class JournalReplicaTest {
       }
       assertThat(follower.head()).isEqualTo(leader.head());
       assertThat(follower.journal().last()).isEqualTo(leader.journal().last());
-      assertThat(follower.journal().openCount()).isEqualTo(5);
+      assertThat(follower.feature(CheckoutFeature.class).openCount()).isEqualTo(5);
       assertThat(new FeedReader(follower, null).next(1_000))
           .isEqualTo(new FeedReader(leader, null).next(1_000));
     }
@@ -279,8 +285,7 @@ class JournalReplicaTest {
             ((SaleAnswer.Done) sell(log, 0, step(new SaleRequest.Confirm(fifth, false))))
                 .checkout()
                 .firstOrder();
-        var bought =
-            new SaleRecord.Bought(requireNonNull(log.lookup().byNumber(order)).sale(), "ann");
+        var bought = new BoughtOrder(requireNonNull(log.lookup().byNumber(order)).sale(), "ann");
         sell(
             log,
             0,

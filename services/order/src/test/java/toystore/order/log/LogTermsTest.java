@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
+import toystore.order.OrderMain;
 import toystore.order.log.OrderRowChange.TermStarted;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.OrderHistory;
@@ -42,7 +43,8 @@ class LogTermsTest {
         new WriteBehind.FlushPolicy(Duration.ofHours(1), 5_000, 20_000),
         (leader, after) -> {
           throw new IOException("there is no other replica");
-        });
+        },
+        OrderMain::features);
   }
 
   @AfterEach

@@ -26,6 +26,7 @@ import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.order.OrderMain;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.protocol.api.Uuids;
@@ -64,7 +65,10 @@ class OrderArchiveTest {
       copies.add(this);
       log =
           new OrderLog(
-              database, new WriteBehind.FlushPolicy(Duration.ofHours(1), 5_000, 20_000), source);
+              database,
+              new WriteBehind.FlushPolicy(Duration.ofHours(1), 5_000, 20_000),
+              source,
+              OrderMain::features);
     }
 
     /** Adds a command to the log, and applies it. */

@@ -16,6 +16,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.order.OrderMain;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.backup.BackupFiles;
@@ -82,7 +83,8 @@ class OrderBackupTest {
           new OrderLog(
               database,
               new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000),
-              new OrderBackup(directory));
+              new OrderBackup(directory),
+              OrderMain::features);
       assertThat(log.install("the backup")).isEqualTo(new LogPosition(1, LOG_INDEX));
       test.accept(log);
     } finally {

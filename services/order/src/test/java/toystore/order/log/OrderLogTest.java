@@ -36,6 +36,7 @@ import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.order.OrderMain;
 import toystore.order.log.OrderLogCommand.Duplicate;
 import toystore.order.log.OrderLogCommand.Entry;
 import toystore.order.log.OrderLogCommand.Numbered;
@@ -79,7 +80,10 @@ class OrderLogTest {
       try {
         log =
             new OrderLog(
-                database, new WriteBehind.FlushPolicy(interval, 5_000, 20_000), otherReplicas);
+                database,
+                new WriteBehind.FlushPolicy(interval, 5_000, 20_000),
+                otherReplicas,
+                OrderMain::features);
       } catch (RuntimeException e) {
         database.close();
         throw e;

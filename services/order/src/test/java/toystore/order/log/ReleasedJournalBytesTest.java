@@ -25,18 +25,21 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
-import toystore.order.sale.SaleStep;
+import toystore.order.OrderMain;
+import toystore.order.feed.FeedReader;
 import toystore.protocol.api.Basket;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleChain;
-import toystore.protocol.sale.SaleRecord;
 import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 
@@ -71,7 +74,8 @@ class ReleasedJournalBytesTest {
             new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
             (_, _) -> {
               throw new IOException("there is no other replica");
-            });
+            },
+            OrderMain::features);
   }
 
   @Test
@@ -88,9 +92,9 @@ class ReleasedJournalBytesTest {
     makeEveryKindOfRecord();
     log.persist().join();
     long count = log.journal().count();
-    List<SaleRecord> records = log.journal().page(0, count);
+    List<JournalRecord> records = log.journal().page(0, count);
     records.forEach(record -> show("record", CborWriter.bytes(record)));
-    lines.add("sizes " + records.stream().map(SaleRecord::bytes).toList());
+    lines.add("sizes " + records.stream().map(JournalRecord::bytes).toList());
     show("moves", MessageCodec.toCbor(log.journal().moves(0, count)));
     OrderPage page = log.missedAfter(new OrderPage.Key(0, 0, count - 2), 100);
     show("page", OrderPageCodec.encode(page));
@@ -127,8 +131,7 @@ class ReleasedJournalBytesTest {
     sell(new SaleRequest.Purchase(id(), LINES.getLast(), "ann"), held(1));
     for (boolean restock : List.of(true, false)) {
       var bought =
-          new SaleRecord.Bought(
-              requireNonNull(log.lookup().byNumber(0)).sale(), restock ? "ann" : null);
+          new BoughtOrder(requireNonNull(log.lookup().byNumber(0)).sale(), restock ? "ann" : null);
       var cancel = new SaleRequest.Cancel(id(), 0, 1, restock, restock ? null : "broken");
       commit(
           new OrderLogCommand.Sell(
@@ -139,7 +142,7 @@ class ReleasedJournalBytesTest {
         List.of(
             new TokenChange(id(), null, 0, List.of(token)),
             new TokenChange(id(), "shop", 5_000, List.of()));
-    commit(new OrderLogCommand.Sell(timeMs, NOW + 7, List.of(), List.of(), changes));
+    commit(new OrderLogCommand.ChangeTokens(timeMs, NOW + 7, changes));
     reserve("ann", null);
     log.persist().join();
     log.markRestored(log.applied());

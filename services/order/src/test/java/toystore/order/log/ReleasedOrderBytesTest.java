@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogPosition;
-import toystore.order.archive.ArchivedRange;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;

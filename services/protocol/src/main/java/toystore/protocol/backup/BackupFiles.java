@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
+import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.SaleChain;
 import toystore.protocol.token.StoredToken;
 
 /** The directory of one complete backup. Its file {@code README.txt} describes the format. */

@@ -17,10 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
-import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
+import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.SaleChain;
-import toystore.protocol.sale.SaleRecord;
 import toystore.protocol.token.TokenTable;
 
 /** The file of a backup with the journal: one record on each line, as JSON, compressed by gzip. */
@@ -30,7 +30,7 @@ public final class JournalFile implements Closeable {
   /** Returns the records from a number on, at least one. */
   @FunctionalInterface
   public interface Pages {
-    List<SaleRecord> from(long number) throws IOException, InterruptedException;
+    List<JournalRecord> from(long number) throws IOException, InterruptedException;
   }
 
   private final Path file;
@@ -59,9 +59,10 @@ public final class JournalFile implements Closeable {
   }
 
   /** Reads only the first record. */
-  public static SaleRecord first(Path directory, BackupManifest.Journal stated) throws IOException {
+  public static JournalRecord first(Path directory, BackupManifest.Journal stated)
+      throws IOException {
     try (BufferedReader lines = open(directory.resolve(stated.name()))) {
-      return Json.fromJson(String.valueOf(lines.readLine()).getBytes(UTF_8), SaleRecord.class);
+      return JournalRecord.fromJson(String.valueOf(lines.readLine()));
     }
   }
 
@@ -79,10 +80,10 @@ public final class JournalFile implements Closeable {
             new BufferedOutputStream(
                 new OrderFileWriter.FastGzip(new DigestOutputStream(file, digest)))) {
       while (chain.next() < count) {
-        for (SaleRecord record : pages.from(chain.next())) {
+        for (JournalRecord record : pages.from(chain.next())) {
           if (chain.next() < count) {
             chain.add(record);
-            out.write(Json.toJson(record));
+            out.write(record.toJson());
             out.write('\n');
           }
         }
@@ -96,8 +97,8 @@ public final class JournalFile implements Closeable {
    *
    * @throws IOException if a record is damaged or missing
    */
-  public List<SaleRecord> nextPage() throws IOException {
-    List<SaleRecord> page = new ArrayList<>();
+  public List<JournalRecord> nextPage() throws IOException {
+    List<JournalRecord> page = new ArrayList<>();
     for (long bytes = 0; bytes < ByteBudget.BYTES; bytes += page.getLast().bytes()) {
       String line = lines.readLine();
       if (line == null) {
@@ -106,7 +107,7 @@ public final class JournalFile implements Closeable {
         }
         break;
       }
-      page.add(Json.fromJson(line.getBytes(UTF_8), SaleRecord.class));
+      page.add(JournalRecord.fromJson(line));
       chain.add(page.getLast());
     }
     return page;
@@ -115,9 +116,9 @@ public final class JournalFile implements Closeable {
   /** Reads and checks the rest of the file, and returns the access tokens after its records. */
   public TokenTable tokens() throws IOException {
     TokenTable table = TokenTable.NONE;
-    for (List<SaleRecord> page = nextPage(); !page.isEmpty(); page = nextPage()) {
-      for (SaleRecord record : page) {
-        table = record.tokensAfter(table);
+    for (List<JournalRecord> page = nextPage(); !page.isEmpty(); page = nextPage()) {
+      for (JournalRecord record : page) {
+        table = TokensChanged.after(table, record);
       }
     }
     return table;

@@ -3,6 +3,9 @@ package toystore.protocol.codec;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -15,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes records as {@link CborRecord} describes. A field is an int, a long, a boolean, a text, an
- * id, a {@link Coded} enum, a record, a sealed interface of records, or a list of these. A value of
- * a sealed interface is an array of its {@link CborTag} and its record. No record may contain its
- * own type.
+ * id, a {@link Coded} enum, a record, a sealed interface of records, a {@link CborValue} with a
+ * static method {@code read}, or a list of these. A value of a sealed interface is an array of its
+ * {@link CborTag} and its record. No record may contain its own type.
  */
 public final class RecordCodec {
   /** No UTF-8 text contains this byte, and no CBOR value begins with it. */
@@ -37,10 +40,7 @@ public final class RecordCodec {
       new ClassValue<>() {
         @Override
         protected Map<Integer, Class<?>> computeValue(Class<?> type) {
-          // A record without a tag is sent in the form of another one.
-          return Stream.of(type.getPermittedSubclasses())
-              .filter(kind -> kind.isAnnotationPresent(CborTag.class))
-              .collect(Collectors.toMap(kind -> (int) tag(kind), kind -> kind));
+          return taggedKinds(type).collect(Collectors.toMap(kind -> (int) tag(kind), kind -> kind));
         }
       };
 
@@ -89,6 +89,16 @@ public final class RecordCodec {
   public static byte tag(Class<?> kind) {
     return requireNonNull(kind.getAnnotation(CborTag.class), () -> kind + " has no @CborTag")
         .value();
+  }
+
+  /**
+   * The records of a sealed interface, also those of the sealed interfaces within it. A record
+   * without a tag is left out, because it is sent in another form.
+   */
+  static Stream<Class<?>> taggedKinds(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(RecordCodec::taggedKinds)
+        : Stream.<Class<?>>of(type).filter(kind -> kind.isAnnotationPresent(CborTag.class));
   }
 
   /** The decoder for the record of a sealed interface with this tag, or null if none has it. */
@@ -151,6 +161,18 @@ public final class RecordCodec {
     }
   }
 
+  /** Calls the method {@code static T read(CborReader)} of a type that encodes itself. */
+  private static CborDecoder<?> ownDecoder(Class<?> type) {
+    try {
+      return MethodHandleProxies.asInterfaceInstance(
+          CborDecoder.class,
+          MethodHandles.publicLookup()
+              .findStatic(type, "read", MethodType.methodType(type, CborReader.class)));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(type + " encodes itself, but has no method read", e);
+    }
+  }
+
   private static ValueCodec codec(Type type) {
     return switch (type) {
       case Class<?> c when c == long.class || c == Long.class ->
@@ -171,6 +193,9 @@ public final class RecordCodec {
                       .orElseThrow(() -> in.failure("a known " + c.getSimpleName())));
       case Class<?> c when c.isSealed() ->
           new ValueCodec(RecordCodec::writeTagged, in -> readTagged(in, c));
+      case Class<?> c
+          when CborValue.class.isAssignableFrom(c) && !CborRecord.class.isAssignableFrom(c) ->
+          new ValueCodec((out, value) -> ((CborValue) value).write(out), ownDecoder(c));
       case Class<?> c when c.isRecord() -> {
         RecordCodec nested = CODECS.get(c);
         yield new ValueCodec((out, value) -> nested.writeFrom(0, out, value), nested::readFields);

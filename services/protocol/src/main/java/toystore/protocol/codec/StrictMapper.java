@@ -8,9 +8,13 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.cfg.MapperBuilder;
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Configures Jackson to reject unknown, missing and wrongly typed fields. If the store ignored an
@@ -39,13 +43,21 @@ public final class StrictMapper {
             .build();
     mapper.setAnnotationIntrospector(
         AnnotationIntrospector.pair(
-            new RequiredUnlessAdded(),
-            mapper.getDeserializationConfig().getAnnotationIntrospector()));
+            new Declarations(), mapper.getDeserializationConfig().getAnnotationIntrospector()));
     return mapper;
   }
 
-  /** Only an {@link Added} field may be missing. */
-  private static final class RequiredUnlessAdded extends NopAnnotationIntrospector {
+  /** Tells Jackson what the declarations of records say. */
+  private static final class Declarations extends NopAnnotationIntrospector {
+    /** A sealed interface has the same kinds as in CBOR. */
+    @Override
+    public @Nullable List<NamedType> findSubtypes(Annotated type) {
+      return type.getRawType().isSealed()
+          ? RecordCodec.taggedKinds(type.getRawType()).map(NamedType::new).toList()
+          : null;
+    }
+
+    /** Only an {@link Added} field may be missing. */
     @Override
     public Boolean hasRequiredMarker(AnnotatedMember member) {
       return !member.hasAnnotation(Added.class);

@@ -27,13 +27,15 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     changes = List.copyOf(changes);
   }
 
-  /** Whether only replicas that know checkouts can make these changes. */
-  public boolean needsUpgrade() {
+  /** The {@link FeatureLevel} that these changes need. */
+  public int level() {
     return changes.stream()
-        .anyMatch(
-            change ->
-                change.action().code() > Action.RETIRE.code()
-                    || RecordShape.usesAddedFields(change));
+            .anyMatch(
+                change ->
+                    change.action().code() > Action.RETIRE.code()
+                        || RecordShape.usesAddedFields(change))
+        ? FeatureLevel.CHECKOUTS
+        : FeatureLevel.NONE;
   }
 
   /** What happens to the product. */

@@ -10,7 +10,7 @@ public final class ByteBudget {
   public static final int BYTES = 256 << 10;
 
   /** An upper bound of a record or request without its texts. */
-  static final int FIXED = 200;
+  public static final int FIXED = 200;
 
   private long used;
 

@@ -50,7 +50,7 @@ public final class SaleIds {
   }
 
   /** The form in which an order of the journal names its hold: with the UUID version 8. */
-  static UUID inOrder(UUID hold) {
+  public static UUID inOrder(UUID hold) {
     return withVersion(hold, 8);
   }
 

@@ -17,7 +17,7 @@ public final class SalePaths {
   /** Every order replica returns the records that it has. */
   public static final String JOURNAL = "/journal";
 
-  /** Every replica that knows checkouts answers with status 200. */
+  /** Every replica answers with the highest feature level that it knows, or {@code true} for 1. */
   public static final String KNOWN = "/knows-checkouts";
 
   /** Comes before a public path to request its full view. Older nodes would ignore a parameter. */

@@ -20,8 +20,8 @@ public sealed interface SaleRequest extends CborRecord {
   interface Keyed extends CborValue {
     UUID keyId();
 
-    default SaleRecord.Key key() {
-      return new SaleRecord.Key(keyId(), SaleIds.digest(this));
+    default RequestKey key() {
+      return new RequestKey(keyId(), SaleIds.digest(this));
     }
   }
 

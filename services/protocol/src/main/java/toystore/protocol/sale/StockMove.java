@@ -3,8 +3,10 @@ package toystore.protocol.sale;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.OrdersSince;
 
 /**
@@ -69,8 +71,14 @@ public record StockMove(
    *
    * @param from the number of the first of them
    * @param count the number of all records in the journal
+   * @param level see {@link FeatureLevel#asAdded}
    */
-  public record Page(long from, List<StockMove> moves, long count) implements CborRecord {
+  public record Page(long from, List<StockMove> moves, long count, @Added @Nullable Integer level)
+      implements CborRecord {
+    public Page(long from, List<StockMove> moves, long count) {
+      this(from, moves, count, null);
+    }
+
     public long end() {
       return from + moves.size();
     }

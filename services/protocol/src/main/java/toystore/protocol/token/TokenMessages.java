@@ -3,7 +3,9 @@ package toystore.protocol.token;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
+import toystore.protocol.message.FeatureLevel;
 
 /** What front ends and toyctl exchange with the order leader about tokens. */
 public final class TokenMessages {
@@ -33,12 +35,22 @@ public final class TokenMessages {
   /**
    * The answer to a poll. After the takeover, the log has all changes of the poll.
    *
-   * @param upgraded whether all replicas know the messages of this version
+   * @param begun whether the journal has begun
    * @param tag empty before the takeover
    * @param tokens null if the poll had the same tag
+   * @param level see {@link FeatureLevel#asAdded}
    */
-  public record Answer(boolean upgraded, String tag, @Nullable List<StoredToken> tokens)
-      implements CborRecord.Lenient {}
+  public record Answer(
+      boolean begun, String tag, @Nullable List<StoredToken> tokens, @Added @Nullable Integer level)
+      implements CborRecord.Lenient {
+    public Answer(boolean begun, String tag, @Nullable List<StoredToken> tokens) {
+      this(begun, tag, tokens, null);
+    }
+
+    public int featureLevel() {
+      return FeatureLevel.of(begun, level);
+    }
+  }
 
   public record Listing(List<StoredToken> tokens) {}
 

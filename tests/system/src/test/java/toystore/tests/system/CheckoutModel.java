@@ -18,20 +18,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.state.ModelStock;
 import toystore.catalog.state.ProductRow;
-import toystore.order.sale.JournalRows;
-import toystore.order.sale.SaleBook;
-import toystore.order.sale.SaleRules;
-import toystore.order.sale.SaleStep;
+import toystore.order.checkout.SaleBook;
+import toystore.order.checkout.SaleIndex;
+import toystore.order.checkout.SaleRules;
+import toystore.order.journal.JournalBook;
+import toystore.order.journal.JournalRows;
+import toystore.order.journal.JournalWriter;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.SaleRecord;
 import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
 import toystore.protocol.sale.StockMove;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.models.ModelState;
@@ -44,7 +51,8 @@ import toystore.tests.models.ModelState;
  * later time, any number of times, or never. An entry is applied once or never. A leader that
  * crashes or is deposed is an attempt that never continues, or continues late.
  */
-final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRules.Orders {
+final class CheckoutModel
+    implements ModelState<CheckoutModel>, SaleBook, JournalBook, JournalWriter.Orders {
   /**
    * The purpose of each attempt that needs a hold: a basket with the key A or B, or a Late payment.
    */
@@ -99,7 +107,7 @@ final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRu
     this.setup = setup;
     stock = new ModelStock(setup.stock(), setup.limit());
     phases = new ArrayList<>(Collections.nCopies(setup.attempts().length(), Phase.NEW));
-    rules().begin();
+    writer().begin();
     stock.follow(moves(0, 1));
   }
 
@@ -150,7 +158,7 @@ final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRu
           new SaleStep(
               new SaleRequest.Cancel(new UUID(9, key), 0, 1, true, null),
               null,
-              new SaleRecord.Bought(order, "ann"));
+              new BoughtOrder(order, "ann"));
       may.accept("cancel with key " + key, next -> next.decide(cancel));
     }
   }
@@ -213,8 +221,12 @@ final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRu
     }
   }
 
+  private JournalWriter writer() {
+    return new JournalWriter(this, this, new JournalRecord.Stamp(0, timeMs, 0));
+  }
+
   private SaleRules rules() {
-    return new SaleRules(this, this, new SaleRecord.Stamp(0, timeMs, 0));
+    return new SaleRules(this, writer());
   }
 
   private SaleAnswer decide(SaleStep entry) {
@@ -228,35 +240,36 @@ final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRu
     return answer;
   }
 
-  private Stream<SaleRecord> records() {
+  private Stream<JournalRecord> records() {
     return journal.stream().map(JournalRows::record);
   }
 
   private StockMove.Page moves(long from, long end) {
     return new StockMove.Page(
-        from, records().limit(end).skip(from).map(SaleRecord::move).toList(), count());
+        from, records().limit(end).skip(from).map(JournalRecord::move).toList(), count());
   }
 
-  long made(SaleRecord.Kind kind) {
-    return records().filter(record -> record.kind() == kind).count();
+  long made(Class<? extends JournalEntry> kind) {
+    return records().filter(record -> kind.isInstance(record.entry())).count();
   }
 
   @Override
   public @Nullable String violation() {
     long reserved =
         records()
-            .filter(r -> r.kind() == SaleRecord.Kind.RESERVED)
-            .filter(r -> requireNonNull(latest(r.number())).kind() == SaleRecord.Kind.RESERVED)
+            .filter(r -> r.entry() instanceof CheckoutEntry.Reserved)
+            .filter(
+                r -> requireNonNull(latest(r.number())).entry() instanceof CheckoutEntry.Reserved)
             .count();
-    long sold = nextNumber() - made(SaleRecord.Kind.RETURNED);
+    long sold = nextNumber() - made(OrderCancelled.class);
     if (told.size() > 1 || nextNumber() > 1) {
       return "a checkout has two outcomes";
     }
-    if (made(SaleRecord.Kind.RESERVED)
+    if (made(CheckoutEntry.Reserved.class)
         > setup.attempts().replace("L", "").chars().distinct().count()) {
       return "one key has two checkouts";
     }
-    if (timeMs == 0 && made(SaleRecord.Kind.EXPIRED) > 0) {
+    if (timeMs == 0 && made(CheckoutEntry.Expired.class) > 0) {
       return "a reservation has expired early";
     }
     if (setup.limit() > 0 && reserved + sold > setup.limit()) {
@@ -293,19 +306,19 @@ final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRu
   }
 
   @Override
-  public @Nullable SaleRecord last() {
+  public @Nullable JournalRecord last() {
     return record(journal.size() - 1L);
   }
 
   @Override
-  public @Nullable SaleRecord record(long number) {
+  public @Nullable JournalRecord record(long number) {
     return number < 0 || number >= journal.size() ? null : journal.get((int) number).record();
   }
 
   @Override
-  public @Nullable SaleRecord latest(long number) {
+  public @Nullable JournalRecord latest(long number) {
     return records()
-        .filter(r -> r.checkout() != null && r.checkout().number() == number)
+        .filter(r -> SaleIndex.firstNumber(r) == number)
         .reduce((_, later) -> later)
         .orElse(record(number));
   }
@@ -330,13 +343,23 @@ final class CheckoutModel implements ModelState<CheckoutModel>, SaleBook, SaleRu
   }
 
   @Override
+  public JournalBook journal() {
+    return this;
+  }
+
+  @Override
+  public boolean isOutdated(UUID orderId) {
+    return false;
+  }
+
+  @Override
   public boolean isVoid(UUID holdId, long askedAtMs) {
     return tombstones.contains(holdId);
   }
 
   @Override
-  public void append(SaleRecord record) {
-    journal.add(JournalRows.of(record, this));
+  public void append(JournalRecord record) {
+    journal.add(JournalRows.of(record, List.of(new SaleIndex(this))));
   }
 
   @Override

@@ -17,30 +17,30 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.protocol.sale.SaleRecord;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
 
 /** Explores every state of the {@link CheckoutModel}, with and without planted faults. */
 class CheckoutProtocolTest {
-  private static final String RULES = "order/sale/SaleRules.java";
+  private static final String RULES = "order/checkout/SaleRules.java";
   private static final String STOCK = "catalog/state/BasketRules.java";
 
   @Test
   @DisplayName("No sequence of messages and crashes breaks a promise of checkouts")
   void noSequenceBreaksAPromise() {
-    Set<SaleRecord.Kind> reached = new HashSet<>();
+    Set<Class<?>> reached = new HashSet<>();
     for (CheckoutModel.Setup setup : CheckoutModel.SETUPS) {
       var result =
           BreadthFirstSearch.explore(
-              new CheckoutModel(setup), state -> reached.add(requireNonNull(state.last()).kind()));
+              new CheckoutModel(setup),
+              state -> reached.add(requireNonNull(state.last()).entry().getClass()));
       System.out.println(setup + ": " + result.states() + " states");
       assertThat(result.violation()).isNull();
     }
     assertThat(reached)
-        .map(Enum::name)
-        .contains("CONFIRMED", "RELEASED", "EXPIRED", "RETAKEN", "NOTED", "RETURNED");
+        .map(Class::getSimpleName)
+        .contains("Confirmed", "Released", "Expired", "Retaken", "Closed", "OrderCancelled");
   }
 
   static Stream<Arguments> faults() {
@@ -51,13 +51,13 @@ class CheckoutProtocolTest {
         Arguments.of(PlantedFault.in(RULES, "repeated != null", "false"), "two checkouts"),
         Arguments.of(PlantedFault.in(RULES, "&& isVoid(held)", "&& false"), "exists twice"),
         Arguments.of(
-            PlantedFault.in(RULES, "checkout.deadlineMs() <= stamp.timeMs()", "true"), "early"),
+            PlantedFault.in(RULES, "checkout.deadlineMs() <= writer.timeMs()", "true"), "early"),
         Arguments.of(
             PlantedFault.in(RULES, "available < line.quantity()", "available < 0"), "limit"),
         Arguments.of(
             PlantedFault.in(RULES, "cancel.quantity() > remaining", "false"), "exists twice"),
         Arguments.of(
-            PlantedFault.in(RULES, "new SaleRecord.Key(checkout.id(), held.holdId())", "null"),
+            PlantedFault.in(RULES, "new RequestKey(checkout.id(), held.holdId())", "null"),
             "exists twice"),
         Arguments.of(PlantedFault.in(STOCK, ".skip(followed - page.from())", ""), "at rest"),
         Arguments.of(

@@ -367,6 +367,20 @@ class ConventionsTest {
   }
 
   @Test
+  @DisplayName("In the order service, only the main class depends on a feature")
+  void orderFeaturesMeetInTheMainClass() {
+    slices()
+        .matching("toystore.order.(*)..")
+        .should()
+        .notDependOnEachOther()
+        .ignoreDependency(
+            DescribedPredicate.alwaysTrue(),
+            resideInAnyPackage("toystore.order.log..", "toystore.order.journal.."))
+        .because("features share the log and the journal, and meet through their interfaces")
+        .check(store);
+  }
+
+  @Test
   @DisplayName("Packages have no dependency cycles")
   void packagesHaveNoCycles() {
     slices()
@@ -393,6 +407,10 @@ class ConventionsTest {
                 "SaleRules",
                 "Journal",
                 "JournalRows",
+                "JournalWriter",
+                "CheckoutFeature",
+                "SaleIndex",
+                "TokenFeature",
                 "BasketRules",
                 "HoldRules"))
         .should()

@@ -23,9 +23,9 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.SaleChain;
-import toystore.protocol.sale.SaleRecord;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -161,12 +161,12 @@ public final class BackupCreator {
    * The next records from the first replica that has them. One that fails is asked last from then
    * on.
    */
-  private List<SaleRecord> records(List<Node> sources, long from)
+  private List<JournalRecord> records(List<Node> sources, long from)
       throws IOException, InterruptedException {
     IOException failure = new IOException("no replica has record " + from + " of the journal");
     for (int i = 0; i < sources.size(); i++) {
       try {
-        List<SaleRecord> page = client.journal(sources.getFirst(), from, timeout);
+        List<JournalRecord> page = client.journal(sources.getFirst(), from, timeout);
         if (!page.isEmpty()) {
           return page;
         }

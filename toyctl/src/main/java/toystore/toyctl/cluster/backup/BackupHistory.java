@@ -11,8 +11,8 @@ import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.SaleRecord;
 
 /**
  * Tells by their running hashes how backups are related. Names of directories and of stores prove
@@ -30,7 +30,8 @@ public final class BackupHistory {
   public static @Nullable String storeId(BackupFiles backup) {
     BackupManifest.Journal journal = backup.manifest().journal();
     try (OrderFileReader orders = backup.orders()) {
-      SaleRecord record = journal == null ? null : JournalFile.first(backup.directory(), journal);
+      JournalRecord record =
+          journal == null ? null : JournalFile.first(backup.directory(), journal);
       if (record != null && record.orders() == 0) {
         return id(record.hash());
       }
@@ -106,7 +107,7 @@ public final class BackupHistory {
     BackupManifest.Journal own = backup.manifest().journal();
     if (own != null && !others.isEmpty()) {
       try (JournalFile file = new JournalFile(backup.directory(), own)) {
-        for (List<SaleRecord> page = file.nextPage(); !page.isEmpty(); page = file.nextPage()) {
+        for (List<JournalRecord> page = file.nextPage(); !page.isEmpty(); page = file.nextPage()) {
           page.stream()
               .filter(record -> counts.contains(record.number() + 1))
               .forEach(record -> hashes.add(record.hash()));

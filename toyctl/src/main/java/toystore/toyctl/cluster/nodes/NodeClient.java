@@ -13,11 +13,11 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.sale.SalePaths;
-import toystore.protocol.sale.SaleRecord;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Sends requests to individual nodes, over the HTTP interface that nodes use internally. */
@@ -81,13 +81,13 @@ public final class NodeClient {
   }
 
   /** Reads the next records of a replica's journal. The list is empty if it has no more. */
-  public List<SaleRecord> journal(Node node, long from, Duration time)
+  public List<JournalRecord> journal(Node node, long from, Duration time)
       throws IOException, InterruptedException {
     ApiHttpClient.Response answer = get(node, SalePaths.JOURNAL + "?from=" + from, time);
     if (!answer.ok()) {
       throw new IOException(answer.errorMessage());
     }
-    return MessageCodec.fromCbor(answer.body(), SaleRecord.Page.class).records();
+    return MessageCodec.fromCbor(answer.body(), JournalRecord.Page.class).records();
   }
 
   /** Reads what an order replica knows about archived orders. */

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Topology.Node;
-import toystore.protocol.sale.SaleChain;
-import toystore.protocol.sale.SaleRecord;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -53,14 +53,14 @@ final class JournalComparison {
   @Nullable Map<String, SaleChain.Units> upTo(long count, Collection<Node> replicas)
       throws InterruptedException {
     while (chain.next() < count && !results.containsKey(leader.name())) {
-      List<SaleRecord> expected = read(leader, count);
+      List<JournalRecord> expected = read(leader, count);
       for (Node replica : replicas) {
         if (!replica.equals(leader) && !results.containsKey(replica.name())) {
           compare(replica, read(replica, count), expected);
         }
       }
       try {
-        for (SaleRecord record : expected) {
+        for (JournalRecord record : expected) {
           chain.add(record);
         }
       } catch (IOException e) {
@@ -71,7 +71,7 @@ final class JournalComparison {
   }
 
   /** Equal journals give equal pages. */
-  private void compare(Node replica, List<SaleRecord> found, List<SaleRecord> expected) {
+  private void compare(Node replica, List<JournalRecord> found, List<JournalRecord> expected) {
     int first = Arrays.mismatch(found.toArray(), expected.toArray());
     if (first >= 0 && !expected.isEmpty()) {
       end(
@@ -84,9 +84,9 @@ final class JournalComparison {
     }
   }
 
-  private List<SaleRecord> read(Node replica, long count) throws InterruptedException {
+  private List<JournalRecord> read(Node replica, long count) throws InterruptedException {
     try {
-      List<SaleRecord> page =
+      List<JournalRecord> page =
           client.journal(replica, chain.next(), timeout).stream()
               .limit(count - chain.next())
               .toList();

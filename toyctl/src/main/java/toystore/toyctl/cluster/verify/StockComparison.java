@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.SaleChain;
 
 /** Compares the stock of each product with the order log (promise P3). */
 final class StockComparison {

@@ -1,0 +1,131 @@
+package toystore.order.checkout;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
+import toystore.client.Deadline;
+import toystore.node.replica.LeadershipListener;
+import toystore.node.rpc.LeaderClient;
+import toystore.order.journal.Journal;
+import toystore.order.log.HoldIds;
+import toystore.protocol.api.Basket;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.SaleStep;
+import toystore.protocol.sale.StockMove;
+
+/**
+ * Tells the catalog what the journal has done to the stock, and asks it to hold baskets. Every call
+ * first brings the catalog up to date, so that returned units can be held again at once.
+ */
+public final class BasketClient implements LeadershipListener {
+  private static final int MAX_RELEASES = 5_000;
+
+  private final LeaderClient catalog;
+  private final HoldIds ids;
+  private final Journal.View journal;
+
+  /** One call runs at a time, so that no move is sent twice. */
+  private final ReentrantLock lock = new ReentrantLock(true);
+
+  private final Queue<UUID> released = new ConcurrentLinkedQueue<>();
+
+  /** The number of records that the catalog has followed, or -1 before this leader has asked. */
+  private volatile long followed = -1;
+
+  private volatile long ownsSinceNanos = System.nanoTime();
+
+  public BasketClient(LeaderClient catalog, HoldIds ids, Journal.View journal) {
+    this.catalog = catalog;
+    this.ids = ids;
+    this.journal = journal;
+  }
+
+  @Override
+  public void leadershipStarted(long term) {
+    disownHolds();
+  }
+
+  /**
+   * Lets the catalog resolve all earlier holds, because this leader may not learn their outcomes.
+   */
+  void disownHolds() {
+    ownsSinceNanos = System.nanoTime();
+    followed = -1;
+  }
+
+  long followed() {
+    return followed;
+  }
+
+  UUID newHoldId(Deadline deadline) throws IOException {
+    ids.learnCatalogTime(deadline);
+    return ids.newHoldId();
+  }
+
+  /** Releases a hold with the next call. No record may ever use it. */
+  void release(SaleStep.Held held) {
+    IntStream.range(0, held.terms().size())
+        .forEach(i -> released.add(SaleIds.line(held.holdId(), i)));
+  }
+
+  /** Returns when every front end shows all units that were returned or released before. */
+  void update(Deadline deadline) throws IOException, InterruptedException, TimeoutException {
+    var _ = hold(List.of(), deadline);
+  }
+
+  /** Like {@link #update}, and then asks for holds, which fit into one {@link ByteBudget}. */
+  List<BasketHold.Answer> hold(List<BasketHold> holds, Deadline deadline)
+      throws IOException, InterruptedException, TimeoutException {
+    if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new TimeoutException();
+    }
+    try {
+      long end = journal.count();
+      while (!holds.isEmpty() || followed < end || !released.isEmpty()) {
+        long from = followed;
+        StockMove.Page moves = journal.moves(from < 0 ? end : Math.min(from, end), end);
+        List<UUID> releases = released.stream().limit(MAX_RELEASES).toList();
+        // Two of the largest baskets do not fit into one message.
+        boolean withHolds =
+            !holds.isEmpty()
+                && from >= 0
+                && moves.end() == end
+                && moves.moves().stream()
+                    .allMatch(move -> move.lines().size() < Basket.MAX_LINES / 4);
+        long ownedForMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ownsSinceNanos);
+        BasketHold.Answers answers =
+            call(
+                new BasketHold.Batch(moves, releases, withHolds ? holds : List.of(), ownedForMs),
+                deadline);
+        followed = answers.followed();
+        releases.forEach(_ -> released.remove());
+        if (withHolds) {
+          return answers.answers();
+        }
+      }
+      return List.of();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private BasketHold.Answers call(BasketHold.Batch batch, Deadline deadline) throws IOException {
+    NodeReply reply = catalog.call(SalePaths.HOLDS, MessageCodec.toCbor(batch), deadline);
+    if (!reply.ok()) {
+      throw new IOException("the catalog responded with status " + reply.status());
+    }
+    BasketHold.Answers answers = MessageCodec.fromCbor(reply.body(), BasketHold.Answers.class);
+    ids.observeCatalogTime(answers.logTimeMs());
+    return answers;
+  }
+}

@@ -1,0 +1,152 @@
+package toystore.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalWriter;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+
+/**
+ * Checkouts and cancellations in one replica of the order log. As in the {@link Journal}, memory
+ * has only what H2 has not committed yet, and each read looks there first.
+ */
+public final class CheckoutFeature implements OrderFeature {
+  private final Map<Long, JournalRecord> latest = new ConcurrentHashMap<>();
+  private final AtomicLong open;
+  private final View forLog;
+  private final View forClients;
+
+  public CheckoutFeature(Journal journal) {
+    this.forLog = new View(journal.forLog());
+    this.forClients = new View(journal.forClients());
+    this.open = new AtomicLong(journal.forLog().read(CheckoutTables::countOpen));
+  }
+
+  View forClients() {
+    return forClients;
+  }
+
+  /** The number of reserved checkouts. */
+  public long openCount() {
+    return open.get();
+  }
+
+  @Override
+  public List<SaleAnswer> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
+    if (!(command instanceof OrderLogCommand.Sell sell)) {
+      return List.of();
+    }
+
+    SaleRules rules = new SaleRules(forLog, writer);
+    rules.expire(sell.due());
+    return sell.steps().stream().map(rules::decide).toList();
+  }
+
+  /**
+   * The shop may have refunded any checkout since the backup, so none may be confirmed any more.
+   */
+  @Override
+  public void continueRestore(JournalWriter writer) {
+    ByteBudget budget = new ByteBudget();
+    new SaleRules(forLog, writer)
+        .abandon(
+            forClients.open(-1, 1_000).stream()
+                .takeWhile(row -> budget.admits(row.bytes()))
+                .map(CheckoutTables.Open::number)
+                .toList());
+  }
+
+  @Override
+  public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
+    new SaleIndex(forLog).index(record, values, lists);
+  }
+
+  @Override
+  public void add(JournalRecord record) {
+    latest.put(SaleIndex.firstNumber(record), record);
+    open.addAndGet(record.move().way().reserved());
+  }
+
+  @Override
+  public void write(Connection transaction, List<JournalRecord> records) throws SQLException {
+    CheckoutTables.write(transaction, records);
+  }
+
+  @Override
+  public void committed(JournalRecord record) {
+    latest.remove(SaleIndex.firstNumber(record), record);
+  }
+
+  @Override
+  public boolean reflects(Connection connection, JournalRecord record) throws SQLException {
+    return !(record.entry() instanceof CheckoutEntry change)
+        || CheckoutTables.latest(connection, change.checkout().number())
+            .filter(now -> now.number() >= record.number())
+            .isPresent();
+  }
+
+  /** Reads checkouts. The methods that say "written" see only what H2 has committed. */
+  final class View implements SaleBook {
+    private final Journal.View journal;
+
+    private View(Journal.View journal) {
+      this.journal = journal;
+    }
+
+    @Override
+    public Journal.View journal() {
+      return journal;
+    }
+
+    @Override
+    public @Nullable JournalRecord latest(long number) {
+      JournalRecord found = latest.get(number);
+      return found != null
+          ? found
+          : journal.read(c -> CheckoutTables.latest(c, number)).orElse(null);
+    }
+
+    @Override
+    public List<CheckoutRow> reserved(List<Long> numbers) {
+      Map<Long, JournalRecord> found = new HashMap<>();
+      List<Long> written =
+          numbers.stream()
+              .filter(number -> found.computeIfAbsent(number, latest::get) == null)
+              .toList();
+      journal
+          .read(c -> CheckoutTables.ofOpen(c, written))
+          .forEach(record -> found.put(SaleIndex.firstNumber(record), record));
+      return numbers.stream()
+          .filter(found::containsKey)
+          .map(number -> SaleBook.checkoutIn(requireNonNull(found.get(number))))
+          .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
+          .toList();
+    }
+
+    /** The written reservations, oldest first. */
+    List<CheckoutTables.Open> open(long after, int limit) {
+      return journal.read(c -> CheckoutTables.open(c, after, limit));
+    }
+
+    /** The written reservations whose deadline has passed, by deadline. */
+    List<CheckoutTables.Open> due(CheckoutTables.Open after, long nowMs, int limit) {
+      return journal.read(c -> CheckoutTables.due(c, after, nowMs, limit));
+    }
+  }
+}

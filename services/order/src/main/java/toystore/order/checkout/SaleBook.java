@@ -1,0 +1,98 @@
+package toystore.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalBook;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.BoughtOrder;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRequest;
+
+/** Reads checkouts and cancellations from the journal. */
+public interface SaleBook {
+  JournalBook journal();
+
+  /** The newest record of the checkout that began with this record, or else that record itself. */
+  @Nullable JournalRecord latest(long number);
+
+  /** Those of these checkouts that are reserved, in the same order. */
+  default List<CheckoutRow> reserved(List<Long> numbers) {
+    return numbers.stream()
+        .map(number -> checkoutIn(requireNonNull(latest(number))))
+        .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
+        .toList();
+  }
+
+  /** The checkout in a record that must have one. */
+  static CheckoutRow checkoutIn(JournalRecord record) {
+    return ((CheckoutEntry) record.entry()).checkout();
+  }
+
+  /** The checkout that clients can see in a record, or null. */
+  static @Nullable CheckoutRow shownIn(@Nullable JournalRecord record) {
+    return record != null
+            && record.entry() instanceof CheckoutEntry change
+            && !(change instanceof CheckoutEntry.Purchased)
+        ? change.checkout()
+        : null;
+  }
+
+  /** The present state of a checkout, or null if none has this id. */
+  default @Nullable CheckoutRow checkout(UUID id) {
+    CheckoutRow found = shownIn(latest(SaleIds.number(id)));
+    return found != null && found.id().equals(id) ? found : null;
+  }
+
+  /** Whether a late payment may confirm this checkout. */
+  default boolean mayRetake(CheckoutRow checkout) {
+    return checkout.state() == Checkout.State.EXPIRED
+        && !checkout.closed()
+        && checkout.number() > journal().lastRestore();
+  }
+
+  /** The units that an order has left. */
+  default int remaining(OrdersSince.Sale order) {
+    return order.quantity() - (int) journal().value(SaleIndex.cancellationsOf(order.number()));
+  }
+
+  /** The answer to a request whose key has been used, or null for any other request. */
+  default @Nullable SaleAnswer repeat(SaleRequest request, long nowMs) {
+    if (!(request instanceof SaleRequest.Keyed keyed)) {
+      return null;
+    }
+    JournalRecord first = journal().byKey(keyed.keyId());
+    if (first == null) {
+      return null;
+    }
+    if (!keyed.key().equals(first.entry().key())) {
+      return SaleRules.OTHER_BODY;
+    }
+    if (first.entry() instanceof OrderCancelled(_, BoughtOrder from, Cancellation made)) {
+      return new SaleAnswer.Cancelled(
+          new Cancellation(
+              made.orderNumber(),
+              made.quantity(),
+              made.restock(),
+              made.reason(),
+              remaining(from.order())),
+          true);
+    }
+    JournalRecord now =
+        requireNonNull(
+            latest(
+                request instanceof SaleRequest.ToCheckout to
+                    ? SaleIds.number(to.checkout())
+                    : first.number()));
+    return new SaleAnswer.Done(checkoutIn(now), nowMs, true);
+  }
+}

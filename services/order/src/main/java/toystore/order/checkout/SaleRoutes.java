@@ -1,0 +1,180 @@
+package toystore.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import toystore.client.Deadline;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.replica.ReadGuard;
+import toystore.node.replica.Replica;
+import toystore.order.journal.Journal;
+import toystore.order.log.BatchDecider;
+import toystore.order.log.JournalReads;
+import toystore.order.log.JournalReads.Found;
+import toystore.order.log.LevelUpgrade;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.StockMove;
+import toystore.tls.PeerRole;
+
+/** The endpoints of an order replica for checkouts and cancellations. */
+public final class SaleRoutes {
+  /** A listing looks at no more checkouts than this, so that it ends soon if few match. */
+  private static final int MAX_SCANNED = 2_000;
+
+  private final ReadGuard guard;
+  private final OrderLog log;
+  private final Journal.View journal;
+  private final CheckoutFeature.View book;
+  private final BatchDecider<SaleRequest, SaleAnswer> service;
+  private final LevelUpgrade upgrade;
+  private final JournalReads reads;
+  private final Duration timeout;
+
+  public SaleRoutes(
+      Replica<OrderLog> replica,
+      BatchDecider<SaleRequest, SaleAnswer> service,
+      LevelUpgrade upgrade,
+      JournalReads reads,
+      Duration timeout) {
+    this.guard = replica.readGuard();
+    this.log = replica.state();
+    this.journal = log.journal();
+    this.book = log.feature(CheckoutFeature.class).forClients();
+    this.service = service;
+    this.upgrade = upgrade;
+    this.reads = reads;
+    this.timeout = timeout;
+  }
+
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .message(
+            SalePaths.REQUESTS,
+            SaleRequest.Batch.class,
+            Set.of(PeerRole.FRONTEND),
+            guard.leaderOnly(this::decide))
+        .message(
+            SalePaths.MOVES,
+            StockMove.Since.class,
+            Set.of(PeerRole.CATALOG),
+            guard.leaderOnly(this::moves))
+        .get(ApiPaths.CHECKOUTS + "/{id}", reads.handler(this::checkout))
+        .get(ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
+        .get(
+            ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS,
+            reads.handler(this::cancellations));
+  }
+
+  private SaleAnswer.Batch decide(SaleRequest.Batch batch) throws Exception {
+    Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
+    upgrade.require(FeatureLevel.CHECKOUTS);
+    try {
+      return new SaleAnswer.Batch(service.decide(batch.requests(), deadline));
+    } catch (IOException | ApiException e) {
+      return new SaleAnswer.Batch(
+          Collections.nCopies(
+              batch.requests().size(), new SaleAnswer.Undecided(FailureText.reason(e))));
+    }
+  }
+
+  private StockMove.Page moves(StockMove.Since since) throws Exception {
+    guard.awaitAllCommitted(timeout);
+    return journal.moves(since.from(), journal.count());
+  }
+
+  private Found checkout(ServerRequest request) {
+    return new Found(find(request.path().pathParameters().get("id")).view(log.nowMs()), null);
+  }
+
+  private CheckoutRow find(String id) {
+    CheckoutRow checkout = book.checkout(InputLimits.checkoutId(id));
+    if (checkout == null) {
+      throw new ApiException(404, "checkout not found");
+    }
+    return checkout;
+  }
+
+  private Found checkouts(ServerRequest request) throws Exception {
+    String customer = RequestParameters.text(request, "customer");
+    String reference = RequestParameters.text(request, "reference");
+    String state = RequestParameters.text(request, "state");
+    String next = RequestParameters.text(request, "after");
+    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
+    long after =
+        next == null
+            ? -1
+            : next.matches("[0-9]{1,18}") ? Long.parseLong(next) : find(next).number();
+    if (customer == null && reference == null) {
+      var _ = Deadline.in(timeout).await(log.journalWritten(0));
+    }
+    List<Long> numbers =
+        reference != null
+            ? journal.list(SaleIndex.withReference(reference), after, MAX_SCANNED)
+            : customer != null
+                ? journal.list(SaleIndex.withCustomer(customer), after, MAX_SCANNED)
+                : book.open(after, MAX_SCANNED).stream().map(CheckoutTables.Open::number).toList();
+    List<Checkout> page = new ArrayList<>();
+    ByteBudget budget = new ByteBudget();
+    for (long number : numbers) {
+      JournalRecord now = requireNonNull(book.latest(number));
+      if (!budget.admits(now.bytes())) {
+        return new Found(page, next);
+      }
+      CheckoutRow checkout = SaleBook.shownIn(now);
+      if (checkout != null
+          && (customer == null || customer.equals(checkout.customer()))
+          && (state == null || state.equals(checkout.state().toString()))) {
+        if (page.size() == limit) {
+          return new Found(page, next);
+        }
+        page.add(checkout.view(log.nowMs()));
+      }
+      next = checkout == null ? Long.toString(number) : checkout.id().toString();
+    }
+    return new Found(page, numbers.size() < MAX_SCANNED ? null : next);
+  }
+
+  private Found cancellations(ServerRequest request) {
+    long order = RequestParameters.orderNumber(request);
+    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE, FeedEvent.MAX_PAGE);
+    if (order >= log.head().orders()) {
+      throw ApiException.notFound("order not found", Long.toString(order), null);
+    }
+    UUID name = SaleIndex.cancellationsOf(order);
+    if (journal.value(name) == 0) {
+      log.lookup().requireKept(order);
+      return new Found(List.of(), null);
+    }
+    List<Long> numbers = journal.list(name, RequestParameters.after(request), limit + 1);
+    List<Cancellation> page =
+        numbers.stream()
+            .limit(limit)
+            .map(number -> (OrderCancelled) requireNonNull(journal.record(number)).entry())
+            .map(OrderCancelled::cancellation)
+            .toList();
+    return new Found(page, numbers.size() > limit ? numbers.get(limit - 1).toString() : null);
+  }
+}

@@ -1,0 +1,268 @@
+package toystore.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.ExtensionNoted;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.BoughtOrder;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.RequestKey;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
+
+/**
+ * Decides the checkouts and cancellations of one log entry (docs/design/checkout.md). The rules use
+ * neither storage nor network, so that a model can drive them.
+ */
+public final class SaleRules {
+  /** The answer to a request whose key another request has used. */
+  public static final SaleAnswer OTHER_BODY =
+      new SaleAnswer.Failed(
+          new ApiProblem(
+              422, "this Idempotency-Key was used for a request with another body; use a new key"));
+
+  private static final SaleAnswer VOIDED =
+      new SaleAnswer.Undecided("the hold of this request was released");
+
+  private final SaleBook book;
+  private final JournalWriter writer;
+  private final JournalWriter.Orders orders;
+
+  public SaleRules(SaleBook book, JournalWriter writer) {
+    this.book = book;
+    this.writer = writer;
+    this.orders = writer.orders();
+  }
+
+  /** Ends reserved checkouts for good, before their deadlines. Only a restore does this. */
+  public void abandon(List<Long> numbers) {
+    book.reserved(numbers)
+        .forEach(
+            checkout ->
+                change(new CheckoutEntry.Expired(checkout.ended(Checkout.State.EXPIRED, true))));
+  }
+
+  /** Ends those of these different checkouts that are reserved beyond their deadlines. */
+  public void expire(List<Long> numbers) {
+    book.reserved(numbers).forEach(this::expireIfDue);
+  }
+
+  private CheckoutRow expireIfDue(CheckoutRow checkout) {
+    return checkout.state() == Checkout.State.RESERVED && checkout.deadlineMs() <= writer.timeMs()
+        ? change(new CheckoutEntry.Expired(checkout.ended(Checkout.State.EXPIRED, false)))
+        : checkout;
+  }
+
+  /** Decides one request. The leader has made sure that its checkout or order exists. */
+  public SaleAnswer decide(SaleStep step) {
+    SaleAnswer repeated = book.repeat(step.request(), writer.timeMs());
+    if (repeated != null) {
+      return repeated;
+    }
+    SaleStep.Held held = step.held();
+    if (held != null && isVoid(held)) {
+      return VOIDED;
+    }
+    return switch (step.request()) {
+      case SaleRequest.Create create -> create(create, requireNonNull(step.held()));
+      case SaleRequest.Purchase purchase -> purchase(purchase, requireNonNull(step.held()));
+      case SaleRequest.Confirm confirm -> confirm(current(confirm), confirm.retry());
+      case SaleRequest.Retake retake -> retake(current(retake), step.held());
+      case SaleRequest.Release release -> release(current(release));
+      case SaleRequest.Extend extend -> extend(current(extend), extend);
+      case SaleRequest.Cancel cancel -> cancel(cancel, requireNonNull(step.bought()));
+    };
+  }
+
+  /** Whether the leader must release the hold of a step that got this answer. */
+  public static boolean releases(SaleStep.Held held, SaleAnswer answer) {
+    return !(answer instanceof SaleAnswer.Done done
+        && done.checkout().holdId().equals(held.holdId()));
+  }
+
+  private boolean isVoid(SaleStep.Held held) {
+    return IntStream.range(0, held.terms().size())
+        .anyMatch(i -> orders.isVoid(SaleIds.line(held.holdId(), i), held.askedAtMs()));
+  }
+
+  private CheckoutRow current(SaleRequest.ToCheckout request) {
+    return expireIfDue(requireNonNull(book.checkout(request.checkout())));
+  }
+
+  private SaleAnswer create(SaleRequest.Create create, SaleStep.Held held) {
+    CheckoutRow checkout =
+        reserved(create.lines(), create.customer(), create.reference(), create.seconds(), held);
+    List<Refusal.Line> over = overLimit(checkout, held);
+    if (!over.isEmpty()) {
+      return new SaleAnswer.OverLimit(over);
+    }
+    change(new CheckoutEntry.Reserved(create.key(), checkout));
+    return create.confirm() ? confirm(checkout, false) : done(checkout);
+  }
+
+  private SaleAnswer purchase(SaleRequest.Purchase purchase, SaleStep.Held held) {
+    if (orders.hasOrder(purchase.keyId())) {
+      return OTHER_BODY;
+    }
+    if (orders.isOutdated(purchase.keyId())) {
+      return VOIDED;
+    }
+    CheckoutRow bought = reserved(List.of(purchase.line()), purchase.customer(), null, 0, held);
+    List<Refusal.Line> over = overLimit(bought, held);
+    return over.isEmpty()
+        ? done(change(new CheckoutEntry.Purchased(purchase.key(), confirmed(bought))))
+        : new SaleAnswer.OverLimit(over);
+  }
+
+  private CheckoutRow reserved(
+      List<Basket.Line> wanted,
+      @Nullable String customer,
+      @Nullable String reference,
+      int seconds,
+      SaleStep.Held held) {
+    List<CheckoutRow.Line> lines = new ArrayList<>();
+    for (Basket.Line line : wanted) {
+      BasketHold.Terms terms = held.terms().get(lines.size());
+      lines.add(
+          new CheckoutRow.Line(
+              line.name(), line.quantity(), terms.unitPriceCents(), terms.version()));
+    }
+    return new CheckoutRow(
+        SaleIds.checkout(held.random(), book.journal().count()),
+        held.holdId(),
+        Checkout.State.RESERVED,
+        false,
+        customer,
+        reference,
+        writer.timeMs(),
+        writer.timeMs() + seconds * 1000L,
+        -1,
+        lines);
+  }
+
+  /** The catalog holds a product with a limit only for a customer. */
+  private List<Refusal.Line> overLimit(CheckoutRow checkout, SaleStep.Held held) {
+    if (checkout.customer() == null
+        || held.terms().stream().allMatch(terms -> terms.limit() == 0)) {
+      return List.of();
+    }
+    ToLongFunction<String> owned = new CustomerUnits(book, checkout.customer()).read();
+    List<Refusal.Line> over = new ArrayList<>();
+    for (int i = 0; i < checkout.lines().size(); i++) {
+      long limit = held.terms().get(i).limit();
+      if (limit > 0) {
+        CheckoutRow.Line line = checkout.lines().get(i);
+        long available = limit - owned.applyAsLong(line.name());
+        if (available < line.quantity()) {
+          over.add(new Refusal.Line(line.name(), line.quantity(), Math.max(0, available)));
+        }
+      }
+    }
+    return over;
+  }
+
+  private CheckoutRow confirmed(CheckoutRow checkout) {
+    return checkout.confirmed(checkout.holdId(), checkout.lines(), orders.nextNumber());
+  }
+
+  private SaleAnswer confirm(CheckoutRow checkout, boolean retry) {
+    return switch (checkout.state()) {
+      case RESERVED -> done(change(new CheckoutEntry.Confirmed(confirmed(checkout))));
+      case CONFIRMED -> done(checkout);
+      case RELEASED, EXPIRED ->
+          retry && book.mayRetake(checkout) ? new SaleAnswer.Lapsed() : refuseForGood(checkout);
+    };
+  }
+
+  /** The lines keep their prices: the catalog has held them only for the same total. */
+  private SaleAnswer retake(CheckoutRow checkout, SaleStep.@Nullable Held held) {
+    if (held == null || !book.mayRetake(checkout) || !overLimit(checkout, held).isEmpty()) {
+      return confirm(checkout, false);
+    }
+    List<CheckoutRow.Line> lines = new ArrayList<>();
+    for (CheckoutRow.Line line : checkout.lines()) {
+      lines.add(
+          new CheckoutRow.Line(
+              line.name(),
+              line.quantity(),
+              line.unitPriceCents(),
+              held.terms().get(lines.size()).version()));
+    }
+    // A doubtful hold is found through this key.
+    RequestKey key = new RequestKey(checkout.id(), held.holdId());
+    CheckoutRow confirmed = checkout.confirmed(held.holdId(), lines, orders.nextNumber());
+    return done(change(new CheckoutEntry.Retaken(key, confirmed)));
+  }
+
+  private SaleAnswer release(CheckoutRow checkout) {
+    return switch (checkout.state()) {
+      case RESERVED ->
+          done(change(new CheckoutEntry.Released(checkout.ended(Checkout.State.RELEASED, false))));
+      case RELEASED -> done(checkout);
+      case CONFIRMED, EXPIRED -> refuseForGood(checkout);
+    };
+  }
+
+  /** After this answer the shop refunds the payment, so no late confirm may succeed any more. */
+  private SaleAnswer refuseForGood(CheckoutRow checkout) {
+    if (book.mayRetake(checkout)) {
+      change(new CheckoutEntry.Closed(checkout.ended(Checkout.State.EXPIRED, true)));
+    }
+    return new SaleAnswer.Ended(checkout.state());
+  }
+
+  private SaleAnswer extend(CheckoutRow checkout, SaleRequest.Extend extend) {
+    if (checkout.state() != Checkout.State.RESERVED) {
+      return new SaleAnswer.Ended(checkout.state());
+    }
+    long deadlineMs =
+        Math.min(
+            writer.timeMs() + extend.seconds() * 1000L,
+            checkout.createdMs() + Basket.MAX_SECONDS * 1000L);
+    if (deadlineMs > checkout.deadlineMs()) {
+      return done(change(new CheckoutEntry.Extended(extend.key(), checkout.until(deadlineMs))));
+    }
+    writer.append(new ExtensionNoted(extend.key()));
+    return done(checkout);
+  }
+
+  private SaleAnswer cancel(SaleRequest.Cancel cancel, BoughtOrder bought) {
+    int remaining = book.remaining(bought.order());
+    if (cancel.quantity() > remaining) {
+      return new SaleAnswer.TooMany(remaining);
+    }
+    Cancellation made =
+        new Cancellation(
+            cancel.order(),
+            cancel.quantity(),
+            cancel.restock(),
+            cancel.reason(),
+            remaining - cancel.quantity());
+    writer.append(new OrderCancelled(cancel.key(), bought, made));
+    return new SaleAnswer.Cancelled(made, false);
+  }
+
+  private SaleAnswer done(CheckoutRow checkout) {
+    return new SaleAnswer.Done(checkout, writer.timeMs(), false);
+  }
+
+  private CheckoutRow change(CheckoutEntry entry) {
+    writer.append(entry);
+    return entry.checkout();
+  }
+}

@@ -1,0 +1,137 @@
+package toystore.order.feed;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.Journal;
+import toystore.order.log.FullOrders;
+import toystore.order.log.LogPrefix;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.ByteBudget;
+
+/**
+ * Reads one page of the feed, which is not stored: it merges the orders and the journal. A place in
+ * the feed is a number of orders and a number of records. Its id also contains a part of both
+ * running hashes, so that no id of a history that a restore has lost is accepted.
+ */
+public final class FeedReader {
+  /** Stands for the place after the newest event. */
+  public static final String NOW = "now";
+
+  private static final Pattern ID = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]{16}");
+
+  private final OrderLog log;
+  private final Journal.View journal;
+  private final OrderLog.Counts end;
+  private LogPrefix orders;
+  private @Nullable JournalRecord record;
+
+  /**
+   * Finds a place.
+   *
+   * @param after the id of an event, {@link #NOW}, or null for the first order that is not archived
+   * @throws ApiException with status 400 if the text is no id, and 410 if the place is gone
+   */
+  public FeedReader(OrderLog log, @Nullable String after) {
+    this.log = log;
+    this.journal = log.journal();
+    this.orders = log.archivedPrefix();
+    this.end = log.counts();
+    if (after == null) {
+      moveTo(orders.orders(), orders.orders() == 0 ? 0 : recordsBefore(orders.orders()));
+    } else if (after.equals(NOW)) {
+      moveTo(end.orders(), recordsBefore(end.orders()));
+    } else {
+      Matcher parts = ID.matcher(after);
+      if (!parts.matches()) {
+        throw ApiException.badRequest("after and Last-Event-ID must be the id of an event, or now");
+      }
+      moveTo(
+          Math.min(Long.parseLong(parts.group(1)), end.orders()),
+          Math.min(Long.parseLong(parts.group(2)), end.records()));
+      if (!id().equals(after)) {
+        throw new ApiException(
+            410,
+            "this store has no such event: a restore has lost it, or it belongs to another store; read the feed from its beginning");
+      }
+    }
+  }
+
+  private void moveTo(long orderCount, long recordCount) {
+    if (orderCount != orders.orders()) {
+      LoggedOrder last = log.lookup().byNumber(orderCount - 1);
+      log.lookup().requireKept(orderCount);
+      orders = last == null ? log.archivedPrefix() : LogPrefix.upTo(last);
+    }
+    record = journal.record(recordCount - 1);
+  }
+
+  /** The number of records that come before an order in the feed. */
+  private long recordsBefore(long order) {
+    return journal.countWhile(end.records(), earlier -> earlier.orders() <= order);
+  }
+
+  private long records() {
+    return record == null ? 0 : record.number() + 1;
+  }
+
+  /** The id of the place that this reader has reached. */
+  public String id() {
+    String journalHash = record == null ? RunningHash.START : record.hash();
+    return orders.orders()
+        + "-"
+        + records()
+        + "-"
+        + orders.hash().substring(0, 8)
+        + journalHash.substring(0, 8);
+  }
+
+  /** The next events. There are no more only if this reader has not moved. */
+  public List<FeedEvent> next(int limit) {
+    Iterator<LoggedOrder> rows = log.lookup().after(orders.orders() - 1, limit).iterator();
+    log.lookup().requireKept(orders.orders());
+    Iterator<JournalRecord> records = journal.between(records(), end.records()).iterator();
+    FullOrders views = new FullOrders(journal);
+    ByteBudget budget = new ByteBudget();
+    List<FeedEvent> events = new ArrayList<>();
+    JournalRecord next = null;
+    while (events.size() < limit) {
+      next = next == null && records.hasNext() ? records.next() : next;
+      if (next != null && next.orders() <= orders.orders()) {
+
+        if (!budget.admits(next.bytes())) {
+          break;
+        }
+        record = next;
+        FeedEvent event = next.entry().event(id(), next.stamp());
+        if (event != null) {
+          events.add(event);
+        }
+        next = null;
+      } else if (orders.orders() < end.orders()) {
+        LoggedOrder row = rows.next();
+        FullOrder order = views.withBuyer(row);
+        if (!budget.admits(
+            ByteBudget.of(order.name())
+                + ByteBudget.of(order.customer())
+                + ByteBudget.of(order.reference()))) {
+          break;
+        }
+        orders = LogPrefix.upTo(row);
+        events.add(new FeedEvent(id(), FeedEvent.ORDER_PLACED, order));
+      } else {
+        break;
+      }
+    }
+    return events;
+  }
+}

@@ -1,0 +1,41 @@
+package toystore.order.feed;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.time.Duration;
+import java.util.List;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.replica.Replica;
+import toystore.order.journal.JournalBook;
+import toystore.order.log.JournalReads;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FeedEvent;
+
+/** The endpoints of an order replica for the feed, and for the restores that can interrupt it. */
+public record FeedRoutes(Replica<OrderLog> replica, JournalReads reads, Duration timeout) {
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .get(ApiPaths.EVENTS, reads.handler(this::events))
+        .get(ApiPaths.RESTORES, this::restores);
+  }
+
+  private JournalReads.Found events(ServerRequest request) {
+    FeedReader feed = new FeedReader(replica.state(), RequestParameters.text(request, "after"));
+    List<FeedEvent> events = feed.next(RequestParameters.limit(request, FeedEvent.MAX_PAGE));
+    return new JournalReads.Found(events, feed.id());
+  }
+
+  private void restores(ServerRequest request, ServerResponse response) throws Exception {
+    replica.readGuard().awaitAllCommitted(timeout);
+    JournalBook journal = replica.state().journal();
+    if (journal.endsWithRestore()) {
+      throw ApiException.unavailable("the restored store is starting");
+    }
+
+    ApiResponses.sendJson(request, response, journal.restores());
+  }
+}

@@ -1,0 +1,277 @@
+package toystore.order.journal;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Database;
+import toystore.db.storage.DatabaseWork;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.StockMove;
+
+/**
+ * The journal of one replica. Memory contains only the records that H2 has not committed yet. Each
+ * read looks there first and in H2 second, so it cannot miss a record that moves in between.
+ *
+ * <p>One thread at a time adds records, the writer thread removes them, and any thread may read.
+ */
+public final class Journal {
+  private static final int FILTER_BITS = 1 << 20;
+
+  /** With more values than this, a start does not read their names, and the filter passes all. */
+  private static final int MAX_FILTERED = 50_000;
+
+  /**
+   * Has a bit for each name that may have a value. Each expiry asks for one that most customers
+   * lack. Only the thread that adds records uses the filter.
+   */
+  private final BitSet mayHaveValue = new BitSet(FILTER_BITS);
+
+  private final Database database;
+  private final JournalLists lists;
+  private final Map<Long, JournalRecord> records = new ConcurrentHashMap<>();
+
+  private final Map<UUID, JournalRows> values = new ConcurrentHashMap<>();
+
+  private final NavigableSet<JournalTables.Named> listed =
+      new ConcurrentSkipListSet<>(
+          Comparator.comparing(JournalTables.Named::name)
+              .thenComparingLong(JournalTables.Named::number));
+
+  /** The records that place orders, by the number of orders after them. */
+  private final ConcurrentSkipListMap<Long, JournalRecord> placements =
+      new ConcurrentSkipListMap<>();
+
+  private final List<DerivedTables> features = new ArrayList<>();
+  private final View forLog = new View(true);
+  private final View forClients = new View(false);
+  private volatile @Nullable JournalRecord last;
+  private volatile int level;
+  private List<JournalRows> inTransaction = List.of();
+
+  public Journal(Database database) {
+    this.database = database;
+    this.lists = new JournalLists(database);
+    this.last = database.readForLog(JournalTables::last).orElse(null);
+
+    List<UUID> names = database.readForLog(c -> JournalTables.namesOfValues(c, MAX_FILTERED));
+    mayHaveValue.set(0, FILTER_BITS, names.size() == MAX_FILTERED);
+    names.forEach(name -> mayHaveValue.set(bit(name)));
+    this.level = forLog.storedLevel();
+  }
+
+  /** Adds the tables of a feature, before the first call of {@link #add}. */
+  public void register(DerivedTables feature) {
+    features.add(feature);
+  }
+
+  private static int bit(UUID name) {
+    return Math.floorMod(name.hashCode(), FILTER_BITS);
+  }
+
+  /** Reads on the connection that is reserved for the thread that applies the log. */
+  public View forLog() {
+    return forLog;
+  }
+
+  public View forClients() {
+    return forClients;
+  }
+
+  /** Adds the next record in memory, and returns what must be written. */
+  public JournalRows add(JournalRecord record) {
+    JournalRows rows = JournalRows.of(record, features);
+    records.put(record.number(), record);
+    features.forEach(feature -> feature.add(record));
+    if (record.ordersAfter() > record.orders()) {
+      placements.put(record.ordersAfter(), record);
+    }
+
+    last = record;
+    rows.values().keySet().forEach(name -> mayHaveValue.set(bit(name)));
+    rows.values().keySet().forEach(name -> values.put(name, rows));
+    rows.lists().forEach(name -> listed.add(new JournalTables.Named(name, record.number())));
+    if (record.number() == 0 || rows.values().containsKey(JournalRows.LEVEL)) {
+      level = forLog.storedLevel();
+    }
+
+    return rows;
+  }
+
+  /** Whether H2 lacks a record from this time of the log or from an earlier one. */
+  public boolean hasUnwrittenFrom(long timeMs) {
+    return records.values().stream().anyMatch(record -> record.stamp().timeMs() <= timeMs);
+  }
+
+  /** Writes rows on the writer thread. */
+  public void write(Connection transaction, List<JournalRows> rows) throws SQLException {
+    inTransaction = rows;
+    if (!rows.isEmpty()) {
+      JournalTables.write(transaction, rows);
+      List<JournalRecord> written = rows.stream().map(JournalRows::record).toList();
+      for (DerivedTables feature : features) {
+        feature.write(transaction, written);
+      }
+
+      lists.write(transaction, rows);
+    }
+  }
+
+  /** Checks written records; see {@link JournalTables#check}. */
+  public long check(long from, int count) {
+    return database.read(
+        connection -> JournalTables.check(connection, lists, features, from, count));
+  }
+
+  /** Frees the memory of the last {@link #write}, after its commit. */
+  public void committed() {
+    lists.committed();
+    for (JournalRows rows : inTransaction) {
+      JournalRecord record = rows.record();
+      rows.values().keySet().forEach(name -> values.remove(name, rows));
+      rows.lists().forEach(name -> listed.remove(new JournalTables.Named(name, record.number())));
+      features.forEach(feature -> feature.committed(record));
+      placements.remove(record.ordersAfter(), record);
+      records.remove(record.number());
+    }
+    inTransaction = List.of();
+  }
+
+  /** Reads the journal, in memory and in H2. */
+  public final class View implements JournalBook {
+    private final boolean reserved;
+
+    private View(boolean reserved) {
+      this.reserved = reserved;
+    }
+
+    /** Runs a query on the connection of this view. */
+    public <T> T read(DatabaseWork<T> query) {
+      return reserved ? database.readForLog(query) : database.read(query);
+    }
+
+    @Override
+    public @Nullable JournalRecord last() {
+      return last;
+    }
+
+    private int storedLevel() {
+      return JournalBook.super.level();
+    }
+
+    @Override
+    public int level() {
+      return level;
+    }
+
+    @Override
+    public @Nullable JournalRecord record(long number) {
+      JournalRecord found = records.get(number);
+      return found != null ? found : read(c -> JournalTables.record(c, number)).orElse(null);
+    }
+
+    @Override
+    public long value(UUID name) {
+      if (reserved && !mayHaveValue.get(bit(name))) {
+        return 0;
+      }
+      JournalRows rows = values.get(name);
+      return rows != null
+          ? requireNonNull(rows.values().get(name))
+          : read(c -> JournalTables.value(c, name));
+    }
+
+    /** The record that has placed an order, or null if a purchase without a customer has. */
+    public @Nullable JournalRecord placing(long order) {
+      Map.Entry<Long, JournalRecord> next = placements.higherEntry(order);
+      return next != null && next.getValue().orders() <= order
+          ? next.getValue()
+          : read(c -> JournalTables.placingFrom(c, order))
+              .filter(record -> record.orders() <= order)
+              .orElse(null);
+    }
+
+    /** The records from a number up to an end that the journal has reached, read when needed. */
+    public Stream<JournalRecord> between(long from, long end) {
+      Deque<JournalRecord> ahead = new ArrayDeque<>();
+      return LongStream.range(from, end)
+          .mapToObj(
+              number -> {
+                if (ahead.isEmpty()) {
+                  JournalRecord found = records.get(number);
+                  ahead.addAll(
+                      found != null ? List.of(found) : read(c -> JournalTables.from(c, number)));
+                }
+                JournalRecord next = ahead.poll();
+                if (next == null || next.number() != number) {
+                  throw new DamagedFileException("record " + number + " of the journal is missing");
+                }
+                return next;
+              });
+    }
+
+    /** As many of the records from a number up to an end as one {@link ByteBudget} admits. */
+    public List<JournalRecord> page(long from, long end) {
+      ByteBudget budget = new ByteBudget();
+      return between(from, end).takeWhile(record -> budget.admits(record.bytes())).toList();
+    }
+
+    /** A page of what the records from a number up to an end do to the stock. */
+    public StockMove.Page moves(long from, long end) {
+      return new StockMove.Page(
+          from,
+          page(from, end).stream().map(JournalRecord::move).toList(),
+          end,
+          FeatureLevel.asAdded(level));
+    }
+
+    /** The number of records up to an end that have a property which no later record regains. */
+    public long countWhile(long end, Predicate<JournalRecord> property) {
+      long low = 0;
+      long high = end;
+      while (low < high) {
+        long middle = (low + high) >>> 1;
+        if (property.test(requireNonNull(record(middle)))) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return low;
+    }
+
+    @Override
+    public List<Long> list(UUID name, long after, int limit) {
+      NavigableSet<Long> numbers = new TreeSet<>();
+      listed
+          .subSet(
+              new JournalTables.Named(name, after + 1),
+              new JournalTables.Named(name, Long.MAX_VALUE))
+          .forEach(row -> numbers.add(row.number()));
+      if (lists.mayContain(name)) {
+        numbers.addAll(read(c -> lists.list(c, name, after, limit)));
+      }
+      return numbers.stream().limit(limit).toList();
+    }
+  }
+}

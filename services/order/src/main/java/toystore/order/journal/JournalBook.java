@@ -1,0 +1,91 @@
+package toystore.order.journal;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Restore;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.StockMove;
+
+/** Reads the journal, and its named values and lists. */
+public interface JournalBook {
+  /** The newest record, or null if the journal has not begun. */
+  @Nullable JournalRecord last();
+
+  /** The record with this number, or null. */
+  @Nullable JournalRecord record(long number);
+
+  /** The value with one of the names of {@link JournalRows}, or 0 if it was never set. */
+  long value(UUID name);
+
+  /**
+   * The first numbers after a number in a list of {@link JournalRows}. A key names a list of one.
+   */
+  List<Long> list(UUID name, long after, int limit);
+
+  /** The number of records. */
+  default long count() {
+    JournalRecord last = last();
+    return last == null ? 0 : last.number() + 1;
+  }
+
+  /** The {@link FeatureLevel} of the store. */
+  default int level() {
+    return count() == 0
+        ? FeatureLevel.NONE
+        : (int) Math.max(FeatureLevel.CHECKOUTS, value(JournalRows.LEVEL));
+  }
+
+  /** The number of the record of the last restore, or 0. */
+  default long lastRestore() {
+    return value(JournalRows.RESTORED);
+  }
+
+  /**
+   * Whether a restore made the newest record. All hosts must write the same records in a restore,
+   * so only the next record, which the leader makes, can have its time.
+   */
+  default boolean endsWithRestore() {
+    JournalRecord last = last();
+    return last != null && last.entry().fromRestore();
+  }
+
+  /** The restores whose time is known, oldest first. */
+  default List<Restore> restores() {
+    List<Restore> restores = new ArrayList<>();
+    JournalRecord restored = null;
+    for (long number : list(JournalRows.RESTORED, -1, Integer.MAX_VALUE)) {
+      JournalRecord record = requireNonNull(record(number));
+      if (record.entry() instanceof JournalEntry.Restored) {
+        restored = restored == null ? record : restored;
+      } else if (restored != null) {
+        restores.add(new Restore(restored.orders(), record.stamp().wallMs()));
+        restored = null;
+      }
+    }
+    return restores;
+  }
+
+  /** The record that the request with this id has made, or null. */
+  default @Nullable JournalRecord byKey(UUID keyId) {
+    List<Long> numbers = list(keyId, -1, 1);
+    return numbers.isEmpty() ? null : record(numbers.getFirst());
+  }
+
+  /** Tells whether the record with this key has taken the units of a hold. */
+  default Predicate<UUID> holdsOf(UUID keyId) {
+    JournalRecord record = byKey(keyId);
+    StockMove move = record == null ? null : record.move();
+    return holdId ->
+        move != null
+            && move.holdId() != null
+            && SaleIds.isLine(holdId, move.holdId(), move.lines().size());
+  }
+}

@@ -1,0 +1,166 @@
+package toystore.order.journal;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import toystore.db.storage.DamagedFileException;
+import toystore.node.replica.RecordTable;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.SaleChain;
+import toystore.protocol.sale.RequestKey;
+
+/** The SQL of the journal and of the tables that all features share. */
+public final class JournalTables {
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Stored(long number, byte[] body) {}
+
+  private record Placement(long endOrder, long number) {}
+
+  record Named(UUID name, long number) {}
+
+  private static final RecordTable<Stored> JOURNAL = new RecordTable<>("journal", Stored.class);
+
+  private static final RecordTable<Placement> PLACEMENTS =
+      new RecordTable<>("journal_orders", Placement.class);
+  private static final RecordTable<Named> VALUES = new RecordTable<>("journal_values", Named.class);
+
+  /** H2 keeps a whole result in memory, and this many of the largest records have 5 MB. */
+  private static final int RECORDS_PER_QUERY = 8;
+
+  private JournalTables() {}
+
+  /** Writes consecutive records, and only the last state of each row that they change. */
+  static void write(Connection transaction, List<JournalRows> added) throws SQLException {
+    List<Stored> records = new ArrayList<>();
+    List<Placement> placements = new ArrayList<>();
+    Map<UUID, Named> values = new LinkedHashMap<>();
+
+    for (JournalRows rows : added) {
+      JournalRecord record = rows.record();
+      records.add(new Stored(record.number(), CborWriter.bytes(record)));
+      rows.values().forEach((name, value) -> values.put(name, new Named(name, value)));
+      if (record.ordersAfter() > record.orders()) {
+        placements.add(new Placement(record.ordersAfter(), record.number()));
+      }
+    }
+    JOURNAL.insert(transaction, records);
+    PLACEMENTS.insert(transaction, placements);
+    VALUES.merge(transaction, values.values());
+  }
+
+  static Optional<JournalRecord> last(Connection connection) throws SQLException {
+    return one(connection, "ORDER BY number DESC LIMIT 1");
+  }
+
+  /** The written records with these numbers. */
+  public static List<JournalRecord> numbered(Connection connection, Long[] numbers)
+      throws SQLException {
+    return records(connection, "WHERE number = ANY(?)", (Object) numbers);
+  }
+
+  public static Optional<JournalRecord> record(Connection connection, long number)
+      throws SQLException {
+    return one(connection, "WHERE number = ?", number);
+  }
+
+  /** The next few records from a number on. */
+  static List<JournalRecord> from(Connection connection, long number) throws SQLException {
+    return records(
+        connection, "WHERE number >= ? ORDER BY number LIMIT ?", number, RECORDS_PER_QUERY);
+  }
+
+  /** The first record that has placed this order or a later one. */
+  static Optional<JournalRecord> placingFrom(Connection connection, long order)
+      throws SQLException {
+    Placement next =
+        PLACEMENTS.find(connection, "WHERE end_order > ? ORDER BY end_order LIMIT 1", order);
+    return next == null ? Optional.empty() : record(connection, next.number());
+  }
+
+  static long value(Connection connection, UUID name) throws SQLException {
+    Named row = VALUES.find(connection, "WHERE name = ?", name);
+    return row == null ? 0 : row.number();
+  }
+
+  static List<UUID> namesOfValues(Connection connection, int limit) throws SQLException {
+    return VALUES.select(connection, "LIMIT ?", limit).stream().map(Named::name).toList();
+  }
+
+  /**
+   * Checks about this many records against their running hash, and that their keys and the tables
+   * of the features lead to them. Returns the number of the next record, or 0 after the last one.
+   */
+  static long check(
+      Connection connection, JournalLists lists, List<DerivedTables> features, long from, int count)
+      throws SQLException {
+    SaleChain chain =
+        new SaleChain(
+            from, record(connection, from - 1).map(JournalRecord::hash).orElse(RunningHash.START));
+    while (chain.next() < from + count) {
+      List<JournalRecord> records = from(connection, chain.next());
+      if (records.isEmpty()) {
+        return 0;
+      }
+      for (JournalRecord record : records) {
+        try {
+          chain.add(record);
+        } catch (IOException e) {
+          throw damaged(String.valueOf(e.getMessage()));
+        }
+        if (!isIndexed(connection, lists, features, record)) {
+          throw damaged("the indexes of the journal lack record " + record.number());
+        }
+      }
+    }
+    return chain.next();
+  }
+
+  private static boolean isIndexed(
+      Connection connection, JournalLists lists, List<DerivedTables> features, JournalRecord record)
+      throws SQLException {
+    RequestKey key = record.entry().key();
+    if (key != null && !lists.list(connection, key.id(), -1, 1).contains(record.number())) {
+      return false;
+    }
+    for (DerivedTables feature : features) {
+      if (!feature.reflects(connection, record)) {
+        return false;
+      }
+    }
+
+    return true;
+  }
+
+  private static Optional<JournalRecord> one(
+      Connection connection, String clauses, Object... parameters) throws SQLException {
+    return records(connection, clauses, parameters).stream().findFirst();
+  }
+
+  private static List<JournalRecord> records(
+      Connection connection, String clauses, Object... parameters) throws SQLException {
+    List<JournalRecord> records = new ArrayList<>();
+    for (Stored row : JOURNAL.select(connection, clauses, parameters)) {
+      try {
+        records.add(CborReader.read(row.body(), 0, JournalRecord::read));
+      } catch (IOException e) {
+        throw damaged(
+            "record " + row.number() + " of the journal is unreadable: " + e.getMessage());
+      }
+    }
+    return records;
+  }
+
+  /** In this form the database records the damage, so the next start rebuilds the file. */
+  private static SQLException damaged(String what) {
+    return new SQLException(new DamagedFileException(what + ": the file is damaged"));
+  }
+}

@@ -1,0 +1,67 @@
+package toystore.order.log;
+
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.limit.Bulkhead;
+import toystore.node.replica.ReadGuard;
+import toystore.node.replica.Replica;
+import toystore.order.journal.Journal;
+import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.sale.SalePaths;
+
+/** Answers the queries of all features that read pages of the journal. */
+public final class JournalReads {
+  /**
+   * What a client gets.
+   *
+   * @param next the value of {@code after} for the next page, or null if there is none
+   */
+  public record Found(Object data, @Nullable String next) {}
+
+  /** Reads one page. */
+  @FunctionalInterface
+  public interface Query {
+    Found run(ServerRequest request) throws Exception;
+  }
+
+  private final ReadGuard guard;
+  private final Journal.View journal;
+  private final Duration timeout;
+
+  /** A page of the largest checkouts needs several megabytes. */
+  private final Bulkhead reads = new Bulkhead(2, "reads of checkouts");
+
+  public JournalReads(Replica<OrderLog> replica, Duration timeout) {
+    this.guard = replica.readGuard();
+    this.journal = replica.state().journal();
+    this.timeout = timeout;
+  }
+
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes.get(SalePaths.JOURNAL, this::records);
+  }
+
+  /** Returns the records that this replica has now, so that replicas can be compared. */
+  private void records(ServerRequest request, ServerResponse response) throws Exception {
+    long from = RequestParameters.number(request, "from", 0);
+    ApiResponses.sendMessage(
+        request,
+        response,
+        reads.run(() -> new JournalRecord.Page(journal.page(from, journal.count()))));
+  }
+
+  /** Any replica answers a query once it has applied all committed entries. */
+  public Handler handler(Query query) {
+    return (request, response) -> {
+      guard.awaitAllCommitted(timeout);
+      ApiResponses.sendEncoded(request, response, reads.run(() -> Json.toJson(query.run(request))));
+    };
+  }
+}

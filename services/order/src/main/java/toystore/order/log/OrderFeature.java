@@ -1,0 +1,31 @@
+package toystore.order.log;
+
+import java.util.List;
+import java.util.UUID;
+import toystore.order.journal.DerivedTables;
+import toystore.order.journal.JournalWriter;
+
+/**
+ * A feature as the order log knows it: the rules that add its entries to the journal, and the
+ * tables that follow from them. The rules use no clock and no random number.
+ */
+public interface OrderFeature extends DerivedTables {
+  /**
+   * Adds the entries that a command causes. Every feature sees every such command, so one can act
+   * on what the features before it have done.
+   *
+   * @return the answers to the requests in the command, or none if it belongs to another feature
+   */
+  List<?> apply(OrderLogCommand.ToJournal command, JournalWriter writer);
+
+  /**
+   * Adds a bounded part of the entries that a restore causes. The log writes them to H2, and calls
+   * again until no feature adds any.
+   */
+  default void continueRestore(JournalWriter writer) {}
+
+  /** Whether a new order with this number may not have this id. */
+  default boolean forbids(UUID orderId, long number) {
+    return false;
+  }
+}

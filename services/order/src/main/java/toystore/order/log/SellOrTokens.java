@@ -1,0 +1,32 @@
+package toystore.order.log;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.sale.SaleStep;
+import toystore.protocol.token.TokenChange;
+
+/** The released encoding that two commands share. A command has tokens, or else steps and dues. */
+record SellOrTokens(
+    long timeMs,
+    long wallMs,
+    List<SaleStep> steps,
+    List<Long> due,
+    @Added @Nullable List<TokenChange> tokens)
+    implements CborRecord {
+  static OrderLogCommand readCommand(CborReader in) throws IOException {
+    SellOrTokens read = in.record(SellOrTokens.class);
+    if (read.tokens == null) {
+      return new OrderLogCommand.Sell(read.timeMs, read.wallMs, read.steps, read.due);
+    }
+
+    if (!read.steps.isEmpty() || !read.due.isEmpty()) {
+      throw in.failure("a change of tokens without checkouts");
+    }
+
+    return new OrderLogCommand.ChangeTokens(read.timeMs, read.wallMs, read.tokens);
+  }
+}

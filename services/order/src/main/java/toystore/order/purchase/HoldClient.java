@@ -1,0 +1,194 @@
+package toystore.order.purchase;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import toystore.client.Deadline;
+import toystore.config.BatchSettings;
+import toystore.node.replica.LogClock;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.DeadlineItem;
+import toystore.node.rpc.LeaderClient;
+import toystore.order.log.HoldIds;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.TimeOrderedIds;
+import toystore.protocol.message.Hold;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+
+/**
+ * Asks the catalog for holds, and reports their outcomes: a hold is settled if an order refers to
+ * it, and released if no order can ever refer to it. An outcome is sent with the next batch of
+ * holds, or alone if no batch is sent within 100 ms.
+ *
+ * <p>An outcome that cannot be delivered by the deadline is dropped. Its hold becomes doubtful, and
+ * the catalog asks the order log to resolve it (step 7 of a purchase).
+ */
+public final class HoldClient implements HoldIds, AutoCloseable {
+  private static final long OUTCOME_PERIOD_MS = 100;
+
+  /** Maximum number of outcomes of each kind that are kept while the catalog is unreachable. */
+  private static final int MAX_OUTCOMES = 4096;
+
+  private final LeaderClient catalog;
+
+  /** Estimates the time of the catalog's log from the times in the answers of the catalog. */
+  private final LogClock catalogClock = new LogClock();
+
+  private final TimeOrderedIds holdIds = new TimeOrderedIds();
+  private final Duration outcomeTimeout;
+  private final Batcher<DeadlineItem<Hold>, Hold.Answer> holds;
+  private final ScheduledThreadPoolExecutor timer;
+
+  private final Object lock = new Object();
+  private List<Hold.Settled> settled = new ArrayList<>();
+  private List<UUID> released = new ArrayList<>();
+
+  /**
+   * Creates a client of the catalog's leader.
+   *
+   * @param outcomeTimeout the time limit for a request that reports outcomes and requests no holds
+   */
+  public HoldClient(LeaderClient catalog, Duration outcomeTimeout, BatchSettings sizes) {
+    this.catalog = catalog;
+    this.outcomeTimeout = outcomeTimeout;
+    this.holds =
+        new Batcher<>(
+            "hold-batch",
+            sizes.maxSize(),
+            sizes.maxQueued(),
+            2,
+            DeadlineItem::isWanted,
+            this::send);
+    this.timer =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("hold-outcomes").factory());
+    timer.scheduleWithFixedDelay(
+        this::sendOutcomes, OUTCOME_PERIOD_MS, OUTCOME_PERIOD_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Asks the catalog to hold stock. The calling thread sends the request itself if fewer than two
+   * batches are under way. A hold that was not sent by the deadline is not sent any more.
+   *
+   * @return one answer for each hold, in order
+   */
+  List<CompletableFuture<Hold.Answer>> holdAll(List<Hold> wanted, Deadline deadline) {
+    return holds.sendAll(wanted.stream().map(hold -> new DeadlineItem<>(hold, deadline)).toList());
+  }
+
+  /**
+   * Asks the catalog for the time of its log, unless the catalog has answered any request before.
+   * Call this method before {@link #newHoldId}.
+   */
+  @Override
+  public void learnCatalogTime(Deadline deadline) throws IOException {
+    if (!catalogClock.isKnown()) {
+      var _ = post(new Hold.Batch(List.of(), Hold.Report.NONE), deadline);
+    }
+  }
+
+  /**
+   * A new hold id. It contains the estimated time of the catalog's log, because this time
+   * determines when the catalog deletes the ended hold. If the id contained the time of a wall
+   * clock that is ahead, the catalog would keep the ended hold for too long. If the wall clock were
+   * behind, the catalog would treat the new hold as already ended.
+   *
+   * @throws IllegalStateException if the time of the catalog's log is not known yet
+   */
+  @Override
+  public UUID newHoldId() {
+    if (!catalogClock.isKnown()) {
+      throw new IllegalStateException("the time of the catalog's log is not known yet");
+    }
+    return holdIds.next(catalogClock.estimateMs());
+  }
+
+  @Override
+  public void observeCatalogTime(long logTimeMs) {
+    catalogClock.observe(logTimeMs);
+  }
+
+  /** Reports that an order refers to this hold. */
+  void reportSettled(Hold.Settled hold) {
+    synchronized (lock) {
+      if (settled.size() < MAX_OUTCOMES) {
+        settled.add(hold);
+      }
+    }
+  }
+
+  /** Reports that no order can ever refer to this hold. */
+  void reportReleased(UUID holdId) {
+    synchronized (lock) {
+      if (released.size() < MAX_OUTCOMES) {
+        released.add(holdId);
+      }
+    }
+  }
+
+  private Hold.Report takeOutcomes() {
+    synchronized (lock) {
+      Hold.Report outcomes = new Hold.Report(settled, released);
+      if (!outcomes.isEmpty()) {
+        settled = new ArrayList<>();
+        released = new ArrayList<>();
+      }
+      return outcomes;
+    }
+  }
+
+  private List<Hold.Answer> send(List<DeadlineItem<Hold>> batch) throws IOException {
+    Hold.Report outcomes = takeOutcomes();
+    try {
+      return post(new Hold.Batch(DeadlineItem.items(batch), outcomes), DeadlineItem.latest(batch));
+    } catch (IOException | RuntimeException e) {
+      // Send the outcomes again with a later call. The deadline of the holds may have been too
+      // short for this call. It is harmless if the catalog gets an outcome twice.
+      outcomes.settled().forEach(this::reportSettled);
+      outcomes.released().forEach(this::reportReleased);
+      throw e;
+    }
+  }
+
+  private void sendOutcomes() {
+    Hold.Report outcomes = takeOutcomes();
+    if (outcomes.isEmpty()) {
+      return;
+    }
+    try {
+      post(new Hold.Batch(List.of(), outcomes), Deadline.in(outcomeTimeout));
+    } catch (IOException | RuntimeException e) {
+      System.getLogger(HoldClient.class.getName())
+          .log(
+              System.Logger.Level.INFO,
+              "cannot report "
+                  + outcomes.settled().size()
+                  + " settled holds; the catalog will ask for their outcomes: "
+                  + e);
+    }
+  }
+
+  private List<Hold.Answer> post(Hold.Batch batch, Deadline deadline) throws IOException {
+    NodeReply reply = catalog.call(ApiPaths.HOLDS, MessageCodec.toCbor(batch), deadline);
+    if (!reply.ok()) {
+      throw new IOException(
+          "the catalog responded to a batch of holds with status " + reply.status());
+    }
+    Hold.Answers answers = MessageCodec.fromCbor(reply.body(), Hold.Answers.class);
+    catalogClock.observe(answers.logTimeMs());
+    return answers.answers();
+  }
+
+  /** Closes this client without sending the remaining outcomes. The catalog will ask for them. */
+  @Override
+  public void close() {
+    timer.shutdown();
+    holds.close();
+  }
+}

@@ -1,0 +1,139 @@
+package toystore.order.purchase;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.order.log.OrderLogCommand;
+import toystore.order.log.OrderNumbering;
+import toystore.order.log.OrderProposer;
+import toystore.protocol.message.Hold;
+import toystore.protocol.message.PurchaseRequest;
+
+/**
+ * Places orders for purchases that already have a hold (steps 4 to 6 of a purchase in
+ * docs/design/purchase.md): proposes the purchases to the log, and reports to the catalog what
+ * became of each hold.
+ */
+final class OrderPlacement {
+  private final OrderProposer proposer;
+  private final HoldClient catalog;
+  private final PendingPurchases pendingPurchases;
+  private final Counter placed;
+
+  OrderPlacement(
+      OrderProposer proposer,
+      HoldClient catalog,
+      PendingPurchases pendingPurchases,
+      MeterRegistry metrics) {
+    this.proposer = proposer;
+    this.catalog = catalog;
+    this.pendingPurchases = pendingPurchases;
+    this.placed = OrderProposer.placedCounter(metrics);
+  }
+
+  /**
+   * Proposes the purchases of a batch as one entry of the log, and answers the purchases that the
+   * log decides.
+   *
+   * @param askedAtMs a time that the log had reached before this leader asked for the holds
+   * @param again receives the purchases whose hold was released (step 5)
+   */
+  void place(
+      List<PurchaseWithHold> batch,
+      long askedAtMs,
+      List<PendingPurchase> again,
+      Deadline deadline) {
+    if (batch.isEmpty()) {
+      return;
+    }
+    CompletableFuture<List<OrderLogCommand.Outcome>> outcomes =
+        proposer.place(batch.stream().map(held -> held.entry(askedAtMs)).toList());
+    AwaitedResult<List<OrderLogCommand.Outcome>> awaited = AwaitedResult.await(outcomes, deadline);
+    boolean isUndecided = !outcomes.isDone();
+    for (int i = 0; i < batch.size(); i++) {
+      PurchaseWithHold held = batch.get(i);
+      switch (awaited) {
+        case AwaitedResult.Failure<List<OrderLogCommand.Outcome>> failure when isUndecided ->
+            endOnceDecided(held, i, outcomes);
+        // It is unknown whether an order refers to the hold. The catalog will ask for the outcome
+        // (step 7).
+        case AwaitedResult.Failure<List<OrderLogCommand.Outcome>> failure ->
+            held.pending().answer().complete(failure.undecided());
+        case AwaitedResult.Value<List<OrderLogCommand.Outcome>> result -> {
+          PurchaseRequest.Answer answer = answerAndReport(held, result.value().get(i));
+          if (answer == null) {
+            again.add(held.pending());
+          } else {
+            held.pending().answer().complete(answer);
+          }
+        }
+      }
+    }
+  }
+
+  /**
+   * Keeps a purchase pending after the deadline of its request, until the log has decided its
+   * entry. Requests that repeat the purchase wait for the same answer. Otherwise, the leader would
+   * request a second hold for the same purchase. The catalog could refuse this hold for lack of
+   * stock, although the pending entry later becomes an order.
+   */
+  private void endOnceDecided(
+      PurchaseWithHold held, int index, CompletableFuture<List<OrderLogCommand.Outcome>> outcomes) {
+    PendingPurchase pending = held.pending();
+    pending.outliveRequest();
+    outcomes.whenComplete(
+        (decided, e) -> {
+          PurchaseRequest.Answer answer = null;
+          try {
+            answer =
+                e == null
+                    ? answerAndReport(held, decided.get(index))
+                    : AwaitedResult.Failure.of(e).undecided();
+          } finally {
+            // End the purchase even after an exception. Otherwise, requests for its order id would
+            // never get an answer.
+            pendingPurchases.end(
+                pending,
+                answer == null
+                    ? new PurchaseRequest.Undecided("the hold of this purchase was released")
+                    : answer);
+          }
+        });
+  }
+
+  /**
+   * Reports the outcome of the hold to the catalog (step 6).
+   *
+   * @return the answer to the purchase, or null if the hold was released because this leader was
+   *     slow
+   */
+  private PurchaseRequest.@Nullable Answer answerAndReport(
+      PurchaseWithHold held, OrderLogCommand.Outcome outcome) {
+    if (OrderNumbering.releasesOwnHold(outcome, held.holdId())) {
+      catalog.reportReleased(held.holdId());
+    } else {
+      catalog.reportSettled(new Hold.Settled(held.holdId(), orderNumber(outcome)));
+    }
+    return switch (outcome) {
+      case OrderLogCommand.Numbered numbered -> {
+        placed.increment();
+        yield new PurchaseRequest.Placed(numbered.number(), held.granted().version(), false);
+      }
+      case OrderLogCommand.Duplicate duplicate ->
+          OrderNumbering.replay(duplicate.row(), held.pending().purchase());
+      case OrderLogCommand.Voided voided -> null;
+    };
+  }
+
+  private static long orderNumber(OrderLogCommand.Outcome outcome) {
+    return switch (outcome) {
+      case OrderLogCommand.Numbered numbered -> numbered.number();
+      case OrderLogCommand.Duplicate duplicate -> duplicate.row().number();
+      case OrderLogCommand.Voided voided ->
+          throw new IllegalStateException("no order refers to a hold that was released");
+    };
+  }
+}

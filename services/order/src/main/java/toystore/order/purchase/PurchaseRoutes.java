@@ -1,0 +1,55 @@
+package toystore.order.purchase;
+
+import java.time.Duration;
+import java.util.Set;
+import toystore.client.Deadline;
+import toystore.node.http.NodeRoutes;
+import toystore.node.replica.Replica;
+import toystore.order.log.BatchDecider;
+import toystore.order.log.OrderLog;
+import toystore.order.log.OrderProposer;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.Hold;
+import toystore.protocol.message.PurchaseRequest;
+import toystore.tls.PeerRole;
+
+/** The endpoints of the order leader for purchases and their doubtful holds. */
+public record PurchaseRoutes(
+    Replica<OrderLog> replica,
+    BatchDecider<PurchaseRequest, PurchaseRequest.Answer> service,
+    OrderProposer proposer) {
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .message(
+            ApiPaths.PURCHASES,
+            PurchaseRequest.Batch.class,
+            Set.of(PeerRole.FRONTEND),
+            replica.readGuard().leaderOnly(this::purchases))
+        .message(
+            ApiPaths.RESOLUTIONS,
+            Hold.InDoubtBatch.class,
+            Set.of(PeerRole.CATALOG),
+            replica.readGuard().leaderOnly(this::resolutions));
+  }
+
+  private PurchaseRequest.Answers purchases(PurchaseRequest.Batch batch) throws Exception {
+    Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
+    return new PurchaseRequest.Answers(
+        service.decide(batch.purchases(), deadline).stream()
+            .map(this::unlessBoughtByCustomer)
+            .toList());
+  }
+
+  /** A purchase without a customer does not repeat one that had a customer. */
+  private PurchaseRequest.Answer unlessBoughtByCustomer(PurchaseRequest.Answer answer) {
+    return answer instanceof PurchaseRequest.Placed placed
+            && placed.replayed()
+            && replica.state().journal().placing(placed.number()) != null
+        ? new PurchaseRequest.OrderIdReused(placed.number())
+        : answer;
+  }
+
+  private Hold.Report resolutions(Hold.InDoubtBatch doubtful) throws Exception {
+    return proposer.resolve(doubtful.holds());
+  }
+}

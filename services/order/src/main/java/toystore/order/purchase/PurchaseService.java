@@ -1,0 +1,211 @@
+package toystore.order.purchase;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import toystore.client.Deadline;
+import toystore.node.metrics.PurchaseStages;
+import toystore.order.log.OrderLookup;
+import toystore.order.log.OrderNumbering;
+import toystore.order.log.OrderProposer;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.message.Hold;
+import toystore.protocol.message.PlacedOrder;
+import toystore.protocol.message.PurchaseRequest;
+
+/**
+ * Decides purchases while this replica leads. The comments refer to the steps of a purchase in
+ * docs/design/purchase.md.
+ *
+ * <p>If a step fails, the purchase stays undecided. The catalog later asks whether an order refers
+ * to the hold. A client that got no answer can find its order, if there is one, by the order id.
+ */
+public final class PurchaseService {
+  private static final System.Logger LOG = System.getLogger(PurchaseService.class.getName());
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
+
+  /** The pause between attempts doubles up to 320 ms. */
+  private static final int MAX_DOUBLINGS = 6;
+
+  private final OrderLookup orders;
+  private final OrderProposer proposer;
+  private final HoldClient catalog;
+  private final OrderPlacement placement;
+  private final Timer holdTime;
+  private final PendingPurchases pendingPurchases = new PendingPurchases();
+
+  public PurchaseService(
+      OrderLookup orders, OrderProposer proposer, HoldClient catalog, MeterRegistry metrics) {
+    this.orders = orders;
+    this.proposer = proposer;
+    this.catalog = catalog;
+    this.holdTime = new PurchaseStages(metrics).hold();
+    this.placement = new OrderPlacement(proposer, catalog, pendingPurchases, metrics);
+  }
+
+  /**
+   * Decides a batch of purchases.
+   *
+   * @return one answer for each purchase, in order; each is final, except {@link
+   *     PurchaseRequest.Undecided}
+   */
+  public List<PurchaseRequest.Answer> buy(List<PurchaseRequest> batch, Deadline deadline) {
+    Map<UUID, PlacedOrder> existing = existing(batch);
+    List<CompletableFuture<PurchaseRequest.Answer>> answers = new ArrayList<>(batch.size());
+    List<PendingPurchase> started = new ArrayList<>();
+    for (PurchaseRequest purchase : batch) {
+      PlacedOrder row = existing.get(purchase.orderId());
+      answers.add(
+          row != null
+              ? CompletableFuture.completedFuture(OrderNumbering.replay(row, purchase))
+              : pendingPurchases.joinOrStart(purchase, started));
+    }
+    decide(started, deadline);
+    return answers.stream().map(answer -> answerBy(deadline, answer)).toList();
+  }
+
+  private Map<UUID, PlacedOrder> existing(List<PurchaseRequest> purchases) {
+    return orders.existing(purchases.stream().map(PurchaseRequest::orderId).distinct().toList());
+  }
+
+  private static PurchaseRequest.Answer answerBy(
+      Deadline deadline, CompletableFuture<PurchaseRequest.Answer> answer) {
+    return AwaitedResult.await(answer, deadline)
+            instanceof AwaitedResult.Value<PurchaseRequest.Answer> result
+        ? result.value()
+        : new PurchaseRequest.Undecided(AwaitedResult.DEADLINE_PASSED);
+  }
+
+  /**
+   * Decides the given purchases. The caller ensures that no other thread is deciding them. Each
+   * purchase gets an answer, even on failure.
+   */
+  private void decide(List<PendingPurchase> started, Deadline deadline) {
+    PurchaseRequest.Answer defaultAnswer =
+        new PurchaseRequest.Undecided(AwaitedResult.DEADLINE_PASSED);
+    try {
+      List<PendingPurchase> open = started;
+      for (int tries = 0; !open.isEmpty() && !deadline.passed(); tries++) {
+        pauseBefore(tries, deadline);
+        open = attempt(open, deadline);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      defaultAnswer = new PurchaseRequest.Undecided("this replica is stopping");
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, "purchases were not decided", e);
+      defaultAnswer = new PurchaseRequest.Undecided(FailureText.reason(e));
+    } finally {
+      for (PendingPurchase pending : started) {
+        if (!pending.outlivesRequest()) {
+          pendingPurchases.end(pending, defaultAnswer);
+        }
+      }
+    }
+  }
+
+  /**
+   * Pauses before another attempt, so that attempts that fail again and again do not keep a
+   * processor busy. There is no pause before the second attempt, because the first one may have
+   * failed only because the estimated time of the catalog's log was outdated.
+   */
+  private static void pauseBefore(int tries, Deadline deadline) throws InterruptedException {
+    if (tries > 1) {
+      deadline.pause(FIRST_PAUSE.multipliedBy(1L << Math.min(tries - 2, MAX_DOUBLINGS)));
+    }
+  }
+
+  /**
+   * Steps 3 to 6 for a batch of purchases.
+   *
+   * @return the purchases whose hold was released (step 5); they need another attempt with a new
+   *     hold
+   */
+  private List<PendingPurchase> attempt(List<PendingPurchase> open, Deadline deadline) {
+    try {
+      catalog.learnCatalogTime(deadline);
+    } catch (IOException | RuntimeException e) {
+      PurchaseRequest.Undecided undecided = new AwaitedResult.Failure<>(e).undecided();
+      open.forEach(pending -> pending.answer().complete(undecided));
+      return List.of();
+    }
+    // This time is read before the holds are requested. So if one of the holds gets a tombstone,
+    // the tombstone has this time or a later one.
+    long askedAtMs = proposer.reachedTimeMs();
+    List<Hold> holds = open.stream().map(pending -> newHold(pending.purchase())).toList();
+    long begun = System.nanoTime();
+    List<CompletableFuture<Hold.Answer>> answers = catalog.holdAll(holds, deadline);
+    List<PurchaseWithHold> held = new ArrayList<>(open.size());
+    List<PendingPurchase> again = new ArrayList<>();
+    Map<PendingPurchase, PurchaseRequest.Answer> refused = new LinkedHashMap<>();
+    for (int i = 0; i < open.size(); i++) {
+      PendingPurchase pending = open.get(i);
+      switch (AwaitedResult.await(answers.get(i), deadline)) {
+        case AwaitedResult.Failure<Hold.Answer> failure ->
+            pending.answer().complete(failure.undecided());
+        case AwaitedResult.Value<Hold.Answer>(Hold.Granted granted) ->
+            held.add(new PurchaseWithHold(pending, holds.get(i).holdId(), granted));
+        case AwaitedResult.Value<Hold.Answer>(Hold.AlreadyEnded over) -> again.add(pending);
+        case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough) ->
+            refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left()));
+        case AwaitedResult.Value<Hold.Answer>(Hold.NeedsCustomer _) ->
+            refused.put(pending, new PurchaseRequest.NeedsCustomer());
+        case AwaitedResult.Value<Hold.Answer>(Hold.NoSuchProduct unknown) ->
+            refused.put(pending, new PurchaseRequest.UnknownProduct());
+      }
+    }
+    holdTime.record(System.nanoTime() - begun, NANOSECONDS);
+    placement.place(held, askedAtMs, again, deadline);
+    refuse(refused, deadline);
+    // The front end repeats these, and they then get the id of their client.
+    again.removeIf(pending -> proposer.isOutdated(pending.purchase().orderId()));
+    return again;
+  }
+
+  private Hold newHold(PurchaseRequest purchase) {
+    return new Hold(catalog.newHoldId(), purchase.name(), purchase.quantity(), purchase.orderId());
+  }
+
+  /**
+   * Refuses purchases for which the catalog holds no stock.
+   *
+   * <p>A refusal is final, so no earlier entry under the same order id may become an order later.
+   * Such an entry could come from a request whose client stopped waiting. It cannot come from a
+   * purchase that this leader is still deciding, because a request with the same order id joins
+   * that purchase.
+   */
+  private void refuse(Map<PendingPurchase, PurchaseRequest.Answer> refused, Deadline deadline) {
+    if (refused.isEmpty()) {
+      return;
+    }
+    try {
+      proposer.awaitEarlierEntries(deadline.left());
+    } catch (Exception e) {
+      refused
+          .keySet()
+          .forEach(
+              pending -> pending.answer().complete(new AwaitedResult.Failure<>(e).undecided()));
+      return;
+    }
+    Map<UUID, PlacedOrder> existing =
+        existing(refused.keySet().stream().map(PendingPurchase::purchase).toList());
+    refused.forEach(
+        (pending, answer) -> {
+          PlacedOrder row = existing.get(pending.purchase().orderId());
+          pending
+              .answer()
+              .complete(row == null ? answer : OrderNumbering.replay(row, pending.purchase()));
+        });
+  }
+}

@@ -1,0 +1,104 @@
+package toystore.order.token;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import toystore.node.replica.UpgradeGate;
+import toystore.order.log.OrderLog;
+import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.KeyIds;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.token.TokenTable;
+
+/** Gives each client its own keys for purchases, after the takeover (docs/design/clients.md). */
+public final class ClientKeys {
+  private static final String AGAIN = "keys now belong to their clients";
+
+  private final OrderLog log;
+  private final TokenFeature tokens;
+  private final boolean encrypted;
+  private final UpgradeGate newStore = new UpgradeGate();
+
+  public ClientKeys(OrderLog log, boolean encrypted) {
+    this.log = log;
+    this.tokens = log.feature(TokenFeature.class);
+    this.encrypted = encrypted;
+  }
+
+  /** Returns one answer for each request. */
+  @FunctionalInterface
+  public interface Service<R, A> {
+    List<A> decide(List<R> requests) throws Exception;
+  }
+
+  public List<PurchaseRequest.Answer> buy(
+      List<PurchaseRequest> batch, Service<PurchaseRequest, PurchaseRequest.Answer> service)
+      throws Exception {
+    TokenTable before = table();
+    if (before.takenOver()
+        && encrypted
+        && batch.stream().anyMatch(p -> p.client() == null && KeyIds.isShared(p.orderId()))) {
+      // This front end has not learned yet that it may name its clients.
+      return batch.stream()
+          .<PurchaseRequest.Answer>map(_ -> new PurchaseRequest.Undecided(AGAIN))
+          .toList();
+    }
+    return decide(
+        before,
+        batch,
+        p -> new PurchaseRequest(orderId(before, p.orderId(), p.client()), p.name(), p.quantity()),
+        service,
+        answer -> answer instanceof PurchaseRequest.Placed,
+        new PurchaseRequest.Undecided(AGAIN));
+  }
+
+  public List<SaleAnswer> sell(List<SaleRequest> batch, Service<SaleRequest, SaleAnswer> service)
+      throws Exception {
+    TokenTable before = table();
+    return decide(
+        before,
+        batch,
+        request ->
+            request instanceof SaleRequest.Purchase p
+                ? new SaleRequest.Purchase(
+                    orderId(before, p.keyId(), p.client()), p.line(), p.customer())
+                : request,
+        service,
+        answer -> answer instanceof SaleAnswer.Done || answer instanceof SaleAnswer.Cancelled,
+        new SaleAnswer.Undecided(AGAIN));
+  }
+
+  /** The first purchases of a new store wait for the takeover, so that it has no shared keys. */
+  private TokenTable table() throws InterruptedException {
+    if (encrypted && log.head().orders() == 0) {
+      var _ = newStore.opens(() -> tokens.table().takenOver());
+    }
+    return tokens.table();
+  }
+
+  /** If the takeover came in between, a refusal may have missed an order under the other id. */
+  private <R, A> List<A> decide(
+      TokenTable before,
+      List<R> batch,
+      UnaryOperator<R> withOrderId,
+      Service<R, A> service,
+      Predicate<A> succeeded,
+      A undecided)
+      throws Exception {
+    List<A> answers = service.decide(batch.stream().map(withOrderId).toList());
+    return before.takenOver() == tokens.table().takenOver()
+        ? answers
+        : answers.stream().map(answer -> succeeded.test(answer) ? answer : undecided).toList();
+  }
+
+  private UUID orderId(TokenTable table, UUID sent, @Nullable String client) {
+    return !table.takenOver()
+            || !KeyIds.isShared(sent)
+            || (table.ordersBefore() > 0 && !log.lookup().existing(List.of(sent)).isEmpty())
+        ? sent
+        : KeyIds.ofClient(client == null ? KeyIds.ANONYMOUS : client, sent);
+  }
+}

@@ -1,0 +1,73 @@
+package toystore.order.token;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalBook;
+import toystore.order.journal.JournalWriter;
+import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.TokensChanged;
+import toystore.protocol.sale.KeyIds;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.token.TokenChange;
+import toystore.protocol.token.TokenTable;
+
+/** The access tokens in one replica of the order log. */
+public final class TokenFeature implements OrderFeature {
+  /** Names the list of all changes. */
+  private static final UUID CHANGES = SaleIds.of("tokens");
+
+  private final JournalBook journal;
+  private volatile TokenTable table;
+
+  public TokenFeature(Journal journal) {
+    this.journal = journal.forLog();
+    TokenTable stored = TokenTable.NONE;
+    for (long number : this.journal.list(CHANGES, -1, Integer.MAX_VALUE)) {
+      stored = TokensChanged.after(stored, requireNonNull(this.journal.record(number)));
+    }
+
+    this.table = stored;
+  }
+
+  /** The tokens after the newest record. */
+  TokenTable table() {
+    return table;
+  }
+
+  @Override
+  public List<?> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
+    if (command instanceof OrderLogCommand.ChangeTokens tokens) {
+      for (TokenChange change : tokens.changes()) {
+        if (journal.byKey(change.id()) == null) {
+          writer.append(new TokensChanged(change));
+        }
+      }
+    }
+
+    return List.of();
+  }
+
+  /** After the takeover, no new order has a key that all clients share. */
+  @Override
+  public boolean forbids(UUID orderId, long number) {
+    return KeyIds.isShared(orderId) && number >= table.ordersBefore();
+  }
+
+  @Override
+  public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
+    if (record.entry() instanceof TokensChanged) {
+      lists.add(CHANGES);
+    }
+  }
+
+  @Override
+  public void add(JournalRecord record) {
+    table = TokensChanged.after(table, record);
+  }
+}

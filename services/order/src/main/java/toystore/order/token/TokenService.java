@@ -1,0 +1,233 @@
+package toystore.order.token;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import toystore.order.journal.JournalBook;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.token.StoredToken;
+import toystore.protocol.token.TokenChange;
+import toystore.protocol.token.TokenMessages;
+import toystore.protocol.token.TokenTable;
+
+/**
+ * What the order leader does for access tokens (docs/design/clients.md). Before each call, this
+ * replica must have applied all committed entries.
+ */
+public final class TokenService {
+  private static final System.Logger LOG = System.getLogger(TokenService.class.getName());
+  private static final UUID TAKEOVER = SaleIds.of("takeover");
+
+  /** Allows for clocks that run at different speeds. */
+  private static final long LEASE_NANOS =
+      TokenMessages.LEASE.plus(Duration.ofMillis(100)).toNanos();
+
+  /** Returns when the log has applied the changes. */
+  @FunctionalInterface
+  public interface Proposer {
+    void propose(List<TokenChange> changes) throws Exception;
+  }
+
+  private record Heard(TokenMessages.Poll poll, long nanos) {}
+
+  private final JournalBook journal;
+  private final TokenFeature tokens;
+  private final Proposer proposer;
+  private final Supplier<List<String>> frontEnds;
+  private final LongSupplier term;
+  private final LongSupplier nanos;
+
+  /** Lets one operator at a time find a name free and take it. */
+  private final ReentrantLock changing = new ReentrantLock();
+
+  /** The last poll of each front end in {@link #heardTerm}. */
+  private final Map<String, Heard> heard = new HashMap<>();
+
+  private long heardTerm = -1;
+  private long heardSince;
+
+  public TokenService(
+      OrderLog log,
+      Proposer proposer,
+      Supplier<List<String>> frontEnds,
+      LongSupplier term,
+      LongSupplier nanos) {
+    this.journal = log.journal();
+    this.tokens = log.feature(TokenFeature.class);
+    this.proposer = proposer;
+    this.frontEnds = frontEnds;
+    this.term = term;
+    this.nanos = nanos;
+  }
+
+  TokenTable table() {
+    return tokens.table().at(System.currentTimeMillis());
+  }
+
+  private synchronized Map<String, Heard> heard() {
+    long now = term.getAsLong();
+    if (now != heardTerm) {
+      heardTerm = now;
+      heardSince = nanos.getAsLong();
+      heard.clear();
+    }
+    return heard;
+  }
+
+  TokenMessages.Answer answer(TokenMessages.Poll poll) throws Exception {
+    synchronized (this) {
+      heard().put(poll.frontEnd(), new Heard(poll, nanos.getAsLong()));
+    }
+    if (!tokens.table().takenOver()) {
+      propose(takeover());
+    }
+    if (!tokens.table().takenOver()) {
+      return new TokenMessages.Answer(
+          journal.level() >= FeatureLevel.CHECKOUTS,
+          "",
+          null,
+          FeatureLevel.asAdded(journal.level()));
+    }
+    for (TokenChange noted : poll.changes()) {
+      proposeNoted(noted);
+    }
+    TokenTable table = table();
+    return new TokenMessages.Answer(
+        true,
+        table.tag(),
+        table.tag().equals(poll.tag()) ? null : table.tokens(),
+        FeatureLevel.asAdded(journal.level()));
+  }
+
+  /**
+   * Two clients with one name would share their keys, so only the id of such a change is logged.
+   */
+  private void proposeNoted(TokenChange change) throws Exception {
+    changing.lockInterruptibly();
+    try {
+      if (isLogged(change) || !takesUsedName(change)) {
+        propose(List.of(change));
+      } else {
+        LOG.log(
+            Level.WARNING,
+            "access token not added, because its name is taken: {0}",
+            change.added().getFirst().name());
+        propose(List.of(new TokenChange(change.id(), null, 0, List.of())));
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private boolean takesUsedName(TokenChange change) {
+    return change.ended() == null
+        && change.added().stream().anyMatch(token -> table().has(token.name()));
+  }
+
+  /** Why the log cannot take the tokens over now, or an empty text if it can. */
+  synchronized String obstacle() {
+    if (journal.level() < FeatureLevel.CHECKOUTS) {
+      return "not all replicas have run this version yet";
+    }
+    List<String> missing = new ArrayList<>(frontEnds.get());
+    heard().values().stream()
+        .filter(last -> last.poll().file() != null)
+        .forEach(last -> missing.remove(last.poll().frontEnd()));
+    return missing.isEmpty()
+        ? ""
+        : String.join(", ", missing) + " must run this version and read the file 'tokens'";
+  }
+
+  /**
+   * The tokens of all files, and then the changes of all hosts. A token that one of these changes
+   * creates is left to it, because an earlier change may revoke the same name.
+   */
+  private synchronized List<TokenChange> takeover() {
+    if (!obstacle().isEmpty()) {
+      return List.of();
+    }
+    Map<String, StoredToken> byHash = new LinkedHashMap<>();
+    List<TokenChange> changes = new ArrayList<>();
+    for (Heard last : heard.values()) {
+      Stream.ofNullable(last.poll().file())
+          .flatMap(List::stream)
+          .forEach(token -> byHash.putIfAbsent(token.hash(), token));
+      changes.addAll(last.poll().changes());
+    }
+    changes.forEach(change -> change.added().forEach(token -> byHash.remove(token.hash())));
+    changes.addFirst(new TokenChange(TAKEOVER, null, 0, List.copyOf(byHash.values())));
+    return changes;
+  }
+
+  private boolean isLogged(TokenChange change) {
+    return journal.byKey(change.id()) != null;
+  }
+
+  private void propose(List<TokenChange> changes) throws Exception {
+    List<TokenChange> fresh = changes.stream().filter(change -> !isLogged(change)).toList();
+    if (!fresh.isEmpty()) {
+      proposer.propose(fresh);
+    }
+    for (TokenChange change : fresh) {
+      if (change.ended() != null) {
+        LOG.log(Level.INFO, "access token ended: {0}", change.ended());
+      }
+      change.added().forEach(token -> LOG.log(Level.INFO, "access token added: {0}", token.name()));
+    }
+  }
+
+  /**
+   * Makes the change of an operator, after the takeover.
+   *
+   * @throws ApiException with status 409 if the name to create exists, or the one to end does not
+   */
+  void change(TokenChange change) throws Exception {
+    changing.lockInterruptibly();
+    try {
+      TokenTable table = table();
+      String ended = change.ended();
+      if (isLogged(change)) {
+        return;
+      }
+      if (ended != null && !table.has(ended)) {
+        throw new ApiException(409, "there is no token with this name");
+      }
+      if (takesUsedName(change)) {
+        throw new ApiException(409, "a token has this name already");
+      }
+      propose(List.of(change));
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  /** The front ends that have not reported the present tokens, and whose lease may still last. */
+  synchronized List<String> behind() {
+    String tag = table().tag();
+    Set<String> names = new TreeSet<>(frontEnds.get());
+    names.addAll(heard().keySet());
+    long now = nanos.getAsLong();
+    names.removeIf(
+        name -> {
+          Heard last = heard.get(name);
+          return last == null
+              ? now - heardSince > LEASE_NANOS
+              : last.poll().tag().equals(tag) || now - last.nanos() > LEASE_NANOS;
+        });
+    return List.copyOf(names);
+  }
+}

@@ -1,0 +1,117 @@
+package toystore.order.log;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import toystore.db.log.GroupContact;
+import toystore.db.log.GroupMembership;
+import toystore.db.log.LogPosition;
+import toystore.db.log.LogStatus;
+import toystore.db.log.NotLeaderException;
+import toystore.db.log.ReplicatedLog;
+import toystore.db.storage.Database;
+import toystore.db.storage.WriteBehind;
+import toystore.order.OrderMain;
+
+/** An order log in a real file, whose leader commits each entry at once. */
+public final class InstantLog implements ReplicatedLog {
+  private final Database database;
+  private final OrderLog state;
+  private final List<OrderLogCommand> commands = new ArrayList<>();
+  private boolean leads = true;
+
+  public InstantLog(Path directory) {
+    database =
+        Database.open(
+            directory.resolve("orders"),
+            OrderTables.MIGRATIONS,
+            new Database.Sizes(1024, 2),
+            _ -> {});
+    state =
+        new OrderLog(
+            database,
+            new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
+            (_, _) -> {
+              throw new IOException("there is no other replica");
+            },
+            OrderMain::features);
+  }
+
+  public OrderLog state() {
+    return state;
+  }
+
+  public OrderProposer proposer() {
+    return new OrderProposer(state, this, new SimpleMeterRegistry());
+  }
+
+  /** All commands so far. */
+  public List<OrderLogCommand> commands() {
+    return commands;
+  }
+
+  public void setLeads(boolean leads) {
+    this.leads = leads;
+  }
+
+  @Override
+  public CompletableFuture<Applied> submit(byte[] command) {
+    if (!leads) {
+      return CompletableFuture.failedFuture(new NotLeaderException(null));
+    }
+
+    commands.add(OrderLogCommand.decode(command));
+    long index = state.applied().index() + 1;
+    return CompletableFuture.completedFuture(
+        new Applied(index, state.apply(new LogPosition(1, index), command)));
+  }
+
+  @Override
+  public boolean leads() {
+    return leads;
+  }
+
+  @Override
+  public void close() {
+    database.close();
+  }
+
+  @Override
+  public CompletableFuture<Applied> commitNoOp() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<Void> barrier() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void setAbleToServe(boolean able) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void setDeclinesLeadership(boolean declines) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public GroupMembership membership() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public LogStatus status() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public GroupContact contact() {
+    throw new UnsupportedOperationException();
+  }
+}

@@ -1,0 +1,72 @@
+package toystore.protocol.journal;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.codec.CborTag;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.RequestKey;
+import toystore.protocol.sale.StockMove;
+
+/**
+ * What a record of the journal says, and what this means for the stock and the feed. An entry that
+ * has a {@link CborTag} is encoded as it is declared. The others have the fixed fields of {@link
+ * StoredRecord}.
+ */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
+public sealed interface JournalEntry
+    permits JournalEntry.Begun,
+        JournalEntry.Restored,
+        JournalEntry.LevelRaised,
+        CheckoutEntry,
+        OrderCancelled,
+        ExtensionNoted,
+        TokensChanged {
+  /** The request that made this entry, if a repetition of it must be recognised. */
+  default @Nullable RequestKey key() {
+    return null;
+  }
+
+  /** What this entry does to the stock, if this many orders come before it. */
+  default StockMove move(long orders) {
+    return new StockMove(StockMove.Way.NONE, null, orders, List.of(), null);
+  }
+
+  /** The id of the order that this entry places for the line with this hold. */
+  default UUID orderId(UUID hold) {
+    return hold;
+  }
+
+  /** The event that the feed shows under this id, or null if it shows none. */
+  default @Nullable FeedEvent event(String id, JournalRecord.Stamp stamp) {
+    return null;
+  }
+
+  /** Whether a restore has added this entry. All such entries of one restore have one index. */
+  default boolean fromRestore() {
+    return false;
+  }
+
+  /** See {@link ByteBudget}. */
+  default int bytes() {
+    return ByteBudget.FIXED;
+  }
+
+  /** All replicas know checkouts, or a restored store has begun to run. */
+  record Begun() implements JournalEntry {}
+
+  /** The store was restored. Changes after the previous record may have been lost. */
+  record Restored() implements JournalEntry {
+    @Override
+    public boolean fromRestore() {
+      return true;
+    }
+  }
+
+  /** All replicas know this {@link FeatureLevel}, which is above that of checkouts. */
+  @CborTag(0)
+  record LevelRaised(int level) implements JournalEntry {}
+}

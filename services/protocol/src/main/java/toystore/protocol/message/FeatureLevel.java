@@ -1,0 +1,32 @@
+package toystore.protocol.message;
+
+import static java.util.Objects.requireNonNullElse;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The feature levels. A store has a level once all replicas of both groups have said that they know
+ * it. Before that, nobody logs or sends what came with it (docs/design/checkout.md).
+ */
+public final class FeatureLevel {
+  /** Purchases without a customer. The journal has not begun. */
+  public static final int NONE = 0;
+
+  /** Checkouts, cancellations, corrections of stock, and tokens and keys in the log. */
+  public static final int CHECKOUTS = 1;
+
+  /** The highest level that this version knows. */
+  public static final int NEWEST = CHECKOUTS;
+
+  private FeatureLevel() {}
+
+  /** A level as an added field, which is absent while nodes that lack the field may run. */
+  public static @Nullable Integer asAdded(int level) {
+    return level > CHECKOUTS ? level : null;
+  }
+
+  /** The level of a store whose journal has begun or not, given the field of {@link #asAdded}. */
+  public static int of(boolean begun, @Nullable Integer added) {
+    return begun ? requireNonNullElse(added, CHECKOUTS) : NONE;
+  }
+}
