@@ -3,11 +3,7 @@ package toystore.catalog.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,76 +15,6 @@ import toystore.tests.models.ModelCatalog;
 class HoldRulesTest {
   private static final int HOLDS = 3;
   private static final int DEPTH = 5;
-
-  /** Products and holds in memory. The search copies them at each step. */
-  private static final class MapInventory implements HoldRules.Inventory {
-    final Map<String, ProductRow> products;
-    final Map<UUID, HoldRow> open;
-    final Map<UUID, Boolean> ended;
-    int visibleChanges;
-    long prunedBeforeMs;
-
-    MapInventory(int stock) {
-      this.products = new HashMap<>();
-      this.open = new HashMap<>();
-      this.ended = new HashMap<>();
-      products.put("Tux", new ProductRow("Tux", 0, 1599, stock, stock, 0, 0, 1));
-    }
-
-    private MapInventory(MapInventory other) {
-      this.products = new HashMap<>(other.products);
-      this.open = new HashMap<>(other.open);
-      this.ended = new HashMap<>(other.ended);
-    }
-
-    ProductRow tux() {
-      ProductRow row = product("Tux");
-      assertThat(row).isNotNull();
-      return Objects.requireNonNull(row);
-    }
-
-    @Override
-    public @Nullable ProductRow product(String name) {
-      return products.get(name);
-    }
-
-    @Override
-    public int nextPosition() {
-      return products.size();
-    }
-
-    @Override
-    public @Nullable HoldRow openHold(UUID holdId) {
-      return open.get(holdId);
-    }
-
-    @Override
-    public boolean hasEnded(UUID holdId) {
-      return ended.containsKey(holdId);
-    }
-
-    @Override
-    public long prunedBeforeMs() {
-      return prunedBeforeMs;
-    }
-
-    @Override
-    public void put(ProductRow product, boolean visible) {
-      visibleChanges += visible ? 1 : 0;
-      products.put(product.name(), product);
-    }
-
-    @Override
-    public void open(HoldRow hold) {
-      assertThat(open.put(hold.holdId(), hold)).as("a hold is opened only once").isNull();
-    }
-
-    @Override
-    public void end(UUID holdId, boolean settled) {
-      assertThat(open.remove(holdId)).as("only an open hold can end").isNotNull();
-      assertThat(ended.put(holdId, settled)).as("a hold ends only once").isNull();
-    }
-  }
 
   private static UUID id(int hold) {
     return new UUID(0x7000, hold + 1);

@@ -38,7 +38,7 @@ public final class JournalTables {
 
   private JournalTables() {}
 
-  /** Writes consecutive records, and only the last state of each row that they change. */
+  /** Writes consecutive records, and only the last value under each name. */
   static void write(Connection transaction, List<JournalRows> added) throws SQLException {
     List<Stored> records = new ArrayList<>();
     List<Placement> placements = new ArrayList<>();

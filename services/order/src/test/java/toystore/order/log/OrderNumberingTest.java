@@ -93,8 +93,8 @@ class OrderNumberingTest {
   @DisplayName("A command that only a newer version knows is rejected")
   void rejectsACommandOfANewerVersion() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> OrderLogCommand.decode(new byte[] {9, (byte) 0xa0}))
-        .withMessage("unknown order command 9");
+        .isThrownBy(() -> OrderLogCommand.decode(new byte[] {99, (byte) 0xa0}))
+        .withMessage("unknown order command 99");
   }
 
   @Test

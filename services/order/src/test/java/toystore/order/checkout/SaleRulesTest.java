@@ -1,0 +1,191 @@
+package toystore.order.checkout;
+
+import static java.util.Objects.requireNonNullElse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.BoughtOrder;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
+
+/** Ann wants two units with each request, and may have three. A reservation lasts a minute. */
+class SaleRulesTest {
+  private static final Basket.Line LINE = new Basket.Line("Tux", 2);
+  private static final UUID SECRET = new UUID(1, 2);
+  private static final UUID FIRST = SaleIds.checkout(SECRET, 1);
+
+  private final MemoryJournal journal = new MemoryJournal();
+  private long timeMs;
+  private long holds;
+
+  /**
+   * Each row has the steps, the answer to the last one, and the entries that all steps add. A word
+   * after a colon is the key of a request, and a number after that its seconds or units.
+   */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          reserve:a                                   | reserved 60     | Reserved
+          reserve:a reserve:a                         | reserved 60 again | Reserved
+          reserve:a confirm reserve:a                 | confirmed again | Reserved Confirmed
+          reserve:a direct:a                          | 422             | Reserved
+          direct:a                                    | confirmed       | Reserved Confirmed
+          void reserve:a                              | Undecided       |
+          reserve:a confirm confirm                   | confirmed       | Reserved Confirmed
+          reserve:a confirm release                   | ended confirmed | Reserved Confirmed
+          reserve:a release release                   | released        | Reserved Released
+          reserve:a release retry                     | ended released  | Reserved Released
+          reserve:a +59999 expire confirm             | confirmed       | Reserved Confirmed
+          reserve:a +60000 expire expire retry        | Lapsed          | Reserved Expired
+          reserve:a +60000 confirm                    | ended expired   | Reserved Expired Closed
+          reserve:a +60000 release retry              | ended expired   | Reserved Expired Closed
+          reserve:a +60000 retake                     | confirmed       | Reserved Expired Retaken
+          reserve:a +60000 retake retake              | confirmed       | Reserved Expired Retaken
+          reserve:a +60000 confirm retake             | ended expired   | Reserved Expired Closed
+          reserve:a +60000 soldout                    | ended expired   | Reserved Expired Closed
+          reserve:a +60000 expire buy:b retake        | ended expired   | Reserved Expired Purchased Closed
+          reserve:a +60000 expire restore retake      | ended expired   | Reserved Expired Restored
+          reserve:a restore retry                     | ended expired   | Reserved Restored Expired
+          reserve:a +10000 extend:b:90                | reserved 90     | Reserved Extended
+          reserve:a extend:b:30                       | reserved 60     | Reserved ExtensionNoted
+          reserve:a extend:b:30 +50000 extend:b:30    | reserved 10 again | Reserved ExtensionNoted
+          reserve:a +10000 extend:b:86400             | reserved 86390  | Reserved Extended
+          reserve:a +60000 extend:b:90                | ended expired   | Reserved Expired
+          reserve:a reserve:b                         | 1 more allowed  | Reserved
+          buy:a reserve:b                             | 1 more allowed  | Purchased
+          reserve:a release buy:b                     | confirmed       | Reserved Released Purchased
+          buy:a cancel:b:1 buy:c                      | confirmed       | Purchased OrderCancelled Purchased
+          buy:a buy:a                                 | confirmed again | Purchased
+          ordered:a buy:a                             | 422             |
+          outdated:a buy:a                            | Undecided       |
+          buy:a confirmable                           | false           | Purchased
+          buy:a cancel:b:1 cancel:c:2                 | only 1 left     | Purchased OrderCancelled
+          buy:a cancel:b:1 cancel:c:1 cancel:b:1      | 0 left again    | Purchased OrderCancelled OrderCancelled
+          """)
+  @DisplayName("Each sequence of requests gets its answer, and adds its entries")
+  void decides(String steps, String answer, @Nullable String entries) {
+    writer().begin();
+    String last = "";
+    for (String step : steps.split(" ", -1)) {
+      last = run(step.split(":", -1));
+    }
+
+    assertThat(last).isEqualTo(answer);
+    assertThat(
+            journal
+                .records()
+                .skip(1)
+                .map(record -> record.entry().getClass().getSimpleName())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(requireNonNullElse(entries, ""));
+  }
+
+  @Test
+  @DisplayName("The leader releases a hold unless the checkout in the answer has it")
+  void releasesUnusedHolds() {
+    writer().begin();
+    SaleStep.Held used = held();
+    SaleStep.Held repeated = held();
+
+    assertThat(
+            SaleRules.releases(used, rules().decide(new SaleStep(create("a", false), used, null))))
+        .isFalse();
+    assertThat(
+            SaleRules.releases(
+                repeated, rules().decide(new SaleStep(create("a", false), repeated, null))))
+        .isTrue();
+    assertThat(SaleRules.releases(used, new SaleAnswer.OverLimit(List.of()))).isTrue();
+  }
+
+  private String run(String... step) {
+    UUID key = SaleIds.of(step.length > 1 ? step[1] : "");
+    int number = step.length > 2 ? Integer.parseInt(step[2]) : 0;
+    return switch (step[0]) {
+      case "reserve", "direct" -> decide(create(step[1], step[0].equals("direct")), held());
+      case "buy" -> decide(new SaleRequest.Purchase(key, LINE, "ann"), held());
+      case "confirm", "retry" ->
+          decide(new SaleRequest.Confirm(FIRST, step[0].equals("retry")), null);
+      case "retake" -> decide(new SaleRequest.Retake(FIRST), held());
+      case "soldout" -> decide(new SaleRequest.Retake(FIRST), null);
+      case "release" -> decide(new SaleRequest.Release(FIRST), null);
+      case "extend" -> decide(new SaleRequest.Extend(key, FIRST, number), null);
+      case "cancel" -> decide(new SaleRequest.Cancel(key, 0, number, true, null), null);
+      case "confirmable" -> String.valueOf(journal.checkout(FIRST) != null);
+      default -> {
+        happen(step[0], key);
+        yield "";
+      }
+    };
+  }
+
+  private void happen(String event, UUID key) {
+    switch (event) {
+      case "void" -> journal.voidHolds.add(new UUID(holds + 1, 0));
+      case "ordered" -> journal.orderIds.add(key);
+      case "outdated" -> journal.outdatedIds.add(key);
+      case "expire" -> rules().expire(List.of(1L));
+      case "restore" -> {
+        writer().append(new JournalEntry.Restored());
+        rules().abandon(List.of(1L));
+      }
+      default -> timeMs += Long.parseLong(event);
+    }
+  }
+
+  private static SaleRequest create(String key, boolean confirm) {
+    return new SaleRequest.Create(SaleIds.of(key), List.of(LINE), "ann", null, 60, null, confirm);
+  }
+
+  private SaleStep.Held held() {
+    return new SaleStep.Held(
+        new UUID(++holds, 0), 0, SECRET, List.of(new BasketHold.Terms(100, 1, 3)));
+  }
+
+  private JournalWriter writer() {
+    return new JournalWriter(journal, journal, new JournalRecord.Stamp(1, timeMs, 0));
+  }
+
+  private SaleRules rules() {
+    return new SaleRules(journal, writer());
+  }
+
+  private String decide(SaleRequest request, SaleStep.@Nullable Held held) {
+    var order = new BoughtOrder(new OrdersSince.Sale(0, SECRET, "Tux", 2, 100, 1), "ann");
+    SaleAnswer answer =
+        rules()
+            .decide(
+                new SaleStep(request, held, request instanceof SaleRequest.Cancel ? order : null));
+    return switch (answer) {
+      case SaleAnswer.Done(CheckoutRow checkout, long nowMs, boolean again) -> {
+        Long left = checkout.view(nowMs).expiresIn();
+        yield checkout.state() + (left == null ? "" : " " + left) + (again ? " again" : "");
+      }
+      case SaleAnswer.Cancelled(Cancellation made, boolean again) ->
+          made.remaining() + " left" + (again ? " again" : "");
+      case SaleAnswer.Ended ended -> "ended " + ended.state();
+      case SaleAnswer.OverLimit over -> over.lines().getFirst().available() + " more allowed";
+      case SaleAnswer.TooMany many -> "only " + many.remaining() + " left";
+      case SaleAnswer.Failed failed -> String.valueOf(failed.problem().code());
+      default -> answer.getClass().getSimpleName();
+    };
+  }
+}

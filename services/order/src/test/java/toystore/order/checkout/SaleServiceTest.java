@@ -1,0 +1,229 @@
+package toystore.order.checkout;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.client.Deadline;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.db.log.NotLeaderException;
+import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.order.log.HoldIds;
+import toystore.order.log.InstantLog;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
+import toystore.protocol.sale.StockMove;
+
+/** The leader's steps between a catalog that the test plays and a real order log. */
+class SaleServiceTest {
+  private static final BasketHold.Answer GRANTED =
+      new BasketHold.Granted(List.of(new BasketHold.Terms(100, 1, 2)));
+  private static final SaleAnswer SOLD_OUT =
+      new SaleAnswer.OutOfStock(List.of(new Refusal.Line("Tux", 1, 0)));
+
+  private final InstantLog log;
+  private final BasketClient catalog;
+  private final SaleService service;
+  private final List<BasketHold.Batch> calls = new ArrayList<>();
+  private Supplier<BasketHold.Answer> answer = () -> GRANTED;
+  private long followed;
+
+  private static final class Ids implements HoldIds {
+    @Override
+    public void learnCatalogTime(Deadline deadline) {}
+
+    @Override
+    public UUID newHoldId() {
+      return Uuids.fresh();
+    }
+
+    @Override
+    public void observeCatalogTime(long logTimeMs) {}
+  }
+
+  SaleServiceTest(@TempDir Path directory) throws Exception {
+    log = new InstantLog(directory);
+    StoreConfig config = StoreConfig.load(null);
+    var client =
+        new LeaderClient(
+            (_, body, _) -> call(requireNonNull(body)),
+            () -> config,
+            Role.CATALOG,
+            LeaderObserver.NONE);
+    catalog = new BasketClient(client, new Ids(), log.state().journal());
+    service = new SaleService(log.state(), log.proposer(), catalog);
+    log.proposer().beginJournal(Duration.ofMinutes(1));
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  private CompletableFuture<NodeReply> call(byte[] body) {
+    try {
+      BasketHold.Batch batch = MessageCodec.fromCbor(body, BasketHold.Batch.class);
+      calls.add(batch);
+      followed = batch.moves().from() > followed ? followed : batch.moves().end();
+      var answers =
+          new BasketHold.Answers(
+              1, followed, batch.holds().stream().map(_ -> answer.get()).toList());
+      return CompletableFuture.completedFuture(
+          new NodeReply(200, MessageCodec.toCbor(answers), null));
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private List<SaleAnswer> decide(SaleRequest... requests) throws Exception {
+    return service.decide(List.of(requests), Deadline.in(Duration.ofMinutes(1)));
+  }
+
+  private CheckoutRow done(SaleRequest request) throws Exception {
+    return ((SaleAnswer.Done) decide(request).getFirst()).checkout();
+  }
+
+  private static SaleRequest create(String key, int seconds) {
+    return new SaleRequest.Create(
+        SaleIds.of(key), List.of(new Basket.Line("Tux", 1)), "ann", null, seconds, null, false);
+  }
+
+  private List<BasketHold> holds() {
+    return calls.stream().flatMap(call -> call.holds().stream()).toList();
+  }
+
+  @Test
+  @DisplayName("A batch needs one call with holds and one entry, and a key gets only one hold")
+  void holdsEachKeyOnce() throws Exception {
+    assertThat(decide(create("a", 600), create("a", 600), create("b", 600)))
+        .hasExactlyElementsOfTypes(
+            SaleAnswer.Done.class, SaleAnswer.Undecided.class, SaleAnswer.Done.class);
+    assertThat(calls).filteredOn(call -> !call.holds().isEmpty()).hasSize(1);
+    assertThat(log.commands()).hasSize(2);
+
+    assertThat(((SaleAnswer.Done) decide(create("a", 600)).getFirst()).replayed()).isTrue();
+    assertThat(holds()).hasSize(2);
+  }
+
+  @Test
+  @DisplayName("A refusal of the catalog is final only after an entry of this leader")
+  void refusalNeedsAnEntry() throws Exception {
+    answer = () -> new BasketHold.Denied(SOLD_OUT);
+    assertThat(decide(create("a", 600))).containsExactly(SOLD_OUT);
+
+    log.setLeads(false);
+    assertThatThrownBy(() -> decide(create("a", 600))).isInstanceOf(NotLeaderException.class);
+    assertThat(catalog.followed()).as("the leader has given up its holds").isNegative();
+
+    log.setLeads(true);
+    answer = () -> GRANTED;
+    assertThat(done(create("a", 600)).state()).isEqualTo(Checkout.State.RESERVED);
+  }
+
+  @Test
+  @DisplayName("A refusal gives way to an earlier attempt that the log decides in the meantime")
+  void earlierAttemptWins() throws Exception {
+    var held =
+        new SaleStep.Held(
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+    var earlier =
+        new OrderLogCommand.Sell(
+            1, 1, List.of(new SaleStep(create("a", 600), held, null)), List.of());
+    answer =
+        () -> {
+          log.submit(earlier.encode()).join();
+          return new BasketHold.Denied(SOLD_OUT);
+        };
+
+    assertThat(done(create("a", 600)).holdId()).isEqualTo(held.holdId());
+  }
+
+  @Test
+  @DisplayName("Units of an unused hold, a release and a cancellation are back before the answer")
+  void returnsUnitsBeforeTheAnswer() throws Exception {
+    CheckoutRow released = done(create("a", 600));
+    CheckoutRow paid = done(new SaleRequest.Confirm(done(create("b", 600)).id(), false));
+
+    assertThat(decide(create("c", 600))).singleElement().isInstanceOf(SaleAnswer.OverLimit.class);
+    assertThat(calls.getLast().released()).containsExactly(holds().getLast().holdId());
+
+    done(new SaleRequest.Release(released.id()));
+    assertThat(followed).isEqualTo(log.state().journal().count());
+
+    decide(new SaleRequest.Cancel(SaleIds.of("d"), paid.firstOrder(), 1, true, null));
+    assertThat(calls.getLast().moves().moves().getLast().way())
+        .isEqualTo(StockMove.Way.SOLD_TO_ON_HAND);
+    assertThat(decide(create("e", 600), create("f", 600)))
+        .as("the cancellation counts for its customer")
+        .hasOnlyElementsOfType(SaleAnswer.Done.class);
+  }
+
+  @Test
+  @DisplayName("A late payment asks for its old total, and ends for good if the catalog refuses")
+  void latePayment() throws Exception {
+    CheckoutRow paid = done(create("a", 0));
+    CheckoutRow refunded = done(create("b", 0));
+    assertThat(
+            decide(
+                new SaleRequest.Confirm(paid.id(), true),
+                new SaleRequest.Confirm(refunded.id(), true)))
+        .containsOnly(new SaleAnswer.Lapsed());
+
+    assertThat(done(new SaleRequest.Retake(paid.id())).state()).isEqualTo(Checkout.State.CONFIRMED);
+    assertThat(holds().getLast().expectedCents()).isEqualTo(100);
+
+    var undecided = new SaleAnswer.Undecided("others hold the last units");
+    answer = () -> new BasketHold.Denied(undecided);
+    assertThat(decide(new SaleRequest.Retake(refunded.id()))).containsExactly(undecided);
+
+    for (BasketHold.Answer next : List.of(new BasketHold.Denied(SOLD_OUT), GRANTED)) {
+      answer = () -> next;
+      assertThat(decide(new SaleRequest.Retake(refunded.id())))
+          .containsExactly(new SaleAnswer.Ended(Checkout.State.EXPIRED));
+    }
+  }
+
+  @Test
+  @DisplayName("Unknown checkouts and orders get status 404, and a full batch has no room")
+  void answersWithoutAStep() throws Exception {
+    assertThat(
+            decide(
+                new SaleRequest.Confirm(Uuids.fresh(), false),
+                new SaleRequest.Cancel(Uuids.fresh(), 7, 1, false, null)))
+        .map(failed -> ((SaleAnswer.Failed) failed).problem().code())
+        .containsExactly(404, 404);
+    assertThat(calls).isEmpty();
+
+    answer = () -> new BasketHold.Denied(SOLD_OUT);
+    var lines = Collections.nCopies(Basket.MAX_LINES, new Basket.Line("x".repeat(60), 1));
+    var largest = new SaleRequest.Create(Uuids.fresh(), lines, null, null, 600, null, false);
+    assertThat(decide(largest, create("a", 600)))
+        .containsExactly(SOLD_OUT, new SaleAnswer.NoRoom());
+  }
+}
