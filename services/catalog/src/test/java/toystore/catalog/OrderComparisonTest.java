@@ -9,17 +9,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,7 +134,7 @@ class OrderComparisonTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private final List<OrdersSince.Sale> orders = new CopyOnWriteArrayList<>();
+  private final List<OrdersSince.Sale> orders = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger calls = new AtomicInteger();
   private final AccountedOrders accounted = new AccountedOrders();
   private volatile boolean orderLeaderResponds = true;
@@ -165,8 +166,9 @@ class OrderComparisonTest {
   }
 
   private OrdersSince.Page page(long from) {
+    List<OrdersSince.Sale> all = List.copyOf(orders);
     return new OrdersSince.Page(
-        orders.stream().skip(from).limit(OrdersSince.MAX_SALES).toList(), orders.size());
+        all.stream().skip(from).limit(OrdersSince.MAX_SALES).toList(), all.size());
   }
 
   /** Opens a catalog that leads and has compared its stock with an empty order log. */
@@ -288,6 +290,7 @@ class OrderComparisonTest {
 
   /** A file that an older version wrote does not record which orders its stock accounts for. */
   @Test
+  @Tag("slow")
   @DisplayName("After an upgrade, the catalog compares only the newest orders with its stock")
   void looksAtTheNewestOrdersAfterAnUpgrade() throws Exception {
     for (int sold = 0; sold < MANY; sold += BATCH) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -801,11 +802,22 @@ class CatalogStateTest {
   @Test
   @DisplayName("An installed state equals its source, also after later entries")
   void anInstalledStateEqualsItsSource() throws IOException {
+    installAndCompare(2);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("An installed state equals its source in many more random cases")
+  void manyInstalledStatesEqualTheirSources() throws IOException {
+    installAndCompare(8);
+  }
+
+  private void installAndCompare(int rounds) throws IOException {
     long seed = System.nanoTime();
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     List<CatalogCommand> log = randomCommands(random, 400);
-    for (int round = 0; round < 8; round++) {
+    for (int round = 0; round < rounds; round++) {
       int behind = random.nextInt(200);
       int ahead = behind + 1 + random.nextInt(150);
       int pageSize = 1 + random.nextInt(40);

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,11 +161,22 @@ class JournalReplicaTest {
   @DisplayName(
       "A catch-up that ends after any page, followed by the entries, gives the same replica")
   void interruptedCatchUpConverges() {
+    interruptCatchUps(12, 50);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("The same holds if the journal alone needs several pages")
+  void longInterruptedCatchUpConverges() {
+    interruptCatchUps(100, 200);
+  }
+
+  private void interruptCatchUps(int rounds, int pageRows) {
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     OrderLog leader = leader();
-    for (long ms = 0; ms < 100_000; ms += 1_000) {
+    for (long ms = 0; ms < rounds * 1_000L; ms += 1_000) {
       if (sell(
               leader,
               ms,
@@ -191,7 +203,7 @@ class JournalReplicaTest {
     commit(
         leader,
         new OrderLogCommand.Archive(
-            NOW, 0, 50, requireNonNull(leader.lookup().byNumber(49)).hash()));
+            NOW, 0, rounds / 2, requireNonNull(leader.lookup().byNumber(rounds / 2 - 1)).hash()));
 
     boolean complete = false;
     for (int pages = 1; !complete; pages++) {
@@ -201,7 +213,8 @@ class JournalReplicaTest {
             if (left.getAndDecrement() == 0) {
               throw new IOException("planted");
             }
-            return OrderPageCodec.decode(OrderPageCodec.encode(leader.missedAfter(known, 200)));
+            return OrderPageCodec.decode(
+                OrderPageCodec.encode(leader.missedAfter(known, pageRows)));
           };
       try {
         complete = open("follower" + pages, source).install("leader").equals(leader.applied());

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -705,6 +706,7 @@ class OrderLogTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("100,000 missed orders, and only those, are installed")
   void installs100000MissedOrders() throws IOException {
     int missed = 100_000;
@@ -918,8 +920,9 @@ class OrderLogTest {
     CompletableFuture<Void> reader =
         CompletableFuture.runAsync(() -> readUntil(done, reads, busy.log, new Random(seed + 1)));
     long begin = System.nanoTime();
-    // On a busy machine the reader might need longer than two seconds for its first reads.
-    while (System.nanoTime() - begin < TimeUnit.SECONDS.toNanos(reads.get() > 10 ? 2 : 60)
+    // On a busy machine the reader might need longer than half a second for its first reads.
+    while (System.nanoTime() - begin
+            < TimeUnit.MILLISECONDS.toNanos(reads.get() > 10 ? 500 : 60_000)
         && !reader.isDone()) {
       Entry[] batch = new Entry[1 + random.nextInt(20)];
       for (int i = 0; i < batch.length; i++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,10 +30,20 @@ class PurchaseProtocolTest {
   private record Search(
       int states, int atRest, boolean ordered, boolean refused, @Nullable String violation) {}
 
-  @ParameterizedTest(name = "stock {0}")
-  @CsvSource({"1", "2"})
-  @DisplayName("No sequence of messages violates an invariant")
-  void noOrderOfMessagesViolatesAnInvariant(int stock) {
+  @Test
+  @DisplayName("No sequence of messages violates an invariant, with one unit in stock")
+  void noOrderOfMessagesViolatesAnInvariant() {
+    assertNoViolation(1);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("No sequence of messages violates an invariant, with two units in stock")
+  void noOrderOfMessagesViolatesAnInvariantWithTwoUnits() {
+    assertNoViolation(2);
+  }
+
+  private static void assertNoViolation(int stock) {
     Search search = explore(new Setup(stock, 2, false, Fault.NONE));
 
     System.out.println("stock " + stock + ": " + search.states() + " states explored");
