@@ -12,7 +12,30 @@ import toystore.config.CacheSettings;
 import toystore.config.Role;
 import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
+import toystore.frontend.checkout.CheckoutQueries;
+import toystore.frontend.checkout.CheckoutRoutes;
+import toystore.frontend.checkout.JournalPurchases;
+import toystore.frontend.checkout.SaleRefusals;
+import toystore.frontend.checkout.SaleSender;
+import toystore.frontend.feed.FeedRoutes;
+import toystore.frontend.http.CrossOriginReads;
+import toystore.frontend.http.JournalQueries;
+import toystore.frontend.http.ReadMetrics;
+import toystore.frontend.leader.LeaderMetrics;
+import toystore.frontend.leader.OrderReader;
+import toystore.frontend.product.CatalogReader;
+import toystore.frontend.product.LastKnownProducts;
+import toystore.frontend.product.ProductChangesRoute;
+import toystore.frontend.product.ProductQueries;
+import toystore.frontend.product.ProductReader;
+import toystore.frontend.purchase.CustomerPurchases;
+import toystore.frontend.purchase.OrderQueries;
+import toystore.frontend.purchase.PurchaseMetrics;
+import toystore.frontend.purchase.PurchaseRoute;
+import toystore.frontend.purchase.PurchaseSender;
+import toystore.frontend.purchase.RestoreReader;
 import toystore.frontend.stream.EventStreams;
+import toystore.frontend.token.TokenPoller;
 import toystore.node.Node;
 import toystore.node.access.TokenRegistry;
 import toystore.node.http.ConnectionLimit;
@@ -59,10 +82,10 @@ public final class FrontendMain {
         new ProductReader(
             cache, lastKnownProducts(node, cache), catalogReader, config, Ticker.systemTicker());
     TokenRegistry tokens = tokens(config.security());
-    PurchaseForwarder purchases =
+    PurchaseSender purchases =
         node.onStop(
             "purchases",
-            new PurchaseForwarder(
+            new PurchaseSender(
                 orders,
                 config,
                 () -> tokens != null && tokens.featureLevel() >= FeatureLevel.CHECKOUTS,
@@ -71,8 +94,9 @@ public final class FrontendMain {
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
     ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller);
     OrderReader orderReader = new OrderReader(caller, node::config, nodes::isSilent);
-    StoreReader store =
-        new StoreReader(nodes, orderReader, catalog, config.http().requestDeadline());
+    RestoreReader restores = new RestoreReader(orderReader);
+    Duration timeout = config.http().requestDeadline();
+    StoreReader store = new StoreReader(nodes, orderReader, restores, catalog, timeout);
     Meters.gauge(
         node.metrics(),
         "toystore.can.buy",
@@ -86,19 +110,18 @@ public final class FrontendMain {
         "Live streams with a reader.",
         streams::openStreams);
     streams.start();
-    CheckoutRoutes sales =
-        new CheckoutRoutes(
-            node.onStop("checkouts", new SaleForwarder(orders, config)),
-            new SaleRefusals(products, node.metrics()),
-            config.http().maxBodyBytes());
+    SaleSender sales = node.onStop("checkouts", new SaleSender(orders, config));
+    SaleRefusals refusals = new SaleRefusals(products, node.metrics());
+    CustomerPurchases withCustomer = new JournalPurchases(sales, refusals);
+    int maxBodyBytes = config.http().maxBodyBytes();
     NodeRoutes all =
         new FrontendRoutes(
-                requests.measured(
-                    new PurchaseRoute(purchases, sales, products, config.http().maxBodyBytes())),
-                new QueryRoutes(products, orderReader),
-                sales,
-                new CheckoutQueries(orderReader),
-                new OrderOriginRoute(orders, config.http().requestDeadline()),
+                new PurchaseRoute(purchases, withCustomer, products, requests, maxBodyBytes),
+                new OrderQueries(orderReader, restores, orders, timeout),
+                new CheckoutRoutes(sales, refusals, maxBodyBytes),
+                new CheckoutQueries(new JournalQueries(orderReader)),
+                new FeedRoutes(orderReader),
+                new ProductQueries(products, catalogReader),
                 new ProductChangesRoute(catalog, config.http()),
                 streams,
                 cache)

@@ -9,9 +9,18 @@ import io.helidon.webserver.http.Handler;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ProductCache;
+import toystore.frontend.checkout.CheckoutQueries;
+import toystore.frontend.checkout.CheckoutRoutes;
+import toystore.frontend.feed.FeedRoutes;
+import toystore.frontend.http.CrossOriginReads;
+import toystore.frontend.http.ReadMetrics;
+import toystore.frontend.page.PageFiles;
+import toystore.frontend.page.PageRoutes;
+import toystore.frontend.product.ProductChangesRoute;
+import toystore.frontend.product.ProductQueries;
+import toystore.frontend.purchase.OrderQueries;
 import toystore.frontend.stream.EventStreams;
 import toystore.node.http.NodeRoutes;
-import toystore.page.PageFiles;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.CacheLeaseMessages;
@@ -23,10 +32,11 @@ import toystore.tls.PeerRole;
  */
 record FrontendRoutes(
     Handler purchase,
-    QueryRoutes queries,
+    OrderQueries orders,
     CheckoutRoutes sales,
     CheckoutQueries checkouts,
-    OrderOriginRoute origin,
+    FeedRoutes feed,
+    ProductQueries products,
     ProductChangesRoute changes,
     EventStreams streams,
     @Nullable ProductCache cache) {
@@ -39,13 +49,13 @@ record FrontendRoutes(
         .get(
             READ,
             ApiPaths.PRODUCTS + "/{name}",
-            otherSites.allow(reads.measured("product", queries::product)))
-        .get(READ, ApiPaths.ORDERS + "/{number}", reads.measured("order", queries::order))
+            otherSites.allow(reads.measured("product", products::product)))
+        .get(READ, ApiPaths.ORDERS + "/{number}", reads.measured("order", orders::order))
         .get(
             READ,
             ApiPaths.PRODUCTS,
-            otherSites.allow(reads.measured("products", queries::products)))
-        .get(READ, ApiPaths.ORDERS, reads.measured("orders", queries::orders))
+            otherSites.allow(reads.measured("products", products::products)))
+        .get(READ, ApiPaths.ORDERS, reads.measured("orders", orders::orders))
         .post(BUY, ApiPaths.CHECKOUTS, sales::create)
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", sales::confirm)
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/release", sales::release)
@@ -54,9 +64,9 @@ record FrontendRoutes(
         .get(SELL, ApiPaths.CHECKOUTS, checkouts::checkouts)
         .post(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, sales::cancel)
         .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, checkouts::cancellations)
-        .get(SELL, ApiPaths.EVENTS, checkouts::events)
-        .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, streams::events)
-        .get(READ, ApiPaths.RESTORES, queries::restores)
+        .get(SELL, ApiPaths.EVENTS, feed::page)
+        .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, feed.stream(streams))
+        .get(READ, ApiPaths.RESTORES, orders::restores)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)
         .get(READ, ApiPaths.STREAMS + "/products", otherSites.allow(streams::products))
@@ -67,7 +77,7 @@ record FrontendRoutes(
         .get(READ, PageFiles.FOLDER + "*", pages::file)
         .post(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::change)
         .get(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::list)
-        .get(READ, ApiPaths.ORDERS + "/{number}/origin", origin)
+        .get(READ, ApiPaths.ORDERS + "/{number}/origin", orders::origin)
         .get(READ, "/openapi", new OpenApiRoute())
         .message(
             ApiPaths.INVALIDATION,

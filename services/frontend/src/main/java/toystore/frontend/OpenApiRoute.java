@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
+import toystore.frontend.http.PathPrefix;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.ContentTag;
 import toystore.node.http.ListField;

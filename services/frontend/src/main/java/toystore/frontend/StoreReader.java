@@ -13,6 +13,8 @@ import toystore.client.cluster.StatusClient;
 import toystore.client.http.NodeCaller;
 import toystore.client.http.SilentNodePolicy;
 import toystore.config.StoreConfig;
+import toystore.frontend.leader.OrderReader;
+import toystore.frontend.purchase.RestoreReader;
 import toystore.frontend.stream.StreamSources;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
@@ -24,23 +26,15 @@ import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
 
 /** Reads what the streams and {@code GET /cluster} show from the other nodes. */
-final class StoreReader implements StreamSources {
+record StoreReader(
+    ClusterReader nodes,
+    OrderReader orders,
+    RestoreReader restoreReader,
+    LeaderClient catalog,
+    Duration timeout)
+    implements StreamSources {
   /** How long each node may take to report its status. A page shows a failure within 2 s. */
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(800);
-
-  private final ClusterReader nodes;
-  private final OrderReader orders;
-  private final RestoreReader restores;
-  private final LeaderClient catalog;
-  private final Duration timeout;
-
-  StoreReader(ClusterReader nodes, OrderReader orders, LeaderClient catalog, Duration timeout) {
-    this.nodes = nodes;
-    this.orders = orders;
-    this.restores = new RestoreReader(orders);
-    this.catalog = catalog;
-    this.timeout = timeout;
-  }
 
   /**
    * Creates the reader of the statuses of all nodes.
@@ -64,12 +58,12 @@ final class StoreReader implements StreamSources {
 
   @Override
   public byte[] read(String path) throws Exception {
-    return NodeErrors.bodyOf(orders.get(path));
+    return orders.read(path);
   }
 
   @Override
   public List<Restore> restores() throws IOException, InterruptedException {
-    return restores.all();
+    return restoreReader.all();
   }
 
   @Override

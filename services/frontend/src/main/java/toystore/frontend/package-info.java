@@ -1,4 +1,4 @@
-/** The front end: the public API, cached product queries, and forwarding of purchases. */
+/** The front end, which serves the public API: its parts list and the table of its routes. */
 @NullMarked
 package toystore.frontend;
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.OrderView;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Restore;
 import toystore.protocol.codec.Json;

@@ -5,6 +5,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Method;
 import io.helidon.webserver.CloseConnectionException;
+import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
@@ -21,7 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.OrderView;
 import toystore.frontend.stream.OpenStream.Silence;
 import toystore.frontend.stream.StreamRequest.Topic;
 import toystore.node.access.IdentifiedClient;
@@ -43,6 +46,7 @@ public final class EventStreams implements AutoCloseable {
   /** Without this header, nginx holds events back until its buffer is full. */
   private static final Header NOT_BUFFERED = HeaderValues.createCached("X-Accel-Buffering", "no");
 
+  private static final Duration ORDER_INTERVAL = Duration.ofMillis(100);
   private static final Duration PAGE_INTERVAL = Duration.ofMillis(250);
   private static final Duration CLUSTER_INTERVAL = Duration.ofMillis(500);
 
@@ -52,7 +56,15 @@ public final class EventStreams implements AutoCloseable {
    */
   private static final Duration IDLE_CLUSTER_INTERVAL = Duration.ofMillis(1_500);
 
+  /**
+   * The pause after each write. Events that arrive in the meantime are sent together, because a
+   * write costs more than the events in it.
+   */
+  private static final Duration WRITE_PAUSE = Duration.ofMillis(400);
+
+  /** How often the streams are checked for a stuck client, and for a restore. */
   private static final Duration GUARD_INTERVAL = Duration.ofSeconds(1);
+
   private static final Duration MAX_CLOSE_TIME = Duration.ofSeconds(1);
 
   private static final Duration MEMORY_CHECK_INTERVAL = Duration.ofMillis(5);
@@ -74,9 +86,10 @@ public final class EventStreams implements AutoCloseable {
    *     clients share their events
    * @param memory the size of all events that may wait for clients. If they are larger, the slowest
    *     clients are cut off
+   * @param memoryWait how long the events may be larger before a client is cut off
    * @param write how long a client may accept no bytes
    */
-  record Limits(int streams, int waitingBytes, long memory, Duration write) {}
+  record Limits(int streams, int waitingBytes, long memory, Duration memoryWait, Duration write) {}
 
   /** Sends the events of one stream. */
   @FunctionalInterface
@@ -89,13 +102,12 @@ public final class EventStreams implements AutoCloseable {
   private final EventMemory memory;
   private final Map<OrderView, EarlierOrders> earlierOrders = new EnumMap<>(OrderView.class);
   private final Map<OrderView, OrderFeed> orderFeeds = new EnumMap<>(OrderView.class);
-  private final FeedStream feedStream;
   private final RestoreWatch restoreWatch;
   private final Limits limits;
   private final Semaphore free;
   private final Set<OpenStream> open = ConcurrentHashMap.newKeySet();
-  private final Poller guard =
-      new Poller("stuck clients", GUARD_INTERVAL, () -> openStreams() > 0, this::endStuckStreams);
+  private final UnaryOperator<Duration> pace;
+  private final Poller guard;
   private volatile boolean closed;
 
   /**
@@ -110,21 +122,33 @@ public final class EventStreams implements AutoCloseable {
             maxStreams,
             1 << 20,
             Runtime.getRuntime().maxMemory() / HEAP_PART,
-            Duration.ofSeconds(10)));
+            MAX_MEMORY_WAIT,
+            Duration.ofSeconds(10)),
+        UnaryOperator.identity());
   }
 
-  EventStreams(StreamSources sources, Limits limits) {
+  /**
+   * @param pace turns the usual time between two reads or two writes into the one to use
+   */
+  EventStreams(StreamSources sources, Limits limits, UnaryOperator<Duration> pace) {
+    this.pace = pace;
+    this.guard =
+        new Poller(
+            "stuck clients",
+            pace.apply(GUARD_INTERVAL),
+            () -> openStreams() > 0,
+            this::endStuckStreams);
     this.sources = sources;
     this.limits = limits;
     this.memory = new EventMemory(limits.memory());
-    this.restoreWatch = new RestoreWatch(sources);
-    this.feedStream = new FeedStream(sources, memory, this::awaitFreeMemory);
+    this.restoreWatch = new RestoreWatch(sources, pace.apply(GUARD_INTERVAL));
     for (OrderView view : OrderView.values()) {
       EarlierOrders orders = new EarlierOrders(sources, view, memory, this::awaitFreeMemory);
       earlierOrders.put(view, orders);
       orderFeeds.put(
           view,
           new OrderFeed(
+              pace.apply(ORDER_INTERVAL),
               memory,
               (after, limit) -> {
                 awaitFreeMemory();
@@ -152,8 +176,8 @@ public final class EventStreams implements AutoCloseable {
         topic,
         new StateFeed(
             topic.toString(),
-            interval,
-            idleInterval,
+            pace.apply(interval),
+            idleInterval == null ? null : pace.apply(idleInterval),
             memory,
             () -> {
               awaitFreeMemory();
@@ -242,11 +266,14 @@ public final class EventStreams implements AutoCloseable {
         });
   }
 
-  /** Streams the feed from the place that the client names. */
-  public void events(ServerRequest request, ServerResponse response) throws Exception {
-    StreamRequest.requireEventsAccepted(request);
-    String after = feedStream.check(StreamRequest.placeInFeed(request));
-    open(request, response, stream -> feedStream.send(stream, after));
+  /** Returns a route that streams the events of a source from the place that the client names. */
+  public Handler paged(PagedStream.Source source, int pageSize) {
+    PagedStream pages = new PagedStream(source, pageSize, memory, this::awaitFreeMemory);
+    return (request, response) -> {
+      StreamRequest.requireEventsAccepted(request);
+      String after = pages.check(StreamRequest.place(request));
+      open(request, response, stream -> pages.send(stream, after));
+    };
   }
 
   private void open(ServerRequest request, ServerResponse response, Sender sender) {
@@ -266,7 +293,7 @@ public final class EventStreams implements AutoCloseable {
     BooleanSupplier permitted = client == null ? () -> true : client.permitted();
     try (OutputStream out = response.outputStream();
         EventQueue queue = new EventQueue(limits.waitingBytes())) {
-      OpenStream stream = new OpenStream(queue, out, permitted);
+      OpenStream stream = new OpenStream(queue, out, permitted, pace.apply(WRITE_PAUSE));
       open.add(stream);
       try {
         if (closed) {
@@ -302,7 +329,7 @@ public final class EventStreams implements AutoCloseable {
   private void awaitFreeMemory() throws InterruptedException {
     long begun = System.nanoTime();
     while (memory.isFull()) {
-      if (System.nanoTime() - begun > MAX_MEMORY_WAIT.toNanos()) {
+      if (System.nanoTime() - begun > limits.memoryWait().toNanos()) {
         open.stream()
             .max(Comparator.comparing(OpenStream::stuckFor))
             .filter(stream -> !stream.stuckFor().isZero())

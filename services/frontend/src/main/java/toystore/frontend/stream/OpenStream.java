@@ -23,12 +23,6 @@ final class OpenStream {
   }
 
   /**
-   * The pause after each write. Events that arrive in the meantime are sent together, because a
-   * write costs more than the events in it.
-   */
-  private static final Duration PAUSE = Duration.ofMillis(400);
-
-  /**
    * The largest number of bytes that are written at once. The HTTP server copies them, and the
    * copies for clients that do not read could otherwise fill the heap.
    */
@@ -38,13 +32,16 @@ final class OpenStream {
   private final EventQueue queue;
   private final OutputStream out;
   private final BooleanSupplier permitted;
+  private final Duration pause;
   private volatile boolean writing;
   private volatile long writingSinceNanos;
 
   /**
    * @param permitted whether the client may still read the stream
+   * @param pause the time after each write in which further events gather
    */
-  OpenStream(EventQueue queue, OutputStream out, BooleanSupplier permitted) {
+  OpenStream(EventQueue queue, OutputStream out, BooleanSupplier permitted, Duration pause) {
+    this.pause = pause;
     this.queue = queue;
     this.out = out;
     this.permitted = permitted;
@@ -93,7 +90,7 @@ final class OpenStream {
       EventQueue.End end = queue.ended();
       if (!events.isEmpty()) {
         writeAll(events);
-        queue.gather(PAUSE);
+        queue.gather(pause);
       } else if (end != null) {
         write(SseEvent.of("end", end));
         return;

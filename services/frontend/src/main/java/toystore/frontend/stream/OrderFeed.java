@@ -25,8 +25,6 @@ final class OrderFeed implements AutoCloseable {
   /** The largest number of orders that this feed requests at once. */
   static final int PAGE = 1_000;
 
-  private static final Duration INTERVAL = Duration.ofMillis(100);
-
   private static final class Follower {
     final EventQueue queue;
     long last;
@@ -45,10 +43,10 @@ final class OrderFeed implements AutoCloseable {
   /** The number of the last order that this feed has read. */
   private long last;
 
-  OrderFeed(EventMemory memory, OrderSource source) {
+  OrderFeed(Duration interval, EventMemory memory, OrderSource source) {
     this.memory = memory;
     this.source = source;
-    this.poller = new Poller("orders", INTERVAL, this::isNeeded, this::poll);
+    this.poller = new Poller("orders", interval, this::isNeeded, this::poll);
   }
 
   private synchronized boolean isNeeded() {

@@ -11,15 +11,13 @@ import toystore.protocol.api.Restore;
  * of it. A front end on a host of its own can outlive a restore.
  */
 final class RestoreWatch implements AutoCloseable {
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
-
   private final StreamSources sources;
   private final Map<OpenStream, List<Restore>> streams = new ConcurrentHashMap<>();
-  private final Poller poller =
-      new Poller("restores", INTERVAL, () -> !streams.isEmpty(), this::poll);
+  private final Poller poller;
 
-  RestoreWatch(StreamSources sources) {
+  RestoreWatch(StreamSources sources, Duration interval) {
     this.sources = sources;
+    this.poller = new Poller("restores", interval, () -> !streams.isEmpty(), this::poll);
   }
 
   /** Reads the restores, and ends the streams that began before the last one. */

@@ -63,8 +63,8 @@ final class StreamRequest {
     return ids.isEmpty() ? null : ids.getFirst().strip();
   }
 
-  /** Like {@link #position} for the feed. Null stands for its beginning. */
-  static @Nullable String placeInFeed(ServerRequest request) {
+  /** Like {@link #position} for a {@link PagedStream}. Null stands for its beginning. */
+  static @Nullable String place(ServerRequest request) {
     RequestParameters.allowOnly(request, "after");
     String id = lastEventId(request);
     String place = id != null ? id : RequestParameters.text(request, "after");

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -19,22 +16,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.config.StoreConfig;
-import toystore.node.http.NodeServer;
+import toystore.frontend.FrontendFixtures;
+import toystore.frontend.http.OrderView;
 import toystore.protocol.codec.Json;
 import toystore.tests.http.EventReader;
-import toystore.tests.ports.TestPorts;
 
 /** The streams over real connections, with a store in memory behind them. */
+@Execution(ExecutionMode.CONCURRENT)
 @Timeout(180)
 class EventStreamsTest {
   private static final int MAX_STREAMS = 4;
@@ -42,21 +42,14 @@ class EventStreamsTest {
 
   /** A front end without the other routes. */
   private final class FrontEnd implements AutoCloseable {
-    final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
     final EventStreams streams =
-        new EventStreams(
-            store, new EventStreams.Limits(MAX_STREAMS, 1 << 16, 8 << 20, Duration.ofSeconds(3)));
-    final NodeServer server =
-        NodeServer.start(
-            config,
-            config.node("frontend"),
-            StreamTestData.routesOf(streams),
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-            () -> StreamTestData.ready("frontend", "frontend", null, null, null));
-    final String url = config.url(config.node("frontend"));
+        store.streams(
+            new EventStreams.Limits(MAX_STREAMS, 1 << 16, 8 << 20, writeLimit, writeLimit));
+    final FrontendFixtures.Server server =
+        new FrontendFixtures.Server(StreamTestData.routesOf(streams));
 
     EventReader open(String path, String... headers) throws IOException, InterruptedException {
-      return new EventReader(client, url + path, headers);
+      return server.open(path, headers);
     }
 
     @Override
@@ -66,27 +59,26 @@ class EventStreamsTest {
     }
   }
 
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final StreamTestData store = new StreamTestData(StoreConfig.load(null));
+  private final StreamTestData store = new StreamTestData(FrontendFixtures.SHIPPED);
+  private Duration writeLimit = Duration.ofMinutes(1);
   private @Nullable FrontEnd started;
-
-  @BeforeEach
-  void start() {
-    started = new FrontEnd();
-  }
 
   @AfterEach
   void stop() {
-    frontEnd().close();
-    client.shutdownNow();
+    if (started != null) {
+      started.close();
+    }
   }
 
   private FrontEnd frontEnd() {
     if (started == null) {
-      throw new IllegalStateException("no front end");
+      started = new FrontEnd();
     }
     return started;
+  }
+
+  private static ConditionFactory poll() {
+    return await().pollInterval(Duration.ofMillis(5));
   }
 
   @Test
@@ -121,12 +113,12 @@ class EventStreamsTest {
               assertThat(e.name()).isEqualTo("end");
             }
             if (numbers.size() >= wanted && stopping == null) {
-              FrontEnd old = frontEnd();
-              stopping = Thread.ofVirtual().start(old::close);
+              stopping = Thread.ofVirtual().start(frontEnd().streams::close);
             }
           }
           if (stopping != null) {
             stopping.join();
+            frontEnd().server.close();
             started = new FrontEnd();
             restarts++;
           }
@@ -146,7 +138,7 @@ class EventStreamsTest {
   @DisplayName("If a stream ends while it catches up, the client gets no order after the gap")
   void noGapAtTheEnd() throws Exception {
     ByteArrayOutputStream sent = new ByteArrayOutputStream();
-    OpenStream stream = new OpenStream(new EventQueue(1 << 16), sent, () -> true);
+    OpenStream stream = new OpenStream(new EventQueue(1 << 16), sent, () -> true, Duration.ZERO);
     EventMemory memory = new EventMemory(1 << 16);
     // The client has order 9 and still has to read the orders up to 14 by itself.
     stream
@@ -241,7 +233,7 @@ class EventStreamsTest {
       store.setAvailable(false);
       store.place(3);
       int before = store.reads();
-      await().until(() -> store.reads() > before);
+      poll().until(() -> store.reads() > before);
       store.setAvailable(true);
       for (int number = 0; number < 3; number++) {
         assertThat(json(stream.next("order")).get("number").asLong()).isEqualTo(number);
@@ -303,8 +295,8 @@ class EventStreamsTest {
       "A page that is opened after a crash learns when it happened, and the sales before it")
   void pageOpenedAfterACrash() throws Exception {
     store.place(8);
-    int reads = store.reads();
-    await().until(() -> store.reads() > reads);
+    var _ = frontEnd();
+    poll().until(() -> store.reads() > 0);
     store.kill("order-3");
     store.place(25);
     try (EventReader stream = frontEnd().open("/streams?topics=cluster")) {
@@ -324,14 +316,20 @@ class EventStreamsTest {
       assertThat(json(stream.next("products")).get("all").asBoolean()).isTrue();
     }
     // The server notices the closed connection when it writes the next event.
-    await()
+    poll()
         .until(
             () -> {
               store.place(1);
               return frontEnd().streams.openStreams() == 0;
             });
-    int before = store.reads();
-    await().during(Duration.ofMillis(700)).until(() -> store.reads() <= before + 3);
+    long begun = System.nanoTime();
+    int others = store.otherReads();
+    int cluster = store.clusterReads();
+    poll().until(() -> store.clusterReads() >= cluster + 6);
+
+    // Each feed may finish one read. The other four have three idle intervals between them.
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(450));
+    assertThat(store.otherReads()).isLessThanOrEqualTo(others + 3);
   }
 
   @Test
@@ -339,35 +337,37 @@ class EventStreamsTest {
   void slowClientIsCutOff() throws Exception {
     // The operating system buffers some megabytes for the client that does not read.
     store.rename("x".repeat(1_000));
+    writeLimit = Duration.ofSeconds(3);
     try (Socket slow = new Socket();
         EventReader fast = frontEnd().open("/streams/orders")) {
       slow.setReceiveBufferSize(4 << 10);
-      URI url = URI.create(frontEnd().url);
+      URI url = frontEnd().server.url("");
       slow.connect(new InetSocketAddress(url.getHost(), url.getPort()));
       slow.getOutputStream()
           .write(
               "GET /streams/orders?after=-1 HTTP/1.1\r\nHost: toystore\r\n\r\n"
                   .getBytes(StandardCharsets.US_ASCII));
-      await().until(() -> frontEnd().streams.openStreams() == 2);
-      long number = 0;
-      while (frontEnd().streams.openStreams() == 2) {
-        store.place(1_000);
-        for (int i = 0; i < 1_000; i++) {
-          assertThat(json(fast.next("order")).get("number").asLong()).isEqualTo(number++);
-        }
-      }
+      poll().until(() -> frontEnd().streams.openStreams() == 2);
+      AtomicLong number = new AtomicLong();
+      await()
+          .pollInterval(Duration.ofMillis(50))
+          .until(
+              () -> {
+                store.place(1_000);
+                for (int i = 0; i < 1_000; i++) {
+                  assertThat(json(fast.next("order")).get("number").asLong())
+                      .isEqualTo(number.getAndIncrement());
+                }
+                return frontEnd().streams.openStreams() < 2;
+              });
       store.place(1);
-      assertThat(json(fast.next("order")).get("number").asLong()).isEqualTo(number);
+      assertThat(json(fast.next("order")).get("number").asLong()).isEqualTo(number.get());
     }
   }
 
   private HttpResponse<String> get(String path, String... headers)
       throws IOException, InterruptedException {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(frontEnd().url + path));
-    if (headers.length > 0) {
-      request.headers(headers);
-    }
-    return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return frontEnd().server.get(path, headers);
   }
 
   @ParameterizedTest
@@ -409,9 +409,9 @@ class EventStreamsTest {
     assertThat(refused.body()).contains("too many streams are open; this front end allows 4");
 
     HttpResponse<String> head =
-        client.send(
-            HttpRequest.newBuilder(URI.create(frontEnd().url + "/streams/products")).HEAD().build(),
-            HttpResponse.BodyHandlers.ofString());
+        frontEnd()
+            .server
+            .send(HttpRequest.newBuilder(frontEnd().server.url("/streams/products")).HEAD());
     assertThat(head.statusCode()).isEqualTo(200);
     assertThat(head.headers().firstValue("Content-Type")).hasValue("text/event-stream");
     assertThat(head.headers().firstValue("Content-Length")).isEmpty();

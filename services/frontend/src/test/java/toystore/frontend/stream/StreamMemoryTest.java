@@ -2,14 +2,11 @@ package toystore.frontend.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,29 +19,30 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import toystore.config.StoreConfig;
-import toystore.node.http.NodeServer;
+import org.junit.jupiter.api.parallel.Isolated;
+import toystore.frontend.FrontendFixtures;
 import toystore.tests.http.EventReader;
-import toystore.tests.ports.TestPorts;
 
 /** Many clients request a long history of orders and never read it. */
+@Isolated("it measures the heap")
 @Timeout(120)
 class StreamMemoryTest {
-  private static final int SILENT_CLIENTS = 100;
+  /** Each is sent pages of 1 MB, which together are more than twice what the heap may grow. */
+  private static final int SILENT_CLIENTS = 24;
+
   private static final int READING_CLIENTS = 8;
 
   /** More than the operating system buffers for a client that does not read. */
   private static final int ORDERS = 12_000;
 
+  private static final Duration NEVER = Duration.ofMinutes(2);
   private static final int NAME_LENGTH = 1_000;
   private static final long MAX_EVENTS = 4 << 20;
 
   /** What the connections themselves may occupy in addition to the events. */
   private static final long MAX_CONNECTIONS = SILENT_CLIENTS * (100L << 10);
 
-  private final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
-  private final URI url = URI.create(config.url(config.node("frontend")));
-  private final StreamTestData store = new StreamTestData(config);
+  private final StreamTestData store = new StreamTestData(FrontendFixtures.SHIPPED);
   private final List<Socket> silent = new ArrayList<>();
 
   private static long usedHeap() {
@@ -52,7 +50,7 @@ class StreamMemoryTest {
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
-  private void openSilentStream() throws IOException {
+  private void openSilentStream(URI url) throws IOException {
     Socket socket = new Socket();
     silent.add(socket);
     socket.setReceiveBufferSize(4 << 10);
@@ -64,27 +62,19 @@ class StreamMemoryTest {
                 .getBytes(StandardCharsets.US_ASCII));
   }
 
-  private NodeServer start(EventStreams streams) {
-    return NodeServer.start(
-        config,
-        config.node("frontend"),
-        StreamTestData.routesOf(streams),
-        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-        () -> StreamTestData.ready("frontend", "frontend", null, null, null));
-  }
-
   /**
    * Reads all orders. Resumes after the last one if the server ends the stream.
    *
    * @return the number of streams that were opened
    */
-  private int readAllOrders(HttpClient client) throws IOException, InterruptedException {
+  private static int readAllOrders(FrontendFixtures.Server server)
+      throws IOException, InterruptedException {
     long last = -1;
     int opened = 0;
     while (last < ORDERS - 1) {
       opened++;
       try (EventReader stream =
-          new EventReader(client, url + "/streams/orders", "Last-Event-ID", Long.toString(last))) {
+          server.open("/streams/orders", "Last-Event-ID", Long.toString(last))) {
         for (EventReader.Event e = stream.next(); e != null; e = stream.next()) {
           if (e.name().equals("order")) {
             assertThat(Long.parseLong(e.id())).isEqualTo(++last);
@@ -104,20 +94,17 @@ class StreamMemoryTest {
     store.rename("x".repeat(NAME_LENGTH));
     store.place(ORDERS);
     try (EventStreams streams =
-            new EventStreams(
-                store,
+            store.streams(
                 new EventStreams.Limits(
-                    SILENT_CLIENTS + 1, 1 << 20, MAX_EVENTS, Duration.ofMinutes(2)));
-        NodeServer server = start(streams);
-        HttpClient client = HttpClient.newHttpClient()) {
-      assertThat(server).isNotNull();
+                    SILENT_CLIENTS + 1, 1 << 20, MAX_EVENTS, Duration.ofMillis(50), NEVER));
+        var server = new FrontendFixtures.Server(StreamTestData.routesOf(streams))) {
       long before = usedHeap();
       for (int i = 0; i < SILENT_CLIENTS; i++) {
-        openSilentStream();
+        openSilentStream(server.url(""));
       }
 
       // All clients get their pages in turns, so the silent clients now accept no more.
-      readAllOrders(client);
+      readAllOrders(server);
 
       assertThat(usedHeap() - before).isLessThan(2 * MAX_EVENTS + MAX_CONNECTIONS);
     } finally {
@@ -132,16 +119,12 @@ class StreamMemoryTest {
   void clientsThatReadAreNotCutOff() throws Exception {
     store.place(ORDERS);
     try (EventStreams streams =
-            new EventStreams(
-                store,
-                new EventStreams.Limits(READING_CLIENTS, 1 << 20, 0, Duration.ofMinutes(2)));
-        NodeServer server = start(streams);
-        HttpClient client = HttpClient.newHttpClient();
+            store.streams(new EventStreams.Limits(READING_CLIENTS, 1 << 20, 0, NEVER, NEVER));
+        var server = new FrontendFixtures.Server(StreamTestData.routesOf(streams));
         ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
-      assertThat(server).isNotNull();
       List<Future<Integer>> streamsOpened =
           IntStream.range(0, READING_CLIENTS)
-              .mapToObj(i -> readers.submit(() -> readAllOrders(client)))
+              .mapToObj(i -> readers.submit(() -> readAllOrders(server)))
               .toList();
       for (Future<Integer> opened : streamsOpened) {
         assertThat(opened.get(60, TimeUnit.SECONDS)).isEqualTo(1);

@@ -22,7 +22,7 @@ import toystore.protocol.api.Restore;
 import toystore.protocol.message.NodeStatus;
 
 /** A store in memory, which answers the reads of the streams. */
-final class StreamTestData implements StreamSources {
+public final class StreamTestData implements StreamSources {
   private final StoreConfig config;
   private final List<Restore> restores = new ArrayList<>();
   private long orders;
@@ -32,8 +32,9 @@ final class StreamTestData implements StreamSources {
   private String deadNode = "";
   private String name = "Tux {}";
   private int reads;
+  private int clusterReads;
 
-  StreamTestData(StoreConfig config) {
+  public StreamTestData(StoreConfig config) {
     this.config = config;
   }
 
@@ -96,6 +97,15 @@ final class StreamTestData implements StreamSources {
     return reads;
   }
 
+  /** How many of these reads concerned the state of the nodes. */
+  synchronized int clusterReads() {
+    return clusterReads;
+  }
+
+  synchronized int otherReads() {
+    return reads - clusterReads;
+  }
+
   private void read() {
     reads++;
     if (!available) {
@@ -147,6 +157,7 @@ final class StreamTestData implements StreamSources {
 
   @Override
   public synchronized ClusterState cluster() {
+    clusterReads++;
     read();
     List<NodeAnswer> answers = new ArrayList<>();
     for (var node : config.nodes()) {
@@ -175,6 +186,11 @@ final class StreamTestData implements StreamSources {
         nowMs,
         answers,
         deadNode.isEmpty() ? Map.of() : Map.of(deadNode, new LastAnswer(nowMs, null, null)));
+  }
+
+  /** Streams of this store that read and write ten times as often as those of a front end. */
+  EventStreams streams(EventStreams.Limits limits) {
+    return new EventStreams(this, limits, usual -> usual.dividedBy(10));
   }
 
   /** Starts the streams, and returns their routes. */

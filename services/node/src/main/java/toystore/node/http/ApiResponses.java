@@ -55,6 +55,12 @@ public final class ApiResponses {
     send(request, response, 200, JSON, json);
   }
 
+  /** Like {@link #sendEncoded}, with a tag of the content for conditional requests. */
+  public static void sendTagged(ServerRequest request, ServerResponse response, byte[] json) {
+    response.header(HeaderNames.ETAG, ContentTag.of(json));
+    sendEncoded(request, response, json);
+  }
+
   /** Sends a successful response to another node, with a body in CBOR. */
   public static void sendMessage(ServerRequest request, ServerResponse response, Object body) {
     send(request, response, 200, CBOR, MessageCodec.toCbor(body));

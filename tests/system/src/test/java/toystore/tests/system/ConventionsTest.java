@@ -117,6 +117,37 @@ class ConventionsTest {
   }
 
   @Test
+  @DisplayName("The features of the front end meet only through interfaces, never at their routes")
+  void frontEndFeaturesMeetThroughInterfaces() {
+    List<String> features =
+        Stream.of("purchase", "checkout", "product", "feed", "token", "page")
+            .map(name -> "toystore.frontend." + name + "..")
+            .toList();
+    for (String feature : features) {
+      noClasses()
+          .that()
+          .resideInAnyPackage(features.toArray(String[]::new))
+          .and()
+          .resideOutsideOfPackage(feature)
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage(feature)
+                  .and(DescribedPredicate.not(JavaClass.Predicates.INTERFACES)))
+          .because("a feature must be able to change without the others")
+          .check(store);
+    }
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "toystore.frontend.leader..", "toystore.frontend.http..", "toystore.frontend.stream..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(features.toArray(String[]::new))
+        .because("what all features share knows none of them")
+        .check(store);
+  }
+
+  @Test
   @DisplayName("Only the catalog and the front end use the cache protocol")
   void onlyItsTwoSidesUseTheCacheProtocol() {
     noClasses()
@@ -346,7 +377,6 @@ class ConventionsTest {
     "db.log.files, db.log.files",
     "tls, tls db.log.files",
     "db.framing, db.framing",
-    "page, page",
     "protocol, protocol db.framing",
     "config, config db.log.files protocol",
     "client, client config protocol tls"

@@ -1,0 +1,46 @@
+package toystore.frontend.checkout;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.stream.Stream;
+import toystore.frontend.http.JournalQueries;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Checkout;
+
+/** Reads checkouts and cancellations from any order replica. */
+public record CheckoutQueries(JournalQueries journal) {
+  public void checkout(ServerRequest request, ServerResponse response) throws Exception {
+    journal.relay(request, response, ApiPaths.CHECKOUTS + "/" + CheckoutRoutes.checkout(request));
+  }
+
+  public void checkouts(ServerRequest request, ServerResponse response) throws Exception {
+    String[] parameters = {"customer", "reference", "state", "after", "limit"};
+    RequestParameters.allowOnly(request, parameters);
+    String state = RequestParameters.text(request, "state");
+    if (state != null
+        && Stream.of(Checkout.State.values()).noneMatch(known -> known.toString().equals(state))) {
+      throw ApiException.badRequest("state must be reserved, confirmed, released or expired");
+    }
+    if (!request.query().contains("customer")
+        && !request.query().contains("reference")
+        && !"reserved".equals(state)) {
+      throw ApiException.badRequest(
+          "a list of checkouts needs customer, reference or state=reserved; "
+              + ApiPaths.EVENTS
+              + " has all checkouts");
+    }
+    journal.relay(request, response, ApiPaths.CHECKOUTS, parameters);
+  }
+
+  public void cancellations(ServerRequest request, ServerResponse response) throws Exception {
+    var _ = RequestParameters.after(request);
+    journal.relay(
+        request,
+        response,
+        ApiPaths.ORDERS + "/" + RequestParameters.orderNumber(request) + ApiPaths.CANCELLATIONS,
+        "after",
+        "limit");
+  }
+}

@@ -1,0 +1,165 @@
+package toystore.frontend.checkout;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import toystore.frontend.http.BodyFields;
+import toystore.frontend.http.IdempotencyKey;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRequest;
+
+/** The requests that change checkouts or cancel orders. */
+public record CheckoutRoutes(SaleSender leader, SaleRefusals refusals, int maxBodyBytes) {
+  /** The largest basket fits, even if each character of its names is escaped. */
+  private static final int MAX_BASKET_BYTES = 2 << 20;
+
+  private static final BigDecimal MAX_TOTAL = BigDecimal.valueOf(Long.MAX_VALUE, 2);
+
+  public void create(ServerRequest request, ServerResponse response) throws InterruptedException {
+    answer(request, response, basket(request));
+  }
+
+  private static SaleRequest basket(ServerRequest request) {
+    BodyFields body =
+        BodyFields.read(
+            request,
+            MAX_BASKET_BYTES,
+            "lines",
+            "customer",
+            "reference",
+            "expires_in",
+            "expected_total",
+            "confirm");
+    return new SaleRequest.Create(
+        keyId(request, ApiPaths.CHECKOUTS),
+        lines(body.list("lines", Basket.MAX_LINES)),
+        body.optionalText("customer", InputLimits.MAX_LABEL),
+        body.optionalText("reference", InputLimits.MAX_LABEL),
+        body.has("expires_in") ? seconds(body) : Basket.DEFAULT_SECONDS,
+        body.has("expected_total") ? cents(body.decimal("expected_total")) : null,
+        body.has("confirm") && body.flag("confirm"));
+  }
+
+  /** Adds up the lines of each product, in the order of their first mention. */
+  private static List<Basket.Line> lines(JsonNode items) {
+    Map<String, Integer> units = new LinkedHashMap<>();
+    for (int i = 0; i < items.size(); i++) {
+      BodyFields line = BodyFields.of(items.get(i), "line " + (i + 1), "name", "quantity");
+      try {
+        String name = InputLimits.checkName(line.text("name"));
+        if (units.merge(name, line.quantity(), Integer::sum) > InputLimits.MAX_QUANTITY) {
+          throw ApiException.badRequest(
+              "the lines of '"
+                  + name
+                  + "' add up to more than "
+                  + InputLimits.MAX_QUANTITY
+                  + " units");
+        }
+      } catch (ApiException e) {
+        throw new ApiException(400, "line " + (i + 1) + ": " + e.getMessage(), e);
+      }
+    }
+    return units.entrySet().stream()
+        .map(line -> new Basket.Line(line.getKey(), line.getValue()))
+        .toList();
+  }
+
+  private static int seconds(BodyFields body) {
+    return (int) body.number("expires_in", 1, Basket.MAX_SECONDS);
+  }
+
+  /** No step expands a number such as 1e999999999 before it is refused. */
+  private static long cents(BigDecimal total) {
+    if (total.signum() < 0
+        || total.compareTo(MAX_TOTAL) > 0
+        || total.stripTrailingZeros().scale() > 2) {
+      throw ApiException.badRequest(
+          "expected_total must be from 0 to " + MAX_TOTAL + ", with at most two decimal places");
+    }
+    return total.stripTrailingZeros().movePointRight(2).longValueExact();
+  }
+
+  public void confirm(ServerRequest request, ServerResponse response) throws InterruptedException {
+    BodyFields body = BodyFields.read(request, maxBodyBytes, "if_expired");
+    boolean retry =
+        switch (body.has("if_expired") ? body.text("if_expired") : "refuse") {
+          case "refuse" -> false;
+          case "retry" -> true;
+          default -> throw ApiException.badRequest("if_expired must be refuse or retry");
+        };
+    answer(request, response, new SaleRequest.Confirm(checkout(request), retry));
+  }
+
+  public void release(ServerRequest request, ServerResponse response) throws InterruptedException {
+    var _ = BodyFields.read(request, maxBodyBytes);
+    answer(request, response, new SaleRequest.Release(checkout(request)));
+  }
+
+  public void extend(ServerRequest request, ServerResponse response) throws InterruptedException {
+    int seconds = seconds(BodyFields.read(request, maxBodyBytes, "expires_in"));
+    UUID checkout = checkout(request);
+    answer(
+        request,
+        response,
+        new SaleRequest.Extend(keyId(request, checkout.toString()), checkout, seconds));
+  }
+
+  public void cancel(ServerRequest request, ServerResponse response) throws InterruptedException {
+    BodyFields body = BodyFields.read(request, maxBodyBytes, "quantity", "restock", "reason");
+    long order = RequestParameters.orderNumber(request);
+    answer(
+        request,
+        response,
+        new SaleRequest.Cancel(
+            keyId(request, Long.toString(order)),
+            order,
+            body.quantity(),
+            body.flag("restock"),
+            body.optionalText("reason", InputLimits.MAX_REASON)));
+  }
+
+  static UUID checkout(ServerRequest request) {
+    return InputLimits.checkoutId(request.path().pathParameters().get("id"));
+  }
+
+  /**
+   * The id of a request. A key belongs to one client and one path. Without a key, the id is new.
+   *
+   * @param target stands for the path, however the client has spelled it
+   */
+  private static UUID keyId(ServerRequest request, String target) {
+    UUID id = IdempotencyKey.id(request);
+    return IdempotencyKey.isIn(request)
+        ? SaleIds.of("key", IdempotencyKey.owner(), target, id.toString())
+        : id;
+  }
+
+  private void answer(ServerRequest request, ServerResponse response, SaleRequest sale)
+      throws InterruptedException {
+    switch (leader.decide(sale)) {
+      case SaleAnswer.Done done ->
+          send(request, response, done.checkout().view(done.nowMs()), done.replayed());
+      case SaleAnswer.Cancelled done ->
+          send(request, response, done.cancellation(), done.replayed());
+      case SaleAnswer other -> throw refusals.error(other);
+    }
+  }
+
+  private static void send(
+      ServerRequest request, ServerResponse response, Object data, boolean replayed) {
+    var _ = IdempotencyKey.reportReplay(request, response, replayed);
+    ApiResponses.sendLargeData(request, response, data);
+  }
+}

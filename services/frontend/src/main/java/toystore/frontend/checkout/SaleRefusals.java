@@ -1,0 +1,97 @@
+package toystore.frontend.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import toystore.frontend.product.UnknownProducts;
+import toystore.node.metrics.Meters;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.sale.SaleAnswer;
+
+/** Turns the answers that are no success into the errors of the API, and counts the refusals. */
+public final class SaleRefusals {
+  private final UnknownProducts products;
+  private final Map<Refusal.Reason, Counter> counters = new EnumMap<>(Refusal.Reason.class);
+
+  public SaleRefusals(UnknownProducts products, MeterRegistry metrics) {
+    this.products = products;
+    for (Refusal.Reason reason :
+        EnumSet.range(Refusal.Reason.OUT_OF_STOCK, Refusal.Reason.TOO_MANY)) {
+      counters.put(
+          reason,
+          Meters.counter(
+              metrics,
+              "toystore.checkout.refusals",
+              "Requests about checkouts and cancellations that got status 409.",
+              "reason",
+              reason.toString()));
+    }
+  }
+
+  ApiException error(SaleAnswer answer) throws InterruptedException {
+    return switch (answer) {
+      case SaleAnswer.OutOfStock(var lines) ->
+          refused(
+              "not enough stock: " + describe(lines),
+              new Refusal(Refusal.Reason.OUT_OF_STOCK, lines, null, null));
+      case SaleAnswer.OverLimit(var lines) ->
+          refused(
+              "the customer would pass a limit: " + describe(lines),
+              new Refusal(Refusal.Reason.LIMIT_EXCEEDED, lines, null, null));
+      case SaleAnswer.PriceChanged(long cents) -> {
+        BigDecimal total = BigDecimal.valueOf(cents, 2);
+        yield refused(
+            "the total is " + total + ", not the expected one",
+            new Refusal(Refusal.Reason.PRICE_CHANGED, null, total, null));
+      }
+      case SaleAnswer.Ended(var state) ->
+          refused(
+              "the checkout has ended: it is " + state,
+              new Refusal(Refusal.Reason.valueOf(state.name())));
+      case SaleAnswer.TooMany(int remaining) ->
+          refused(
+              "the order has only " + remaining + " left to cancel",
+              new Refusal(Refusal.Reason.TOO_MANY, null, null, remaining));
+      case SaleAnswer.NoProduct(String name) -> named(products.notFound(name).problem());
+      case SaleAnswer.Failed(var problem) -> new ApiException(problem);
+      case SaleAnswer.Done _,
+          SaleAnswer.Cancelled _,
+          SaleAnswer.Undecided _,
+          SaleAnswer.NoRoom _,
+          SaleAnswer.Lapsed _ ->
+          throw new IllegalArgumentException("not a refusal: " + answer.getClass());
+    };
+  }
+
+  /** A basket has many products, so the message says which one is unknown. */
+  private static ApiException named(ApiProblem problem) {
+    String message =
+        problem.message() + (problem.code() == 404 ? ": '" + problem.requested() + "'" : "");
+    return new ApiException(
+        new ApiProblem(problem.code(), message, problem.requested(), problem.suggestion()));
+  }
+
+  private static String describe(List<Refusal.Line> lines) {
+    Refusal.Line first = lines.getFirst();
+    return first.available()
+        + " of '"
+        + first.name()
+        + "' left, "
+        + first.wanted()
+        + " wanted"
+        + (lines.size() == 1 ? "" : " (the first of " + lines.size() + " such lines)");
+  }
+
+  private ApiException refused(String message, Refusal refusal) {
+    requireNonNull(counters.get(refusal.reason())).increment();
+    return ApiException.refused(new ApiProblem(409, message), refusal);
+  }
+}

@@ -1,0 +1,39 @@
+package toystore.frontend.feed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.JournalQueries;
+import toystore.frontend.leader.OrderReader;
+import toystore.frontend.stream.EventStreams;
+import toystore.frontend.stream.PagedStream;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.codec.Json;
+
+/** Serves the feed, which any order replica can read from its journal. */
+public record FeedRoutes(OrderReader replicas) {
+  public void page(ServerRequest request, ServerResponse response) throws Exception {
+    new JournalQueries(replicas).relay(request, response, ApiPaths.EVENTS, "after", "limit");
+  }
+
+  /** The readers of the feed are a few back offices, so each can have its own pages. */
+  public Handler stream(EventStreams streams) {
+    return streams.paged(this::read, FeedEvent.MAX_PAGE);
+  }
+
+  private PagedStream.Page read(@Nullable String after, int limit) throws Exception {
+    String place = after == null ? "" : "&after=" + ApiPaths.encode(after);
+    JsonNode page = Json.tree(replicas.read(ApiPaths.EVENTS + "?limit=" + limit + place));
+    List<PagedStream.Event> events = new ArrayList<>();
+    for (JsonNode event : page.path("data")) {
+      events.add(
+          new PagedStream.Event(event.path("id").asText(), event.path("type").asText(), event));
+    }
+    return new PagedStream.Page(events, page.path("next").asText());
+  }
+}

@@ -1,0 +1,115 @@
+package toystore.frontend.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.helidon.webserver.http.ServerRequest;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import toystore.node.http.RequestBody;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.Spelling;
+
+/** The fields of a JSON object in a request. Each method refuses a wrong value with status 400. */
+public record BodyFields(JsonNode object) {
+  /** Reads a body with no other fields than these. An empty body is an empty object. */
+  public static BodyFields read(ServerRequest request, int maxBytes, String... known) {
+    RequestParameters.allowOnly(request);
+    byte[] bytes = RequestBody.readJsonOrNothing(request, maxBytes);
+    return bytes.length == 0
+        ? new BodyFields(JsonNodeFactory.instance.objectNode())
+        : ParsedBody.of(bytes).fields(known);
+  }
+
+  public static BodyFields of(JsonNode node, String what, String... known) {
+    if (!node.isObject()) {
+      throw ApiException.badRequest(what + " must be a JSON object");
+    }
+    List<String> names = List.of(known);
+    for (Map.Entry<String, JsonNode> field : node.properties()) {
+      if (!names.contains(field.getKey())) {
+        String help =
+            names.isEmpty()
+                ? "it takes none"
+                : "known are " + String.join(", ", new TreeSet<>(names));
+        throw unknown(field.getKey(), names, _ -> what + " has an unknown field; " + help);
+      }
+    }
+    return new BodyFields(node);
+  }
+
+  /**
+   * The error for an unknown field.
+   *
+   * @param message gets the name of the field, shortened and without control characters
+   */
+  public static ApiException unknown(
+      String field, List<String> known, Function<String, String> message) {
+    String printable = field.replaceAll("\\p{Cntrl}", "?");
+    String shown = printable.length() <= 40 ? printable : printable.substring(0, 40) + "…";
+    return new ApiException(
+        new ApiProblem(400, message.apply(shown), shown, Spelling.nearest(shown, known)));
+  }
+
+  /** Whether an optional field has a value. Many programs write null for none. */
+  public boolean has(String field) {
+    return object.hasNonNull(field);
+  }
+
+  public String text(String field) {
+    String text = object.path(field).textValue();
+    if (text == null) {
+      throw ApiException.badRequest(field + " must be a string");
+    }
+    return text;
+  }
+
+  public @Nullable String optionalText(String field, int maxLength) {
+    return has(field) ? InputLimits.checkText(field, text(field), maxLength) : null;
+  }
+
+  public long number(String field, long least, long most) {
+    JsonNode node = object.path(field);
+    if (!node.isIntegralNumber()
+        || !node.canConvertToLong()
+        || node.longValue() < least
+        || node.longValue() > most) {
+      throw ApiException.badRequest(
+          field + " must be a whole number from " + least + " to " + most);
+    }
+    return node.longValue();
+  }
+
+  /** The units that a purchase, a line or a cancellation has in its field {@code quantity}. */
+  public int quantity() {
+    return (int) number("quantity", 1, InputLimits.MAX_QUANTITY);
+  }
+
+  public BigDecimal decimal(String field) {
+    if (!object.path(field).isNumber()) {
+      throw ApiException.badRequest(field + " must be a number");
+    }
+    return object.path(field).decimalValue();
+  }
+
+  public boolean flag(String field) {
+    if (!object.path(field).isBoolean()) {
+      throw ApiException.badRequest(field + " must be true or false");
+    }
+    return object.path(field).booleanValue();
+  }
+
+  public JsonNode list(String field, int most) {
+    JsonNode items = object.path(field);
+    if (!items.isArray() || items.isEmpty() || items.size() > most) {
+      throw ApiException.badRequest(field + " must be a list of 1 to " + most + " " + field);
+    }
+    return items;
+  }
+}

@@ -1,0 +1,31 @@
+package toystore.frontend.http;
+
+import io.helidon.webserver.http.ServerRequest;
+import toystore.node.access.AccessControl;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.sale.SalePaths;
+
+/** How much of each order a client asks for, and may see. */
+public enum OrderView {
+  PLAIN,
+  FULL,
+  /** The full view with the checkout, the customer and the reference. */
+  WITH_BUYERS;
+
+  public static OrderView of(ServerRequest request) {
+    if (!RequestParameters.wantsFullView(request)) {
+      return PLAIN;
+    }
+    return AccessControl.maySell(request) ? WITH_BUYERS : FULL;
+  }
+
+  /** The address at an order replica for what follows {@code /orders} in a request. */
+  public String path(String rest) {
+    return switch (this) {
+      case PLAIN -> ApiPaths.ORDERS + rest;
+      case FULL -> SalePaths.FULL + ApiPaths.ORDERS + rest;
+      case WITH_BUYERS -> FULL.path(rest) + (rest.contains("?") ? "&" : "?") + "buyers=true";
+    };
+  }
+}

@@ -1,0 +1,117 @@
+package toystore.frontend.http;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Basket;
+import toystore.protocol.codec.Json;
+
+/**
+ * A request's JSON up to its first fault. Each route decides whether it reports that fault before
+ * or after the wrong values that precede it.
+ *
+ * @param tree a missing node if no value precedes the fault
+ */
+public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
+  /** More than any valid body has. A tree of many small values needs 50 times their bytes. */
+  private static final int MAX_TOKENS = 20_000;
+
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  /** Why a body is not one JSON value. */
+  public enum Fault {
+    SYNTAX("the body is not valid JSON"),
+    REPEATED_FIELD("a field is given more than once"),
+    SECOND_VALUE("unexpected content after the JSON object"),
+    TOO_MANY_VALUES(
+        "the body has too many values; a basket has at most " + Basket.MAX_LINES + " lines");
+
+    private final String message;
+
+    Fault(String message) {
+      this.message = message;
+    }
+
+    public ApiException error() {
+      return ApiException.badRequest(message);
+    }
+  }
+
+  public static ParsedBody of(byte[] bytes) {
+    ArrayNode values = NODES.arrayNode();
+    Fault fault;
+    try (JsonParser json = Json.parser(bytes)) {
+      // Jackson's own exception for a repeated field differs from the others only by its text.
+      fault = read(json.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION), values);
+    } catch (IOException _) {
+      fault = Fault.SYNTAX;
+    }
+    return new ParsedBody(values.path(0), fault);
+  }
+
+  private static @Nullable Fault read(JsonParser json, ArrayNode values) throws IOException {
+    Deque<JsonNode> open = new ArrayDeque<>();
+    open.push(values);
+    for (int count = 0; json.nextToken() != null; count++) {
+      JsonNode parent = open.element();
+      if (count == MAX_TOKENS) {
+        return Fault.TOO_MANY_VALUES;
+      } else if (json.currentToken().isStructEnd()) {
+        open.pop();
+      } else if (json.hasToken(JsonToken.FIELD_NAME)) {
+        if (parent.has(json.currentName())) {
+          return Fault.REPEATED_FIELD;
+        }
+      } else if (open.size() == 1 && count > 0) {
+        return Fault.SECOND_VALUE;
+      } else {
+        JsonNode value = value(json);
+        if (parent instanceof ObjectNode object) {
+          object.set(json.currentName(), value);
+        } else {
+          ((ArrayNode) parent).add(value);
+        }
+        if (value.isMissingNode()) {
+          return Fault.SYNTAX;
+        } else if (value.isContainerNode()) {
+          open.push(value);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** An object or a list is still empty. A number whose exponent has no int is a missing node. */
+  private static JsonNode value(JsonParser json) throws IOException {
+    try {
+      return switch (json.currentToken()) {
+        case START_OBJECT -> NODES.objectNode();
+        case START_ARRAY -> NODES.arrayNode();
+        case VALUE_STRING -> NODES.textNode(json.getText());
+        case VALUE_NUMBER_INT -> NODES.numberNode(json.getBigIntegerValue());
+        case VALUE_NUMBER_FLOAT -> DecimalNode.valueOf(json.getDecimalValue());
+        case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(json.getBooleanValue());
+        default -> NODES.nullNode();
+      };
+    } catch (NumberFormatException _) {
+      return NODES.missingNode();
+    }
+  }
+
+  /** The fields of a body that is one JSON object with no other fields than these. */
+  public BodyFields fields(String... known) {
+    if (fault != null) {
+      throw (fault == Fault.SECOND_VALUE ? Fault.SYNTAX : fault).error();
+    }
+    return BodyFields.of(tree, "the body", known);
+  }
+}

@@ -1,0 +1,104 @@
+package toystore.frontend.leader;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import toystore.client.Deadline;
+import toystore.config.BatchSettings;
+import toystore.node.failure.OverloadedException;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.DeadlineItem;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.FailureText;
+
+/**
+ * Sends requests to a leader in batches, and repeats each until it is decided or its deadline has
+ * passed. Once an attempt may have had an effect, the client gets the leader's answer or learns
+ * that the outcome is unknown. It is never told that the request had no effect.
+ *
+ * @param <R> a request that the leader executes at most once, however often it arrives
+ * @param <A> the final answer to a request
+ */
+public final class Forwarder<R, A> implements AutoCloseable {
+  private static final long FIRST_PAUSE_MS = 5;
+
+  private final Batcher<DeadlineItem<R>, Attempt<A>> batches;
+  private final long maxPauseMs;
+
+  /**
+   * @param lanes the largest number of batches in flight
+   * @param maxPause the pause between two attempts doubles up to this time
+   * @param send makes one attempt at each request of a batch. If it throws, all are undecided
+   */
+  public Forwarder(
+      String name,
+      BatchSettings sizes,
+      int lanes,
+      Duration maxPause,
+      Batcher.Send<DeadlineItem<R>, Attempt<A>> send) {
+    this.batches =
+        new Batcher<>(
+            name, sizes.maxSize(), sizes.maxQueued(), lanes, DeadlineItem::isWanted, send);
+    this.maxPauseMs = maxPause.toMillis();
+  }
+
+  /**
+   * Returns the final answer to a request.
+   *
+   * @param keyed whether only the same key makes it safe for the client to repeat the request
+   * @throws OverloadedException if the queue has no room for the first attempt
+   * @throws ApiException if a node refuses the first attempt, and with status 503 if the outcome is
+   *     not known by the deadline
+   */
+  public A decide(R request, boolean keyed, Deadline deadline) throws InterruptedException {
+    // Why the outcome is unknown. It is null as long as no attempt can have had an effect.
+    String unknown = null;
+    for (long pauseMs = FIRST_PAUSE_MS;
+        !deadline.passed();
+        pauseMs = Math.min(maxPauseMs, 2 * pauseMs)) {
+      String why;
+      try {
+        switch (deadline.await(batches.submit(new DeadlineItem<>(request, deadline)))) {
+          case Attempt.Decided<A>(A answer) -> {
+            return answer;
+          }
+          case Attempt.Undecided<A> undecided -> why = undecided.why();
+          case Attempt.Refused<A>(ApiProblem problem) -> {
+            if (unknown == null) {
+              throw new ApiException(problem);
+            }
+            why = unknown;
+          }
+        }
+      } catch (TimeoutException _) {
+        break;
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof OverloadedException overloaded && unknown == null) {
+          throw overloaded;
+        }
+        if (e.getCause() instanceof TimeoutException) {
+          break;
+        }
+        why = FailureText.reason(e);
+      }
+      // If the deadline has ended this attempt, the reason of the one before says more.
+      if (unknown == null || !deadline.passed()) {
+        unknown = why;
+      }
+      deadline.pause(Duration.ofMillis(pauseMs));
+    }
+    throw ApiException.unavailable(
+        "the outcome is not known yet ("
+            + (unknown == null ? "no answer" : unknown)
+            + "); repeating the request "
+            + (keyed
+                ? "with the same Idempotency-Key is safe; without a key, it can take effect twice"
+                : "is safe"));
+  }
+
+  @Override
+  public void close() {
+    batches.close();
+  }
+}

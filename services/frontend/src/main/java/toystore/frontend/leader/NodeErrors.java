@@ -1,0 +1,64 @@
+package toystore.frontend.leader;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.sale.SalePaths;
+
+/** Passes the errors of other nodes on to clients. */
+public final class NodeErrors {
+  private NodeErrors() {}
+
+  /**
+   * Returns the body of a successful reply to a GET request, and otherwise throws its error. Status
+   * 404 names what was not found. An older node, which lacks the route, names the path itself.
+   */
+  public static byte[] bodyOfGet(String address, NodeReply reply) throws IOException {
+    if (reply.ok()) {
+      return reply.body();
+    }
+    String path = address.split("\\?", 2)[0];
+    // A parameter can name a product that is called like the path.
+    boolean ambiguous = address.contains("=" + ApiPaths.encode(path) + "&");
+    throw error(reply, requested -> path.equals(requested) && !ambiguous);
+  }
+
+  /**
+   * Like {@link #bodyOfGet} for a message. Every handler that answers with status 404 names what it
+   * did not find. An older node, which lacks the handler, names nothing.
+   */
+  public static byte[] bodyOfMessage(NodeReply reply) throws IOException {
+    if (reply.ok()) {
+      return reply.body();
+    }
+    throw error(reply, Objects::isNull);
+  }
+
+  private static ApiException error(NodeReply reply, Predicate<@Nullable String> lacksRoute)
+      throws IOException {
+    JsonNode error = Json.tree(reply.body()).path("error");
+    String message = error.path("message").asText();
+    String requested = error.path("requested").textValue();
+    boolean older = reply.status() == 404 && lacksRoute.test(requested);
+    if (older || reply.status() == SalePaths.NOT_UPGRADED) {
+      return ApiException.unavailable(
+          "this request needs all replicas upgraded, and had no effect: "
+              + (older ? "one runs an older version" : message));
+    }
+    if (reply.status() == 401 || reply.status() == 403) {
+      // This concerns the certificate of the front end, not its client.
+      return ApiException.unavailable("another node answered " + reply.status());
+    }
+    return ApiException.refused(
+        new ApiProblem(reply.status(), message, requested, error.path("suggestion").textValue()),
+        Refusal.in(error));
+  }
+}

@@ -1,0 +1,97 @@
+package toystore.frontend.leader;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import toystore.client.Deadline;
+import toystore.client.http.NodeCaller;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.message.NodeReply;
+
+/**
+ * Reads orders from any order replica that answers. Any replica can answer, because orders never
+ * change.
+ */
+public final class OrderReader {
+  /** If a replica does not answer within this time, the reader asks the next replica. */
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final long PAUSE_MS = 20;
+
+  private final NodeCaller caller;
+  private final Supplier<StoreConfig> settings;
+  private final Predicate<Node> silent;
+  private final Duration timeout;
+  private final AtomicInteger nextFirst = new AtomicInteger();
+
+  /**
+   * @param settings returns the present settings, whose order replicas can change
+   * @param silent returns whether a replica has not answered lately. It is then asked last
+   */
+  public OrderReader(NodeCaller caller, Supplier<StoreConfig> settings, Predicate<Node> silent) {
+    this.silent = silent;
+    this.caller = caller;
+    this.settings = settings;
+    this.timeout = settings.get().http().requestDeadline();
+  }
+
+  /** Returns the body of the answer to {@link #get}, or throws the error of the replica. */
+  public byte[] read(String path) throws IOException, InterruptedException {
+    return NodeErrors.bodyOfGet(path, get(path));
+  }
+
+  /**
+   * Sends a GET request to one order replica after another until a replica answers.
+   *
+   * @throws ApiException with status 503 if no replica answers in time
+   */
+  public NodeReply get(String path) throws InterruptedException {
+    Deadline deadline = Deadline.in(timeout);
+    List<String> urls = nextUrls();
+    Throwable last = null;
+    for (int i = 0; !deadline.passed(); i++) {
+      String url = urls.get(i % urls.size()) + path;
+      Duration attemptTimeout = deadline.atMost(ATTEMPT_TIMEOUT);
+      CompletableFuture<NodeReply> call = caller.call(url, null, attemptTimeout);
+      try {
+        NodeReply reply = call.get(attemptTimeout.toMillis() + 1, TimeUnit.MILLISECONDS);
+        if (reply.status() < 500) {
+          return reply;
+        }
+        last = new IOException(url + " answered " + reply.status());
+      } catch (ExecutionException | TimeoutException e) {
+        call.cancel(true);
+        last = e;
+      }
+      if (i % urls.size() == urls.size() - 1) {
+        Thread.sleep(Math.min(PAUSE_MS, deadline.left().toMillis()));
+      }
+    }
+    throw new ApiException(503, "no order replica can answer now", last);
+  }
+
+  /** The replicas in the order in which one read asks them. Those that answer take turns. */
+  private List<String> nextUrls() {
+    StoreConfig config = settings.get();
+    List<String> answering = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (Node node : config.nodes(Role.ORDER)) {
+      (silent.test(node) ? others : answering).add(config.url(node));
+    }
+    Collections.rotate(answering, nextFirst.getAndDecrement());
+    answering.addAll(others);
+    return answering;
+  }
+}

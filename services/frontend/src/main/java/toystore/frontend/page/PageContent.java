@@ -1,0 +1,218 @@
+package toystore.frontend.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All files of the page, in memory and compressed.
+ *
+ * <p>The path of each file contains a version, which is a hash of the contents of all files. A
+ * browser can therefore keep a file forever, and never combines files of two releases.
+ */
+final class PageContent {
+  /** The files in the resource folder {@code toystore/page}, except the two HTML documents. */
+  static final List<String> OWN_FILES =
+      List.of(
+          "actions.js",
+          "address.js",
+          "basket.js",
+          "charts.js",
+          "checkout.js",
+          "console.css",
+          "console.js",
+          "customer.js",
+          "elements.js",
+          "events.js",
+          "format.js",
+          "history.js",
+          "icon.svg",
+          "logs.js",
+          "nodes.js",
+          "page.css",
+          "purchase.js",
+          "saved.js",
+          "shared.js",
+          "storage.js",
+          "store.css",
+          "store.js",
+          "stream.js",
+          "summary.js");
+
+  /**
+   * The HTML documents may load scripts, styles and data from their own origin only. Pico CSS
+   * contains its icons as data URLs.
+   */
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
+          + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+  private static final int VERSION_BYTES = 8;
+
+  /** One file in both encodings. */
+  private record Encoded(PageFiles.Response plain, PageFiles.Response gzip) {}
+
+  private final Map<String, Encoded> documents = new HashMap<>();
+  private final Map<String, Encoded> files = new HashMap<>();
+  private final String version;
+
+  private PageContent(Map<String, byte[]> contents, Map<String, String> html) {
+    version = version(contents, html);
+    contents.forEach(
+        (name, bytes) ->
+            files.put(
+                name,
+                encode(
+                    bytes,
+                    Map.of(
+                        "Content-Type",
+                        type(name),
+                        "Cache-Control",
+                        "public, max-age=31536000, immutable"))));
+    html.forEach(
+        (path, text) ->
+            documents.put(
+                path,
+                encode(
+                    text.replace("{version}", version).getBytes(UTF_8),
+                    Map.of(
+                        "Content-Type",
+                        "text/html; charset=utf-8",
+                        "Cache-Control",
+                        "no-cache",
+                        "Content-Security-Policy",
+                        POLICY,
+                        "Referrer-Policy",
+                        "no-referrer"))));
+  }
+
+  /** Reads all files from the jars of this module and of its libraries. */
+  static PageContent read() {
+    try {
+      Map<String, byte[]> contents = new LinkedHashMap<>();
+      for (String name : OWN_FILES) {
+        contents.put(name, resource("/toystore/page/" + name));
+      }
+      contents.put("preact.js", library("preact", "dist/preact.module.js"));
+      contents.put("uplot.js", library("uplot", "dist/uPlot.iife.min.js"));
+      contents.put("uplot.css", library("uplot", "dist/uPlot.min.css"));
+      contents.put("pico.css", library("picocss__pico", "css/pico.min.css"));
+      return new PageContent(
+          contents,
+          Map.of(
+              PageFiles.STORE,
+              new String(resource("/toystore/page/store.html"), UTF_8),
+              PageFiles.CONSOLE,
+              new String(resource("/toystore/page/console.html"), UTF_8)));
+    } catch (IOException e) {
+      throw new UncheckedIOException("the files of the page are incomplete", e);
+    }
+  }
+
+  PageFiles.@Nullable Response find(String path, boolean gzip) {
+    String folder = PageFiles.FOLDER + version + "/";
+    Encoded file =
+        path.startsWith(folder) ? files.get(path.substring(folder.length())) : documents.get(path);
+    return file == null ? null : gzip ? file.gzip() : file.plain();
+  }
+
+  /** Reads a file of a WebJar. The path of the file contains the version of the library. */
+  private static byte[] library(String name, String file) throws IOException {
+    Properties artifact = new Properties();
+    try (InputStream in = open("/META-INF/maven/org.webjars.npm/" + name + "/pom.properties")) {
+      artifact.load(in);
+    }
+    return resource(
+        "/META-INF/resources/webjars/" + name + "/" + artifact.getProperty("version") + "/" + file);
+  }
+
+  private static byte[] resource(String path) throws IOException {
+    try (InputStream in = open(path)) {
+      return in.readAllBytes();
+    }
+  }
+
+  private static InputStream open(String path) throws IOException {
+    InputStream in = PageContent.class.getResourceAsStream(path);
+    if (in == null) {
+      throw new FileNotFoundException(path);
+    }
+    return in;
+  }
+
+  private static String version(Map<String, byte[]> contents, Map<String, String> html) {
+    MessageDigest digest = sha256();
+    contents.forEach(
+        (name, bytes) -> {
+          digest.update(name.getBytes(UTF_8));
+          digest.update(bytes);
+        });
+    html.keySet().stream()
+        .sorted()
+        .forEach(path -> digest.update(html.getOrDefault(path, "").getBytes(UTF_8)));
+    return HexFormat.of().formatHex(digest.digest(), 0, VERSION_BYTES);
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+
+  private static String type(String name) {
+    return switch (name.substring(name.lastIndexOf('.') + 1)) {
+      case "js" -> "text/javascript; charset=utf-8";
+      case "css" -> "text/css; charset=utf-8";
+      case "svg" -> "image/svg+xml";
+      default -> throw new IllegalArgumentException("unknown type of file: " + name);
+    };
+  }
+
+  private static Encoded encode(byte[] bytes, Map<String, String> headers) {
+    Map<String, String> plain = new HashMap<>(headers);
+    String hash = HexFormat.of().formatHex(sha256().digest(bytes), 0, VERSION_BYTES);
+    plain.put("ETag", "\"" + hash + "\"");
+    plain.put("Vary", "Accept-Encoding");
+    plain.put("X-Content-Type-Options", "nosniff");
+    Map<String, String> gzip = new HashMap<>(plain);
+    gzip.put("ETag", "\"" + hash + "-gzip\"");
+    gzip.put("Content-Encoding", "gzip");
+    return new Encoded(
+        new PageFiles.Response(plain, bytes), new PageFiles.Response(gzip, compress(bytes)));
+  }
+
+  private static byte[] compress(byte[] bytes) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new BestGzip(compressed)) {
+      out.write(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return compressed.toByteArray();
+  }
+
+  /** Compresses as much as possible, because each file is compressed only once. */
+  private static final class BestGzip extends GZIPOutputStream {
+    BestGzip(ByteArrayOutputStream out) throws IOException {
+      super(out);
+      def.setLevel(Deflater.BEST_COMPRESSION);
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package toystore.frontend.product;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.config.StoreConfig;
+import toystore.frontend.leader.NodeErrors;
+import toystore.node.failure.OverloadedException;
+import toystore.node.metrics.BatchSizes;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.ProductReadRequest;
+import toystore.protocol.sale.SalePaths;
+
+/**
+ * Reads published products from the catalog leader. Queries that wait at the same time share one
+ * call.
+ */
+public final class CatalogReader implements AutoCloseable {
+  private static final int LANES = 2;
+
+  /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
+  private static final int MAX_PAGES = 16;
+
+  private final LeaderClient catalog;
+  private final Duration timeout;
+  private final BatchSizes batchSizes;
+
+  // A query may join a batch that waits, but not a batch that is in flight. The answer to a batch
+  // in flight can describe a state from before the query began.
+  private final Batcher<String, ProductReadRequest.Answer> reads;
+  private final Batcher<String, NodeReply> pages;
+
+  public CatalogReader(LeaderClient catalog, StoreConfig config, MeterRegistry metrics) {
+    this.catalog = catalog;
+    this.timeout = config.http().requestDeadline();
+    this.batchSizes = new BatchSizes(metrics, "product_reads", "product_reads");
+    int maxBatch = config.batch().maxSize();
+    int maxQueued = config.batch().maxQueued();
+    this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, LANES, new ProductBatches());
+    this.pages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
+  }
+
+  /** Requests one product. Use {@link #await} to wait for the answer. */
+  CompletableFuture<ProductReadRequest.Answer> read(String name) {
+    return reads.submit(name);
+  }
+
+  /**
+   * Returns a page of products in JSON, as the catalog has encoded them.
+   *
+   * @param after the name of the last product before the page, or null for the first page
+   * @throws ApiException with status 404 if the product {@code after} does not exist, and with
+   *     status 503 if the catalog does not answer in time
+   */
+  byte[] readPage(@Nullable String after, int limit) throws InterruptedException {
+    NodeReply reply = await(pages.submit(ApiPaths.products(after, limit)), Deadline.in(timeout));
+    if (reply.status() == 404 && after != null) {
+      throw ApiException.notFound("product not found", after, null);
+    }
+    if (!reply.ok()) {
+      throw ApiException.unavailable("the catalog answered " + reply.status());
+    }
+    return reply.body();
+  }
+
+  /** Returns the full view of a product or of a page in JSON, which no cache keeps. */
+  byte[] readFull(String path) throws IOException, InterruptedException {
+    String full = SalePaths.FULL + path;
+    return NodeErrors.bodyOfGet(full, await(pages.submit(full), Deadline.in(timeout)));
+  }
+
+  /**
+   * Waits for an answer of the catalog.
+   *
+   * @throws ApiException with status 503 if the catalog does not answer before the deadline
+   */
+  static <T> T await(CompletableFuture<T> answer, Deadline deadline) throws InterruptedException {
+    try {
+      return deadline.await(answer);
+    } catch (TimeoutException e) {
+      throw new ApiException(503, "the catalog does not answer", e);
+    } catch (ExecutionException e) {
+      throw unavailable(e);
+    }
+  }
+
+  private static RuntimeException unavailable(ExecutionException e) {
+    return switch (e.getCause()) {
+      case ApiException known -> known;
+      case OverloadedException overloaded -> overloaded;
+      case null, default -> new ApiException(503, "the catalog does not answer", e);
+    };
+  }
+
+  /** Sends batches of queries for single products. Queries for the same name share one answer. */
+  private final class ProductBatches implements Batcher.Send<String, ProductReadRequest.Answer> {
+    @Override
+    public List<ProductReadRequest.Answer> send(List<String> names) throws IOException {
+      batchSizes.record(names.size());
+      Map<String, Integer> positions = new LinkedHashMap<>();
+      List<Integer> answerOfQuery = new ArrayList<>(names.size());
+      for (String name : names) {
+        answerOfQuery.add(positions.computeIfAbsent(name, _ -> positions.size()));
+      }
+      List<ProductReadRequest.Answer> answers = fetch(List.copyOf(positions.keySet()));
+      return answerOfQuery.stream().map(answers::get).toList();
+    }
+
+    /**
+     * The catalog answers a batch in less time than the front end needs for the HTTP responses. So
+     * batches would stay small, and their calls would take the CPU time that the responses need.
+     */
+    @Override
+    public boolean prefersLargeBatches() {
+      return true;
+    }
+  }
+
+  private List<ProductReadRequest.Answer> fetch(List<String> names) throws IOException {
+    NodeReply reply =
+        catalog.call(
+            ApiPaths.PRODUCT_READS,
+            MessageCodec.toCbor(new ProductReadRequest(names)),
+            Deadline.in(timeout));
+    if (!reply.ok()) {
+      throw new IOException("the catalog answered " + reply.status());
+    }
+    List<ProductReadRequest.Answer> answers =
+        MessageCodec.fromCbor(reply.body(), ProductReadRequest.Answers.class).answers();
+    if (answers.size() != names.size()) {
+      throw new IOException(
+          "the catalog sent " + answers.size() + " answers to " + names.size() + " queries");
+    }
+    return answers;
+  }
+
+  /** Answers a batch of page queries. Queries for the same page share one call to the catalog. */
+  private List<NodeReply> fetchPages(List<String> paths) {
+    Map<String, NodeReply> replies = new HashMap<>();
+    return paths.stream()
+        .map(
+            path ->
+                replies.computeIfAbsent(
+                    path, missing -> catalog.call(missing, null, Deadline.in(timeout))))
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    reads.close();
+    pages.close();
+  }
+}

@@ -1,0 +1,39 @@
+package toystore.frontend.product;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
+import toystore.node.http.ApiResponses;
+import toystore.protocol.api.Product;
+import toystore.protocol.codec.Json;
+
+/**
+ * Remembers how recent products were encoded, so that repeated queries need not encode them again.
+ * The caller supplies the state of the product, so this class can never return an outdated one.
+ * Each name has a fixed slot in a small table; a look-up takes no lock and allocates nothing.
+ */
+final class EncodedProducts {
+  private static final int SLOTS = 1_024;
+
+  private final AtomicReferenceArray<@Nullable Encoded> slots = new AtomicReferenceArray<>(SLOTS);
+
+  /** The entity tag and the body of a response. Nobody may change the body. */
+  record Encoded(Product.Versioned state, Header tag, byte[] json) {}
+
+  Encoded of(Product.Versioned state) {
+    int slot = Math.floorMod(state.product().name().hashCode(), SLOTS);
+    Encoded known = slots.get(slot);
+    if (known != null && known.state().equals(state)) {
+      return known;
+    }
+    Encoded encoded =
+        new Encoded(
+            state,
+            HeaderValues.createCached(HeaderNames.ETAG, "\"" + state.version() + "\""),
+            Json.toJson(new ApiResponses.Data(state.product())));
+    slots.set(slot, encoded);
+    return encoded;
+  }
+}

@@ -1,0 +1,111 @@
+package toystore.frontend.product;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.config.ProductCsv;
+import toystore.frontend.http.BodyFields;
+import toystore.frontend.http.ParsedBody;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.message.ProductChanges.Action;
+
+/**
+ * The body of {@code POST /product-changes}, for example {@code
+ * {"user":"ada","changes":[{"action":"price","name":"Tux","price":17.99}]}}.
+ */
+final class ProductChangesBody {
+  private static final int MAX_CHANGES = 1_000;
+  private static final int MAX_USER = 64;
+
+  private ProductChangesBody() {}
+
+  /**
+   * Parses a body.
+   *
+   * @param id the id of the request
+   * @param client the name with which the client has identified itself, or null if the body must
+   *     name the user
+   * @throws ApiException with status 400 if the body is not valid
+   */
+  static ProductChanges parse(byte[] bytes, UUID id, @Nullable String client) {
+    BodyFields body = ParsedBody.of(bytes).fields("user", "changes");
+    JsonNode items = body.list("changes", MAX_CHANGES);
+    List<ProductChanges.Change> changes = new ArrayList<>();
+    items.forEach(item -> changes.add(change(item)));
+    return new ProductChanges(
+        id, client == null ? user(body.object().path("user")) : client, changes);
+  }
+
+  private static String user(JsonNode node) {
+    String user = node.isTextual() ? node.textValue().strip() : "";
+    if (user.isEmpty()
+        || user.length() > MAX_USER
+        || user.codePoints().anyMatch(ProductName::isUnprintable)) {
+      throw ApiException.badRequest(
+          "user must have 1 to " + MAX_USER + " characters and no control characters");
+    }
+    return user;
+  }
+
+  private static ProductChanges.Change change(JsonNode node) {
+    Action action = action(node.path("action"));
+    String[] known =
+        switch (action) {
+          case ADD -> new String[] {"action", "name", "price", "quantity", "restock", "limit"};
+          case PRICE -> new String[] {"action", "name", "price"};
+          case RESTOCK -> new String[] {"action", "name", "quantity"};
+          case RETIRE -> new String[] {"action", "name"};
+          case SET -> new String[] {"action", "name", "restock", "limit"};
+          case ADJUST -> new String[] {"action", "name", "quantity", "reason"};
+          case COUNT -> new String[] {"action", "name", "quantity", "if_version", "reason"};
+        };
+    BodyFields change = BodyFields.of(node, "a change with the action " + action, known);
+    if (action == Action.SET && !change.has("restock") && !change.has("limit")) {
+      throw ApiException.badRequest("a change with the action set needs restock or limit");
+    }
+    String name = change.text("name");
+    long least =
+        action == Action.ADJUST ? -ProductCsv.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
+    return new ProductChanges.Change(
+        action,
+        action == Action.ADD ? InputLimits.checkNewName(name) : InputLimits.checkName(name),
+        action == Action.ADD || action == Action.PRICE ? priceCents(change.decimal("price")) : 0,
+        action.hasQuantity() ? change.number("quantity", least, ProductCsv.MAX_QUANTITY) : 0,
+        change.has("restock") ? RestockPolicy.named(node.path("restock").textValue()) : null,
+        change.has("limit") ? change.number("limit", 0, ProductCsv.MAX_QUANTITY) : null,
+        action == Action.COUNT ? change.number("if_version", 0, Long.MAX_VALUE) : null,
+        change.optionalText("reason", InputLimits.MAX_REASON));
+  }
+
+  private static Action action(JsonNode node) {
+    return Arrays.stream(Action.values())
+        .filter(action -> action.toString().equals(node.textValue()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                ApiException.badRequest(
+                    "action must be add, price, restock, retire, set, adjust or count"));
+  }
+
+  /**
+   * Some programs send 0.1 as 0.10000000000000001. Reading the number as a double gives back the
+   * price that they mean.
+   */
+  private static long priceCents(BigDecimal price) {
+    double nearest = price.doubleValue();
+    try {
+      return Price.of(Double.isFinite(nearest) ? BigDecimal.valueOf(nearest) : price).cents();
+    } catch (IllegalArgumentException e) {
+      throw new ApiException(400, String.valueOf(e.getMessage()), e);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package toystore.frontend.product;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.InputLimits;
+
+/** Answers the queries for products. Only a single product's plain view comes from the cache. */
+public final class ProductQueries {
+  private final ProductReader products;
+  private final CatalogReader catalog;
+  private final EncodedProducts encodedProducts = new EncodedProducts();
+
+  public ProductQueries(ProductReader products, CatalogReader catalog) {
+    this.products = products;
+    this.catalog = catalog;
+  }
+
+  public void product(ServerRequest request, ServerResponse response) throws Exception {
+    String name = InputLimits.checkName(request.path().pathParameters().get("name"));
+    if (RequestParameters.wantsFullView(request)) {
+      ApiResponses.sendTagged(request, response, catalog.readFull(ApiPaths.product(name)));
+      return;
+    }
+    ProductReader.Found found = products.product(name);
+    EncodedProducts.Encoded encoded = encodedProducts.of(found.product());
+    response.header(encoded.tag());
+    if (found.age() != null) {
+      response.header(HeaderNames.AGE, Long.toString(found.age().toSeconds()));
+    }
+    ApiResponses.sendEncoded(request, response, encoded.json());
+  }
+
+  public void products(ServerRequest request, ServerResponse response) throws Exception {
+    String after = RequestParameters.afterName(request);
+    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
+    ApiResponses.sendTagged(
+        request,
+        response,
+        RequestParameters.wantsFullView(request)
+            ? catalog.readFull(ApiPaths.products(after, limit))
+            : catalog.readPage(after, limit));
+  }
+}

@@ -1,0 +1,119 @@
+package toystore.frontend.purchase;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.frontend.http.OrderView;
+import toystore.frontend.http.PathPrefix;
+import toystore.frontend.leader.OrderReader;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Restore;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.OrderHistory;
+
+/** Answers the queries for orders, and for the restores that may have lost some. */
+public record OrderQueries(
+    OrderReader orders, RestoreReader restoreReader, LeaderClient leader, Duration timeout) {
+  /** The maximum number of orders in a page, which bounds the heap that one response occupies. */
+  private static final int MAX_ORDERS = 1_000;
+
+  /** Describes the last restore that concerns the position of a client (RFC 9651 §3.2). */
+  private static final HeaderName RESTORED = HeaderNames.create("Restored");
+
+  /**
+   * The origin of an order.
+   *
+   * @param term the Raft term of the entry that placed the order, or null if unknown
+   * @param leader the replica that led in this term, or null if unknown
+   */
+  private record Origin(long number, long logIndex, @Nullable Long term, @Nullable String leader) {}
+
+  public void order(ServerRequest request, ServerResponse response) throws Exception {
+    long number = RequestParameters.orderNumber(request);
+    ApiResponses.sendTagged(request, response, read(request, "/" + number));
+  }
+
+  public void orders(ServerRequest request, ServerResponse response) throws Exception {
+    if (request.query().contains("customer") || request.query().contains("reference")) {
+      throw ApiException.badRequest(
+          "orders cannot be searched; GET " + ApiPaths.CHECKOUTS + " takes customer and reference");
+    }
+    int newest = RequestParameters.newest(request, MAX_ORDERS);
+    if (newest > 0) {
+      ApiResponses.sendTagged(request, response, read(request, "?newest=" + newest));
+      return;
+    }
+    long after = RequestParameters.after(request);
+    int limit = RequestParameters.limit(request, MAX_ORDERS);
+    // Without a position, a replica begins with the first order that is not archived.
+    byte[] page = read(request, "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
+    for (Restore restore : after < 0 ? List.<Restore>of() : restoreReader.all()) {
+      if (restore.concerns(after)) {
+        response
+            .headers()
+            .add(RESTORED, "first_order=" + restore.firstOrder() + ", time_ms=" + restore.timeMs());
+      }
+    }
+    String next = nextPage(page, limit);
+    if (next != null) {
+      PathPrefix.linkToNext(
+          request, response, next + (RequestParameters.wantsFullView(request) ? "&view=full" : ""));
+    }
+    ApiResponses.sendTagged(request, response, page);
+  }
+
+  /** Answers which replica placed an order, and where the order is in the Raft log. */
+  public void origin(ServerRequest request, ServerResponse response) throws IOException {
+    long number = RequestParameters.orderNumber(request);
+    // LeaderClient sends purchases to the node that answered last, so only the leader may answer.
+    NodeReply reply = leader.call(ApiPaths.ORIGINS + "/" + number, null, Deadline.in(timeout));
+    if (reply.status() == 410) {
+      throw new ApiException(410, Json.tree(reply.body()).at("/error/message").asText());
+    }
+    if (!reply.ok()) {
+      throw ApiException.unavailable("an order replica answered " + reply.status());
+    }
+    OrderHistory history = Json.mapper().readValue(reply.body(), OrderHistory.class);
+    LoggedOrder order = history.order();
+    if (order == null) {
+      throw ApiException.notFound("order not found", Long.toString(number), null);
+    }
+    ApiResponses.sendData(
+        request, response, new Origin(number, order.logIndex(), history.term(), history.leader()));
+  }
+
+  public void restores(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request);
+    ApiResponses.sendData(request, response, restoreReader.all());
+  }
+
+  /** Returns the path of the page after a full page of orders, or null if the page is not full. */
+  static @Nullable String nextPage(byte[] page, int limit) throws IOException {
+    List<Numbered> listed = Json.mapper().readValue(page, Page.class).data();
+    return listed.size() < limit
+        ? null
+        : ApiPaths.ORDERS + "?after=" + listed.getLast().number() + "&limit=" + limit;
+  }
+
+  private record Page(List<Numbered> data) {}
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Numbered(long number) {}
+
+  private byte[] read(ServerRequest request, String rest) throws IOException, InterruptedException {
+    return orders.read(OrderView.of(request).path(rest));
+  }
+}

@@ -1,0 +1,119 @@
+package toystore.frontend.purchase;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import toystore.client.Deadline;
+import toystore.config.StoreConfig;
+import toystore.frontend.leader.Attempt;
+import toystore.frontend.leader.Forwarder;
+import toystore.node.metrics.BatchSizes;
+import toystore.node.metrics.PurchaseStages;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.DeadlineItem;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.PurchaseRequest;
+
+/** Lets the order leader decide purchases without a customer. */
+public final class PurchaseSender implements AutoCloseable {
+  private static final int LANES = 2;
+  private static final Duration MAX_PAUSE = Duration.ofMillis(10);
+
+  private final LeaderClient orders;
+  private final BooleanSupplier upgraded;
+  private final Duration timeout;
+  private final BatchSizes batchSizes;
+  private final Timer queueTime;
+  private final Timer leaderTime;
+  private final Forwarder<PurchaseRequest, PurchaseRequest.Answer> forwarder;
+
+  /**
+   * @param upgraded whether all replicas can read the client of a purchase
+   */
+  public PurchaseSender(
+      LeaderClient orders, StoreConfig config, BooleanSupplier upgraded, MeterRegistry metrics) {
+    this.upgraded = upgraded;
+    this.orders = orders;
+    this.timeout = config.http().requestDeadline();
+    this.batchSizes = new BatchSizes(metrics, "purchases", "purchases");
+    PurchaseStages stages = new PurchaseStages(metrics);
+    this.queueTime = stages.queue();
+    this.leaderTime = stages.leader();
+    this.forwarder =
+        new Forwarder<>("purchase-batch", config.batch(), LANES, MAX_PAUSE, new Batches());
+  }
+
+  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  PurchaseRequest.Answer buy(PurchaseRequest purchase) throws InterruptedException {
+    return forwarder.decide(purchase, true, Deadline.in(timeout));
+  }
+
+  private PurchaseRequest readable(DeadlineItem<PurchaseRequest> waiting) {
+    PurchaseRequest purchase = waiting.item();
+    return purchase.client() == null || upgraded.getAsBoolean()
+        ? purchase
+        : new PurchaseRequest(purchase.orderId(), purchase.name(), purchase.quantity());
+  }
+
+  private static Attempt<PurchaseRequest.Answer> attempt(PurchaseRequest.Answer answer) {
+    return answer instanceof PurchaseRequest.Undecided(String why)
+        ? new Attempt.Undecided<>(why)
+        : new Attempt.Decided<>(answer);
+  }
+
+  /**
+   * Large batches pay off, because a batch of any size costs a call and a sync at the catalog and
+   * at each order replica.
+   */
+  private final class Batches
+      implements Batcher.Send<DeadlineItem<PurchaseRequest>, Attempt<PurchaseRequest.Answer>> {
+    @Override
+    public List<Attempt<PurchaseRequest.Answer>> send(List<DeadlineItem<PurchaseRequest>> batch)
+        throws IOException {
+      batchSizes.record(batch.size());
+      long begun = System.nanoTime();
+      // All purchases have the same time limit, so the deadline tells when a purchase arrived.
+      queueTime.record(
+          begun - (batch.getFirst().deadline().nanoTime() - timeout.toNanos()), NANOSECONDS);
+      Deadline deadline = DeadlineItem.latest(batch);
+      List<PurchaseRequest> purchases = batch.stream().map(PurchaseSender.this::readable).toList();
+      byte[] body =
+          MessageCodec.toCbor(new PurchaseRequest.Batch(deadline.left().toMillis(), purchases));
+      NodeReply reply = orders.call(ApiPaths.PURCHASES, body, deadline);
+      leaderTime.record(System.nanoTime() - begun, NANOSECONDS);
+      if (!reply.ok()) {
+        throw new IOException("the order leader answered " + reply.status());
+      }
+      return MessageCodec.fromCbor(reply.body(), PurchaseRequest.Answers.class).answers().stream()
+          .map(PurchaseSender::attempt)
+          .toList();
+    }
+
+    @Override
+    public boolean prefersLargeBatches() {
+      return true;
+    }
+
+    /**
+     * The answered clients may not buy again. A longer wait would then delay other purchases by
+     * more than the larger batch saves.
+     */
+    @Override
+    public long waitNanosAfter(long batchNanos) {
+      return batchNanos / 2;
+    }
+  }
+
+  @Override
+  public void close() {
+    forwarder.close();
+  }
+}

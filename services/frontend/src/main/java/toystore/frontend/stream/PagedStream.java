@@ -1,0 +1,128 @@
+package toystore.frontend.stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.protocol.api.ApiException;
+
+/**
+ * A stream whose clients each read their own pages at their own speed, so that none is ever too
+ * slow. It suits few clients.
+ */
+public final class PagedStream {
+  private static final Duration INTERVAL = Duration.ofMillis(200);
+
+  /** Reads the events after a place, where null is the beginning and "now" the end. */
+  @FunctionalInterface
+  public interface Source {
+    /** Throws an {@link ApiException} with status 410 if the place is archived. */
+    Page read(@Nullable String after, int limit) throws Exception;
+  }
+
+  /** Events, and the place after them. */
+  public record Page(List<Event> events, String next) {}
+
+  /** An event whose id is a place at which a client can resume. */
+  public record Event(String id, String name, Object data) {}
+
+  private record Encoded(EventMemory.Events events, int count, String next) {}
+
+  private final Source source;
+  private final int pageSize;
+  private final EventMemory memory;
+  private final EarlierOrders.FreeMemory freeMemory;
+
+  /** Many readers must not slow down purchases. */
+  private final Semaphore reads = new Semaphore(2, true);
+
+  PagedStream(
+      Source source, int pageSize, EventMemory memory, EarlierOrders.FreeMemory freeMemory) {
+    this.source = source;
+    this.pageSize = pageSize;
+    this.memory = memory;
+    this.freeMemory = freeMemory;
+  }
+
+  /**
+   * Checks the place of a client while an error can still be sent. Returns it, with an id for
+   * "now".
+   */
+  @Nullable String check(@Nullable String after) throws Exception {
+    Encoded first = read(after, 1);
+    return "now".equals(after) ? first.next() : after;
+  }
+
+  /** Sends all events after a place until the stream ends. */
+  void send(OpenStream stream, @Nullable String after) throws IOException, InterruptedException {
+    String place = after;
+    OpenStream.Silence silence = OpenStream.Silence.OF_PROGRAM;
+    Deadline sign = Deadline.in(silence.after());
+    if (after != null) {
+      // This is no event, but a client that loses the stream before its first one resumes here.
+      stream.write(("id: " + after + "\n\n").getBytes(UTF_8));
+    }
+    while (stream.queue().ended() == null && stream.isPermitted()) {
+      Encoded page = next(stream, place);
+      if (page != null) {
+        page.events().hold();
+        try {
+          stream.write(page.events().encoded());
+        } finally {
+          page.events().release();
+        }
+        place = page.next();
+      }
+      if (page == null || page.count() == 0) {
+        stream.queue().gather(INTERVAL);
+      }
+      if (sign.passed()) {
+        stream.write(silence.sign());
+        sign = Deadline.in(silence.after());
+      }
+    }
+    EventQueue.End end = stream.queue().ended();
+    if (end != null) {
+      stream.write(SseEvent.of("end", end));
+    }
+  }
+
+  /** Returns null if no replica can answer now. Ends the stream if its place is gone. */
+  private @Nullable Encoded next(OpenStream stream, @Nullable String after)
+      throws InterruptedException {
+    try {
+      return read(after, pageSize);
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      if (e instanceof ApiException refused && refused.status() == 410) {
+        stream.queue().end(EventQueue.End.ARCHIVED);
+      }
+      System.getLogger(PagedStream.class.getName())
+          .log(Level.DEBUG, "no events for a stream now", e);
+      return null;
+    }
+  }
+
+  private Encoded read(@Nullable String after, int limit) throws Exception {
+    reads.acquire();
+    try {
+      freeMemory.await();
+      Page page = source.read(after, limit);
+      List<byte[]> parts = new ArrayList<>();
+      for (Event event : page.events()) {
+        parts.add(("id: " + event.id() + "\n").getBytes(UTF_8));
+        parts.add(SseEvent.of(event.name(), event.data()));
+      }
+      return new Encoded(memory.events(SseEvent.join(parts)), page.events().size(), page.next());
+    } finally {
+      reads.release();
+    }
+  }
+}

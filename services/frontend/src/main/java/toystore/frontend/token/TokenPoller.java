@@ -1,0 +1,82 @@
+package toystore.frontend.token;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import toystore.client.Deadline;
+import toystore.frontend.leader.NodeErrors;
+import toystore.node.access.TokenRegistry;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.token.TokenMessages;
+
+/** Asks the order leader for the valid tokens, again and again. */
+public final class TokenPoller implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(TokenPoller.class.getName());
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final long PAUSE_MS = 500;
+
+  /** After a failure or a change, and before the takeover, somebody may wait for the next poll. */
+  private static final long SHORT_PAUSE_MS = 100;
+
+  /** The log takes no tokens over while one of its replicas runs an older version. */
+  private static final TokenMessages.Answer OLDER = new TokenMessages.Answer(false, "", null);
+
+  private final String frontEnd;
+  private final TokenRegistry tokens;
+  private final LeaderClient orders;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private boolean accepting;
+
+  /**
+   * @param orders a client of its own, because it takes an older follower for the leader
+   */
+  public TokenPoller(String frontEnd, TokenRegistry tokens, LeaderClient orders) {
+    this.frontEnd = frontEnd;
+    this.tokens = tokens;
+    this.orders = orders;
+    Thread.ofPlatform().daemon().name("tokens").start(this::run);
+  }
+
+  private void run() {
+    try {
+      while (!closed.await(poll() ? PAUSE_MS : SHORT_PAUSE_MS, TimeUnit.MILLISECONDS)) {
+        // Each test of the condition polls.
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns whether this front end already had the tokens of the log. */
+  private boolean poll() {
+    TokenMessages.Poll poll = tokens.poll(frontEnd);
+    long sentNanos = System.nanoTime();
+    try {
+      NodeReply reply =
+          orders.call(TokenMessages.POLLS, MessageCodec.toCbor(poll), Deadline.in(TIMEOUT));
+      TokenMessages.Answer answer =
+          reply.status() == 404
+              ? OLDER
+              : MessageCodec.fromCbor(NodeErrors.bodyOfMessage(reply), TokenMessages.Answer.class);
+      tokens.accept(poll, answer, sentNanos);
+      accepting = true;
+      return !answer.tag().isEmpty() && answer.tag().equals(poll.tag());
+    } catch (IOException | RuntimeException e) {
+      if (accepting && !tokens.isCurrent()) {
+        accepting = false;
+        LOG.log(Level.WARNING, "access tokens get status 503: {0}", FailureText.reason(e));
+      }
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

@@ -1,0 +1,131 @@
+package toystore.frontend.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.frontend.FrontendFixtures.message;
+import static toystore.frontend.FrontendFixtures.orderLeader;
+import static toystore.frontend.FrontendFixtures.patient;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import toystore.frontend.FrontendFixtures;
+import toystore.node.http.NodeRoutes;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
+
+/** The routes over a real connection, with a leader that refuses everything. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CheckoutRoutesTest {
+  private static final String BASKET = "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}";
+
+  private final List<SaleRequest> received = new CopyOnWriteArrayList<>();
+  private volatile SaleAnswer answer = new SaleAnswer.PriceChanged(1_250);
+  private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+  private final SaleSender sender =
+      new SaleSender(
+          orderLeader(
+              SaleRequest.Batch.class,
+              batch -> {
+                received.addAll(batch.requests());
+                return message(new SaleAnswer.Batch(List.of(answer)));
+              }),
+          patient());
+  private final SaleRefusals refusals =
+      new SaleRefusals(name -> ApiException.notFound("product not found", name, "Tux"), metrics);
+  private final CheckoutRoutes routes = new CheckoutRoutes(sender, refusals, 1_000);
+  private final FrontendFixtures.Server server =
+      new FrontendFixtures.Server(
+          new NodeRoutes()
+              .post("/checkouts", routes::create)
+              .post("/orders/{number}/cancellations", routes::cancel));
+
+  @AfterAll
+  void stop() {
+    server.close();
+    sender.close();
+  }
+
+  private SaleRequest sent(String path, String body, String... headers) throws Exception {
+    assertThat(server.post(path, body, headers).statusCode()).isIn(404, 409);
+    return received.getLast();
+  }
+
+  private UUID id(String path, String body, String... headers) throws Exception {
+    return ((SaleRequest.Keyed) sent(path, body, headers)).keyId();
+  }
+
+  @Test
+  @DisplayName("The lines of one product are added up, in the order of their first mention")
+  void linesAreAddedUp() throws Exception {
+    String body =
+        """
+        {"lines":[{"name":"Tux","quantity":1},{"name":"Fox","quantity":2},
+                  {"name":"Tux","quantity":3}],"customer":"ada","expected_total":12.5}
+        """;
+
+    SaleRequest.Create create = (SaleRequest.Create) sent("/checkouts", body);
+
+    List<Basket.Line> lines = List.of(new Basket.Line("Tux", 4), new Basket.Line("Fox", 2));
+    assertThat(create)
+        .isEqualTo(
+            new SaleRequest.Create(
+                create.keyId(), lines, "ada", null, Basket.DEFAULT_SECONDS, 1_250L, false));
+  }
+
+  @Test
+  @DisplayName("A key gives the same id only on the same path, and a request without one is new")
+  void keyBelongsToOnePath() throws Exception {
+    String[] key = {"Idempotency-Key", "k"};
+    String cancel = "{\"quantity\":1,\"restock\":true}";
+    UUID first = id("/checkouts", BASKET, key);
+
+    assertThat(id("/checkouts", BASKET, key)).isEqualTo(first);
+    assertThat(
+            List.of(
+                first,
+                id("/checkouts", BASKET),
+                id("/checkouts", BASKET),
+                id("/orders/1/cancellations", cancel, key),
+                id("/orders/2/cancellations", cancel, key)))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  @DisplayName("A refusal has status 409 and its reason, and is counted")
+  void refusalHasItsReason() throws Exception {
+    answer = new SaleAnswer.PriceChanged(1_250);
+    Counter count = metrics.counter("toystore.checkout.refusals", "reason", "price_changed");
+    double before = count.count();
+
+    HttpResponse<String> response = server.post("/checkouts", BASKET);
+
+    assertThat(response.statusCode()).isEqualTo(409);
+    assertThat(response.body()).contains("\"reason\":\"price_changed\"", "\"total\":12.50");
+    assertThat(count.count()).isEqualTo(before + 1);
+  }
+
+  @Test
+  @DisplayName("A purchase with a customer keeps its order id, and gets the errors of a basket")
+  void purchaseGoesToTheJournal() {
+    answer = new SaleAnswer.NoProduct("Tix");
+    PurchaseRequest purchase = new PurchaseRequest(Uuids.fresh(), "Tix", 2, "shop");
+
+    assertThatThrownBy(() -> new JournalPurchases(sender, refusals).buy(purchase, "ada"))
+        .hasMessage("product not found: 'Tix'");
+    assertThat(received.getLast())
+        .isEqualTo(
+            new SaleRequest.Purchase(purchase.orderId(), new Basket.Line("Tix", 2), "ada", "shop"));
+  }
+}

@@ -1,0 +1,141 @@
+package toystore.frontend.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static toystore.frontend.FrontendFixtures.error;
+import static toystore.frontend.FrontendFixtures.message;
+import static toystore.frontend.FrontendFixtures.orderLeader;
+import static toystore.frontend.FrontendFixtures.patient;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
+
+class SaleSenderTest {
+  private static final UUID CHECKOUT = Uuids.fresh();
+  private static final SaleRequest RELEASE = new SaleRequest.Release(CHECKOUT);
+  private static final SaleAnswer FINAL = new SaleAnswer.Ended(Checkout.State.CONFIRMED);
+
+  private final List<List<SaleRequest>> received = new CopyOnWriteArrayList<>();
+  private final Queue<CompletableFuture<NodeReply>> replies = new ConcurrentLinkedQueue<>();
+
+  /** Its leader first gives the prepared replies, and then final answers. */
+  private final SaleSender sender =
+      new SaleSender(
+          orderLeader(
+              SaleRequest.Batch.class,
+              batch -> {
+                CompletableFuture<NodeReply> prepared = replies.poll();
+                received.add(batch.requests());
+                return prepared != null
+                    ? prepared
+                    : message(
+                        new SaleAnswer.Batch(Collections.nCopies(batch.requests().size(), FINAL)));
+              }),
+          patient());
+
+  @AfterEach
+  void close() {
+    sender.close();
+  }
+
+  private static CompletableFuture<NodeReply> answer(SaleAnswer answer) {
+    return message(new SaleAnswer.Batch(List.of(answer)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {403, 404, 501})
+  @DisplayName("A request that a node refuses at the first attempt gets status 503 at once")
+  void firstRefusalIsFinal(int status) {
+    replies.add(error(status, "not now", null));
+
+    assertThatThrownBy(() -> sender.decide(RELEASE))
+        .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(503));
+    assertThat(received).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {403, 404, 501})
+  @DisplayName("A node's refusal does not end a request whose earlier attempt is undecided")
+  void laterRefusalIsNotFinal(int status) throws InterruptedException {
+    replies.add(error(500, "internal error", null));
+    replies.add(error(status, "not now", null));
+    replies.add(answer(new SaleAnswer.Undecided("the leader has changed")));
+    replies.add(error(status, "not now", null));
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    assertThat(received).hasSize(5).containsOnly(List.of(RELEASE));
+  }
+
+  @Test
+  @DisplayName("In an upgraded store, a lost answer and a node that is behind do not end a request")
+  void nodeThatIsBehindDecidesNothing() throws InterruptedException {
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    replies.add(CompletableFuture.failedFuture(new IOException("connection reset")));
+    replies.add(error(501, "not all have answered yet", null));
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+  }
+
+  @Test
+  @DisplayName("A confirm of an expired checkout goes on as an attempt to take its units again")
+  void lapsedCheckoutIsRetaken() throws InterruptedException {
+    SaleRequest confirm = new SaleRequest.Confirm(CHECKOUT, true);
+    replies.add(answer(new SaleAnswer.Lapsed()));
+    replies.add(answer(new SaleAnswer.NoRoom()));
+
+    assertThat(sender.decide(confirm)).isEqualTo(FINAL);
+    List<SaleRequest> retake = List.of(new SaleRequest.Retake(CHECKOUT));
+    assertThat(received).containsExactly(List.of(confirm), retake, retake);
+  }
+
+  @Test
+  @DisplayName("A confirm passes waiting baskets, and no call carries more than the byte budget")
+  void basketsWaitInTheirOwnLane() throws Exception {
+    CompletableFuture<NodeReply> held = new CompletableFuture<>();
+    replies.add(held);
+    List<Basket.Line> lines = Collections.nCopies(500, new Basket.Line("x".repeat(60), 1));
+    SaleRequest large = new SaleRequest.Create(CHECKOUT, lines, null, null, 60, null, false);
+    List<Thread> buyers = new ArrayList<>();
+    List<FutureTask<SaleAnswer>> answers = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      answers.add(new FutureTask<>(() -> sender.decide(large)));
+      buyers.add(Thread.ofVirtual().start(answers.getLast()));
+      await()
+          .pollInterval(Duration.ofMillis(2))
+          .until(() -> received.size() == 1 && buyers.getLast().getState() == Thread.State.WAITING);
+    }
+
+    assertThat(sender.decide(new SaleRequest.Confirm(CHECKOUT, false))).isEqualTo(FINAL);
+    held.complete(answer(FINAL).join());
+
+    for (FutureTask<SaleAnswer> answer : answers) {
+      assertThat(answer.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+    }
+    assertThat(3 * large.bytes()).isGreaterThan(ByteBudget.BYTES);
+    assertThat(received).allSatisfy(call -> assertThat(call).hasSizeLessThan(3));
+  }
+}

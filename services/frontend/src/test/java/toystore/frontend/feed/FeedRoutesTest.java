@@ -1,0 +1,72 @@
+package toystore.frontend.feed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.frontend.FrontendFixtures.SHIPPED;
+import static toystore.frontend.FrontendFixtures.error;
+import static toystore.frontend.FrontendFixtures.reply;
+
+import java.net.http.HttpResponse;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import toystore.frontend.FrontendFixtures;
+import toystore.frontend.leader.OrderReader;
+import toystore.frontend.stream.EventStreams;
+import toystore.frontend.stream.StreamTestData;
+import toystore.node.http.NodeRoutes;
+import toystore.protocol.message.NodeReply;
+import toystore.tests.http.EventReader;
+
+/** The feed over a real connection. Its replica has nothing to show between the places a and b. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FeedRoutesTest {
+  private static final String EVENT = "{\"id\":\"c\",\"type\":\"order.placed\"}";
+
+  private final FeedRoutes feed =
+      new FeedRoutes(
+          new OrderReader((url, _, _) -> replica(url), FrontendFixtures::patient, _ -> false));
+  private final EventStreams streams = new EventStreams(new StreamTestData(SHIPPED), 4);
+  private final FrontendFixtures.Server server =
+      new FrontendFixtures.Server(
+          new NodeRoutes().get("/events", feed::page).get("/streams/events", feed.stream(streams)));
+
+  private static CompletableFuture<NodeReply> replica(String url) {
+    return switch (url.charAt(url.indexOf("after=") + "after=".length())) {
+      case 'a' -> reply(200, "{\"data\":[],\"next\":\"b\"}".getBytes(UTF_8));
+      case 'b' -> reply(200, ("{\"data\":[" + EVENT + "],\"next\":\"c\"}").getBytes(UTF_8));
+      default -> error(410, "this place is archived", null);
+    };
+  }
+
+  @AfterAll
+  void stop() {
+    streams.close();
+    server.close();
+  }
+
+  @Test
+  @DisplayName("A page passes over places without events, and links to the next page")
+  void pageSkipsEmptyPlaces() throws Exception {
+    HttpResponse<String> page = server.get("/events?after=a", "X-Forwarded-Prefix", "/shop");
+
+    assertThat(page.body()).isEqualTo("{\"data\":[" + EVENT + "]}");
+    assertThat(page.headers().firstValue("Link")).hasValue("</shop/events?after=c>; rel=\"next\"");
+  }
+
+  @Test
+  @DisplayName("A stream resumes at its client's place, and ends when its next place is archived")
+  void streamResumesAndEnds() throws Exception {
+    try (EventReader stream = server.open("/streams/events?after=z", "Last-Event-ID", "a")) {
+      assertThat(stream.next())
+          .isNotNull()
+          .returns("c", EventReader.Event::id)
+          .returns("order.placed", EventReader.Event::name)
+          .returns(EVENT, EventReader.Event::data);
+      assertThat(stream.next("end")).contains("archived");
+    }
+    assertThat(server.get("/streams/events?after=c").statusCode()).isEqualTo(410);
+  }
+}

@@ -1,0 +1,68 @@
+package toystore.frontend.product;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Product;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.ProductReadRequest;
+
+class CatalogReaderTest {
+  private final List<List<String>> batches = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Boolean> mayAnswer = new CompletableFuture<>();
+
+  private static ProductReadRequest.Answer found(String name) {
+    Product product = new Product(name, new Price(1_599), 100);
+    return new ProductReadRequest.Answer(new Product.Versioned(product, 1), true, null);
+  }
+
+  private CompletableFuture<NodeReply> catalog(
+      String url, byte @Nullable [] body, Duration timeout) {
+    try {
+      List<String> names =
+          MessageCodec.fromCbor(Objects.requireNonNull(body), ProductReadRequest.class).names();
+      batches.add(names);
+      var answers =
+          new ProductReadRequest.Answers(names.stream().map(CatalogReaderTest::found).toList());
+      return mayAnswer.thenApply(_ -> new NodeReply(200, MessageCodec.toCbor(answers), null));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Test
+  @DisplayName("A batch contains each name once, and each query gets the answer for its name")
+  void queriesForOneNameShareAnAnswer() {
+    StoreConfig config = StoreConfig.load(null);
+    LeaderClient leader =
+        new LeaderClient(this::catalog, config, config.nodes(Role.CATALOG), LeaderObserver.NONE);
+    List<String> names = IntStream.range(0, 50).mapToObj(i -> "toy " + i * i % 7).toList();
+    try (CatalogReader reader = new CatalogReader(leader, config, new SimpleMeterRegistry())) {
+      var answers = names.stream().map(reader::read).toList();
+      mayAnswer.complete(true);
+
+      for (int i = 0; i < names.size(); i++) {
+        assertThat(answers.get(i))
+            .succeedsWithin(Duration.ofSeconds(20))
+            .isEqualTo(found(names.get(i)));
+      }
+      assertThat(batches).allSatisfy(batch -> assertThat(batch).doesNotHaveDuplicates());
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package toystore.frontend.product;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.message.ProductChanges.Action;
+
+class ProductChangesBodyTest {
+  private static final UUID ID = new UUID(1, 2);
+
+  private static ProductChanges parse(String body) {
+    return ProductChangesBody.parse(body.getBytes(UTF_8), ID, null);
+  }
+
+  @Test
+  @DisplayName("Each action has its own fields")
+  void validBodyIsParsed() {
+    assertThat(
+            parse(
+                """
+                {"user":" ada ","changes":[
+                  {"action":"add","name":"Owl","price":12.5,"quantity":0},
+                  {"action":"price","name":"Tux","price":17.99},
+                  {"action":"restock","name":"Tux","quantity":3},
+                  {"action":"retire","name":"Fox"}]}
+                """))
+        .isEqualTo(
+            new ProductChanges(
+                ID,
+                "ada",
+                List.of(
+                    new ProductChanges.Change(Action.ADD, "Owl", 1250, 0),
+                    new ProductChanges.Change(Action.PRICE, "Tux", 1799, 0),
+                    new ProductChanges.Change(Action.RESTOCK, "Tux", 0, 3),
+                    new ProductChanges.Change(Action.RETIRE, "Fox", 0, 0))));
+  }
+
+  @Test
+  @DisplayName("A client that has identified itself cannot change products in another name")
+  void identifiedClientIsTheUser() {
+    for (String user : List.of("", "\"user\":\"ada\",")) {
+      String body = "{" + user + "\"changes\":[{\"action\":\"retire\",\"name\":\"Fox\"}]}";
+      assertThat(ProductChangesBody.parse(body.getBytes(UTF_8), ID, "eve").user()).isEqualTo("eve");
+    }
+  }
+
+  @ParameterizedTest
+  @DisplayName("An invalid change is refused with a message that says what is wrong")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {"action":"sell","name":"Tux"}                               | action must be add
+          {"action":"price","name":"Tux"}                              | price must be a number
+          {"action":"price","name":"Tux","price":1.234}                | two decimal places
+          {"action":"price","name":"Tux","price":-1}                   | price must be from 0
+          {"action":"price","name":"Tux","price":1,"quantity":1}       | unknown field
+          {"action":"restock","name":"Tux","quantity":0}               | from 1 to 1000000000
+          {"action":"restock","name":"Tux","quantity":1.5}             | whole number
+          {"action":"restock","name":"Tux","quantity":99999999999999999999} | whole number
+          {"action":"retire","name":""}                                | name must have 1 to 64
+          {"action":"retire"}                                          | name must be a string
+          {"action":"add","name":"..","price":1,"quantity":1}          | must not be '..'
+          7                                                            | action must be add
+          """)
+  void invalidChangeIsRefused(String change, String message) {
+    assertThatExceptionOfType(ApiException.class)
+        .isThrownBy(() -> parse("{\"user\":\"ada\",\"changes\":[" + change + "]}"))
+        .matches(e -> e.status() == 400)
+        .withMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @DisplayName("A body without a user or without changes is refused")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {"user":"ada","changes":[]}                                  | changes must be a list
+          {"changes":[{"action":"retire","name":"Fox"}]}               | user must have
+          {"user":"a\\u0000b","changes":[{"action":"retire","name":"F"}]} | control characters
+          {"user":"ada","change":[]}                                   | unknown field
+          [                                                            | not valid JSON
+          []                                                           | must be a JSON object
+          """)
+  void invalidBodyIsRefused(String body, String message) {
+    assertThatExceptionOfType(ApiException.class)
+        .isThrownBy(() -> parse(body))
+        .matches(e -> e.status() == 400)
+        .withMessageContaining(message);
+  }
+}

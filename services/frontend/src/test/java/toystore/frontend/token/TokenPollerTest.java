@@ -1,0 +1,51 @@
+package toystore.frontend.token;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static toystore.frontend.FrontendFixtures.error;
+import static toystore.frontend.FrontendFixtures.message;
+import static toystore.frontend.FrontendFixtures.orderLeader;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.node.access.TokenRegistry;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.token.TokenMessages;
+import toystore.tls.TokenFile;
+
+class TokenPollerTest {
+  @Test
+  @DisplayName("The poller goes on after errors and older leaders, until it has the log's tokens")
+  void followsTheLeader(@TempDir Path directory) {
+    TokenRegistry tokens =
+        new TokenRegistry(new TokenFile(directory.resolve("tokens")), System::nanoTime);
+    List<String> seen = new CopyOnWriteArrayList<>();
+    LeaderClient leader =
+        orderLeader(
+            TokenMessages.Poll.class,
+            poll -> {
+              seen.add("tag '" + poll.tag() + "', upgraded " + (tokens.featureLevel() > 0));
+              return switch (seen.size()) {
+                case 1 -> error(500, "internal error", null);
+                case 3 -> error(404, "no handler", null);
+                default -> message(new TokenMessages.Answer(true, "t", List.of()));
+              };
+            });
+
+    try (var _ = new TokenPoller("frontend", tokens, leader)) {
+      await().until(() -> seen.size() >= 5);
+    }
+
+    assertThat(seen)
+        .startsWith(
+            "tag '', upgraded false",
+            "tag '', upgraded false",
+            "tag 't', upgraded true",
+            "tag '', upgraded false",
+            "tag 't', upgraded true");
+  }
+}
