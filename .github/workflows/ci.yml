@@ -22,3 +22,43 @@ jobs:
           "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash .ci/run
       # The runner's user saves the cache, and must be able to read all that root has downloaded.
       - run: sudo chown -R "$(id -u)" "$HOME/.m2"
+  # The way of a new user on the other platforms: build, run, verify and pack a store.
+  platform:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      - name: Use the system's own bash and programs
+        run: |
+          mkdir "$RUNNER_TEMP/system"
+          ln -s /bin/bash /usr/bin/{find,sed,sort,tar,xargs} "$RUNNER_TEMP/system"
+          echo "$RUNNER_TEMP/system" >>"$GITHUB_PATH"
+      - name: Run a store, and kill its leader
+        run: |
+          bin/toyctl up
+          bin/toyctl doctor
+          bin/toyctl buy Tux 1
+          bin/toyctl stop order-3 --kill
+          bin/toyctl buy Tux 1
+          bin/toyctl start order-3
+          bin/toyctl verify
+          bin/toyctl down
+      - name: Run the same store from an archive
+        run: |
+          archive=$(bin/toyctl build --archive)
+          tar -xzf "$archive" -C "$RUNNER_TEMP"
+          toyctl=$RUNNER_TEMP/$(basename "$archive" .tar.gz)/bin/toyctl
+          "$toyctl" --data data up
+          "$toyctl" --data data verify
+          "$toyctl" --data data down
+      - if: failure()
+        run: tail -n 100 toyctl/target/build.log data/logs/*.log

@@ -17,7 +17,8 @@ class HostedWorkflowTest {
       "Although root builds, Maven uses the runner's repository, which the workflow caches")
   void buildUsesTheCachedRepository(@TempDir Path runner) throws Exception {
     Path workflow = Path.of(System.getProperty("toyctl.home"), ".github/workflows/ci.yml");
-    List<String> steps = new YAMLMapper().readTree(workflow.toFile()).findValuesAsText("run");
+    List<String> steps =
+        new YAMLMapper().readTree(workflow.toFile()).at("/jobs/ci").findValuesAsText("run");
     Files.createDirectories(runner.resolve(".m2"));
     Files.writeString(
         Files.createDirectory(runner.resolve(".ci")).resolve("run"), "echo \"$MAVEN_OPTS\"");
