@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,6 +26,8 @@ public final class JvmProfile {
   private static final Pattern BLANKS = Pattern.compile("\\s+");
   private static final Predicate<String> COLLECTOR =
       Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC").asMatchPredicate();
+  private static final Pattern MAX_HEAP =
+      Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)([0-9]+)([kKmMgGtT]?)");
 
   private final String name;
   private final Options options;
@@ -86,6 +90,11 @@ public final class JvmProfile {
     return name;
   }
 
+  /** Whether this is the profile with the smallest heaps. */
+  public boolean isSmall() {
+    return name.equals(SMALL);
+  }
+
   /**
    * The JVM options for a node, in the order in which the command line of the node contains them.
    * If two options set the same value, the JVM uses the later one. Therefore options in the
@@ -102,6 +111,20 @@ public final class JvmProfile {
     return all.stream()
         .filter(option -> !COLLECTOR.test(option) || option.equals(collectors.getLast()))
         .toList();
+  }
+
+  /** The size in bytes up to which the heap of a node can grow. */
+  public long maxHeapBytes(Role role) {
+    // Each profile sets this size for each role.
+    Matcher last =
+        options(role).reversed().stream()
+            .map(MAX_HEAP::matcher)
+            .filter(Matcher::matches)
+            .findFirst()
+            .orElseThrow();
+    String unit = last.group(2).toLowerCase(Locale.ROOT);
+    int power = unit.isEmpty() ? 0 : "kmgt".indexOf(unit) + 1;
+    return (long) Math.scalb(Double.parseDouble(last.group(1)), 10 * power);
   }
 
   private String ofRole(Role role) {

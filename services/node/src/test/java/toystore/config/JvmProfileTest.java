@@ -57,6 +57,21 @@ class JvmProfileTest {
         .containsExactly("-XX:+UseG1GC", "-Xmx512m");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', 128",
+    "-Xmx2G, 2048",
+    "-Xmx1g -Xmx65536k, 64",
+    "-Xmx104857600 -Xms1g, 100",
+    "-XX:MaxHeapSize=300m, 300"
+  })
+  @DisplayName("The last option for the size of the heap counts, in any unit")
+  void lastHeapSizeCounts(String added, long megabytes) {
+    JvmProfile profile = JvmProfile.of(settings(Map.of("TOYSTORE_JVM_ORDER", added)), 2);
+
+    assertThat(profile.maxHeapBytes(Role.ORDER)).isEqualTo(megabytes << 20);
+  }
+
   private static JvmSettings settings(Map<String, String> environment) {
     return StoreConfig.load(null, new Properties(), environment).jvm();
   }

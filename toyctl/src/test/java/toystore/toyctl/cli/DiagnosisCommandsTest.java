@@ -154,7 +154,8 @@ class DiagnosisCommandsTest {
   void doctorChecksTheHost() {
     CliHarness.Result result = cli.run("doctor", "-o", "json");
     assertThat(result.json().findValuesAsText("check"))
-        .containsExactly("JDK", "ports", "disk space", "fsync", "open files", "clocks", "settings");
+        .containsExactly(
+            "JDK", "ports", "disk space", "fsync", "open files", "memory", "clocks", "settings");
     assertThat(result.json().get(1).get("result").asText()).isEqualTo("ok");
   }
 

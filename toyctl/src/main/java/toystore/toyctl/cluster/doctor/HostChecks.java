@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import toystore.config.JvmProfile;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.FailureText;
@@ -17,7 +18,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.doctor.Finding.Result;
 import toystore.toyctl.cluster.process.NodePorts;
 
-/** Checks this host: Java, ports, disk, and limits of the operating system. */
+/** Checks this host: Java, ports, disk, memory, and limits of the operating system. */
 public final class HostChecks {
   private static final int JAVA = 25;
 
@@ -41,7 +42,10 @@ public final class HostChecks {
   }
 
   public List<Finding> run() throws InterruptedException {
-    return List.of(java(), ports(), diskSpace(), syncLatency(), openFiles());
+    List<Node> local = NodePorts.local(config.nodes());
+    Finding memory =
+        MemoryCheck.of(JvmProfile.ofThisMachine(config.jvm()), local, MemoryCheck.availableBytes());
+    return List.of(java(), ports(local), diskSpace(), syncLatency(), openFiles(), memory);
   }
 
   private static Finding java() {
@@ -55,9 +59,8 @@ public final class HostChecks {
             + (version == JAVA ? "" : "; the store is tested with version " + JAVA));
   }
 
-  private Finding ports() throws InterruptedException {
+  private Finding ports(List<Node> local) throws InterruptedException {
     RunFiles runs = new RunFiles(data);
-    List<Node> local = NodePorts.local(config.nodes());
     List<Node> stopped =
         local.stream().filter(node -> runs.process(node.name()).isEmpty()).toList();
     List<String> taken = NodePorts.taken(config, stopped);
