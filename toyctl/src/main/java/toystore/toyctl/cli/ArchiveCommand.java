@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -7,14 +9,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import toystore.client.ApiHttpClient;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.Archiver;
 import toystore.toyctl.cluster.backup.BackupDirectory;
-import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** {@code toyctl archive …} */
 @Command(
@@ -40,11 +40,11 @@ final class ArchiveCommand {
     }
   }
 
-  private static Archiver archiver(CommandContext context, ApiHttpClient http) {
-    StoreConfig config = context.config();
+  private static Archiver archiver(CommandContext context) {
+    StoreConfig config = context.settings(OWN_PORTS);
     context.interruption().interruptThisThread();
     return new Archiver(
-        config, new NodeClient(http, config), context.timeout(), context.output()::progress);
+        config, context.nodeClient(config), context.timeout(), context.output()::progress);
   }
 
   /** {@code toyctl archive create} */
@@ -78,10 +78,8 @@ final class ArchiveCommand {
         throw new ToyctlException(
             ExitCode.USAGE, "--keep", "must be at least 1", "toyctl archive create --help");
       }
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        Archiver.Result result = archiver(context, http).create(directory.open(context), keep);
-        context.output().outcome(result, () -> text(result));
-      }
+      Archiver.Result result = archiver(context).create(directory.open(context), keep);
+      context.output().outcome(result, () -> text(result));
       return ExitCode.OK;
     }
 
@@ -119,10 +117,8 @@ final class ArchiveCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        Archiver.Result result = archiver(context, http).check(directory.open(context));
-        context.output().outcome(result, () -> text(result));
-      }
+      Archiver.Result result = archiver(context).check(directory.open(context));
+      context.output().outcome(result, () -> text(result));
       return ExitCode.OK;
     }
 

@@ -1,5 +1,8 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.config.StoreConfig;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
@@ -115,11 +117,11 @@ final class BackupCommand {
       this.context = context;
     }
 
-    private BackupFiles create(StoreConfig source, StoreConfig original, ApiHttpClient http)
+    private BackupFiles create(StoreConfig source, StoreConfig original)
         throws IOException, InterruptedException {
       return new BackupCreator(
               source,
-              new NodeClient(http, source),
+              context.nodeClient(source),
               context.timeout(),
               BackupCreator.ORDERS_PER_FILE,
               context.output()::progress)
@@ -129,35 +131,33 @@ final class BackupCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
       long begin = System.nanoTime();
-      StoreConfig config = context.config();
+      StoreConfig config = context.settings(OWN_PORTS);
       context.interruption().interruptThisThread();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        Backup backup =
-            Backup.of(
-                stopped
-                    ? new ReplicaCopies(
-                            config,
-                            context.dataDirectory(),
-                            context.distribution(),
-                            context.output()::progress,
-                            context.output()::warn)
-                        .use(
-                            directory.open(context).path(),
-                            context.timeout(),
-                            copies -> create(copies, config, http))
-                    : create(config, config, http));
-        context
-            .output()
-            .outcome(
-                backup,
-                () ->
-                    "created the backup "
-                        + backup.directory()
-                        + " with "
-                        + backup.content()
-                        + " in "
-                        + secondsSince(begin));
-      }
+      Backup backup =
+          Backup.of(
+              stopped
+                  ? new ReplicaCopies(
+                          config,
+                          context.dataDirectory(),
+                          context.distribution(),
+                          context.output()::progress,
+                          context.output()::warn)
+                      .use(
+                          directory.open(context).path(),
+                          context.timeout(),
+                          copies -> create(copies, config))
+                  : create(config, config));
+      context
+          .output()
+          .outcome(
+              backup,
+              () ->
+                  "created the backup "
+                      + backup.directory()
+                      + " with "
+                      + backup.content()
+                      + " in "
+                      + secondsSince(begin));
       if (config.security().encrypted()) {
         context
             .output()
@@ -296,16 +296,13 @@ final class BackupCommand {
       BackupFiles files;
       List<String> replicas;
       if (catalogOnly) {
-        StoreConfig config = context.ownConfig();
+        StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS);
         BackupRestorer restorer =
             new BackupRestorer(config, context.configFile(), context.distribution());
-        try (ApiHttpClient http = new ApiHttpClient()) {
-          NodeClient client = new NodeClient(http, config);
-          files =
-              directory.open(context).find(name, restorer.ownBackups(client, context.timeout()));
-          announce(files);
-          replicas = restorer.restoreCatalog(files, data, client, context.timeout());
-        }
+        NodeClient client = context.nodeClient(config);
+        files = directory.open(context).find(name, restorer.ownBackups(client, context.timeout()));
+        announce(files);
+        replicas = restorer.restoreCatalog(files, data, client, context.timeout());
       } else {
         files = directory.open(context).find(name);
         announce(files);

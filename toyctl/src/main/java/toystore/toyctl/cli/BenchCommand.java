@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -125,7 +127,7 @@ final class BenchCommand implements Callable<Integer> {
   }
 
   private BenchReport measureRunningStore() throws IOException, InterruptedException {
-    StoreConfig config = context.config();
+    StoreConfig config = context.settings(OWN_PORTS);
     List<String> names = context.productNames(config);
     if (names.isEmpty()) {
       throw new ToyctlException(

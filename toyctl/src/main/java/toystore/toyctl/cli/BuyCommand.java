@@ -1,12 +1,12 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
 import toystore.config.StoreConfig;
@@ -26,11 +26,7 @@ final class BuyCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "QUANTITY", description = "Quantity, from 1 to 1000000.")
   private long quantity;
 
-  @Option(
-      names = "--customer",
-      paramLabel = "TEXT",
-      description = "The buyer. A product with a limit needs one.")
-  private @Nullable String customer;
+  @Mixin private final CustomerOption customer = new CustomerOption();
 
   @Mixin private final KeyOption key = new KeyOption();
 
@@ -50,45 +46,41 @@ final class BuyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     String idempotencyKey = key.value();
-    StoreConfig config = context.config();
+    StoreConfig config = context.settings(OWN_PORTS);
     context.interruption().interruptThisThread();
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      String buyer = customer;
-      StoreClient.Purchase bought =
-          buyer != null
-              ? context.sales(
-                  "buy",
-                  key.howToRepeat(),
-                  sales -> sales.buy(name, quantity, buyer, idempotencyKey))
-              : context
-                  .store(config, http)
-                  .buy(
-                      name,
-                      quantity,
-                      idempotencyKey,
-                      Deadline.in(context.timeout()),
-                      () -> context.isFrontEndRunning(config));
-      context
-          .output()
-          .data(
-              new Bought(
-                  bought.orderNumber(),
-                  name,
-                  quantity,
-                  bought.productVersion(),
-                  bought.replayed(),
-                  idempotencyKey),
-              () ->
-                  context.output().isQuiet()
-                      ? Long.toString(bought.orderNumber())
-                      : "order "
-                          + bought.orderNumber()
-                          + ": "
-                          + quantity
-                          + " "
-                          + name
-                          + (bought.replayed() ? " (already bought with this key)" : ""));
-    }
+    String buyer = customer.value();
+    StoreClient.Purchase bought =
+        buyer != null
+            ? context.sales(
+                "buy", key.howToRepeat(), sales -> sales.buy(name, quantity, buyer, idempotencyKey))
+            : context
+                .store(config)
+                .buy(
+                    name,
+                    quantity,
+                    idempotencyKey,
+                    Deadline.in(context.timeout()),
+                    () -> context.isFrontEndRunning(config));
+    context
+        .output()
+        .data(
+            new Bought(
+                bought.orderNumber(),
+                name,
+                quantity,
+                bought.productVersion(),
+                bought.replayed(),
+                idempotencyKey),
+            () ->
+                context.output().isQuiet()
+                    ? Long.toString(bought.orderNumber())
+                    : "order "
+                        + bought.orderNumber()
+                        + ": "
+                        + quantity
+                        + " "
+                        + name
+                        + (bought.replayed() ? " (already bought with this key)" : ""));
     return ExitCode.OK;
   }
 }

@@ -1,13 +1,14 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import toystore.client.ApiHttpClient;
 import toystore.client.Sales;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -23,10 +24,10 @@ import toystore.toyctl.chaos.check.WorkloadProfile;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** {@code toyctl check} */
 @Command(
@@ -49,12 +50,7 @@ final class CheckCommand implements Callable<Integer> {
   @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 8).")
   private int clients = 8;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description =
-          "Seed of the random choices; the same seed repeats the choices (default: random).")
-  private long seed = new Random().nextInt(1_000_000_000);
+  @Mixin private final SeedOption seed = new SeedOption();
 
   CheckCommand(CommandContext context) {
     this.context = context;
@@ -94,71 +90,63 @@ final class CheckCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.USAGE, "--clients", "must be from 1 to 1000", "toyctl check --help");
     }
-    StoreConfig config = context.config();
+    StoreConfig config = context.settings(OWN_PORTS);
     List<String> frontEnds = config.nodes(Role.FRONTEND).stream().map(config::url).toList();
     long begun = System.nanoTime();
     WorkloadMonitor monitor = new WorkloadMonitor();
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      ThrowingStoreClient store = context.store(config, http);
-      List<String> products =
-          store.products(context.timeout()).stream().map(Product::name).toList();
+    ThrowingStoreClient store = context.store(config);
+    List<String> products = store.products(context.timeout()).stream().map(Product::name).toList();
 
-      List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
-      List<String> withoutLimit =
-          full == null
-              ? products
-              : full.stream()
-                  .filter(product -> product.limit() == 0)
-                  .map(FullProduct::name)
-                  .toList();
-      if (full == null) {
-        context.output().warn("check: not all nodes know checkouts, so they are left out");
-      }
-      SaleLedger.Totals checkouts;
-      try (Workload workload =
-              new Workload(frontEnds, withoutLimit, WorkloadProfile.READERS, seed, monitor);
-          SaleCheck sales = full == null ? null : new SaleCheck(frontEnds, monitor.violations())) {
-        Interruption interruption = context.interruption();
-        interruption.awaitEndOfCommand();
-        context
-            .output()
-            .describeProgress(
-                () ->
-                    monitor.ledger().acknowledged()
-                        + " orders, "
-                        + monitor.reads().sum()
-                        + " reads, "
-                        + monitor.violations().count()
-                        + " violations");
-        workload.start(withoutLimit.isEmpty() ? 0 : clients);
-        if (sales != null) {
-          sales.startRandom(clients, products, seed);
-        }
-        interruption.sleep(duration);
-        if (!workload.stop(DECISION_TIMEOUT) || monitor.ledger().undecided() > 0) {
-          monitor
-              .violations()
-              .add(monitor.ledger().undecided() + " purchases have no known outcome");
-        }
-        checkouts = sales == null ? null : sales.finish();
-      }
-      PromiseReport proof =
-          PromiseReport.of(config, new NodeClient(http, config), monitor, false, context.timeout())
-              .with(checkouts);
-      Checked checked =
-          new Checked(
-              seed,
-              clients,
-              (System.nanoTime() - begun) / 1e9,
-              monitor.ledger().acknowledged(),
-              monitor.reads().sum(),
-              monitor.acknowledgements().latencies(),
-              monitor.unavailable().sum(),
-              monitor.unanswered().sum(),
-              proof);
-      context.output().data(checked, checked::text);
-      proof.findings().forEach(finding -> context.output().warn("check: " + finding));
-      return proof.holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+    List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
+    List<String> withoutLimit =
+        full == null
+            ? products
+            : full.stream().filter(product -> product.limit() == 0).map(FullProduct::name).toList();
+    if (full == null) {
+      context.output().warn("check: not all nodes know checkouts, so they are left out");
     }
+    SaleLedger.Totals checkouts;
+    try (Workload workload =
+            new Workload(frontEnds, withoutLimit, WorkloadProfile.READERS, seed.value(), monitor);
+        SaleCheck sales = full == null ? null : new SaleCheck(frontEnds, monitor.violations())) {
+      Interruption interruption = context.interruption();
+      interruption.awaitEndOfCommand();
+      context
+          .output()
+          .describeProgress(
+              () ->
+                  monitor.ledger().acknowledged()
+                      + " orders, "
+                      + monitor.reads().sum()
+                      + " reads, "
+                      + monitor.violations().count()
+                      + " violations");
+      workload.start(withoutLimit.isEmpty() ? 0 : clients);
+      if (sales != null) {
+        sales.startRandom(clients, products, seed.value());
+      }
+      interruption.sleep(duration);
+      if (!workload.stop(DECISION_TIMEOUT) || monitor.ledger().undecided() > 0) {
+        monitor.violations().add(monitor.ledger().undecided() + " purchases have no known outcome");
+      }
+      checkouts = sales == null ? null : sales.finish();
+    }
+    PromiseReport proof =
+        PromiseReport.of(config, context.nodeClient(config), monitor, false, context.timeout())
+            .with(checkouts);
+    Checked checked =
+        new Checked(
+            seed.value(),
+            clients,
+            (System.nanoTime() - begun) / 1e9,
+            monitor.ledger().acknowledged(),
+            monitor.reads().sum(),
+            monitor.acknowledgements().latencies(),
+            monitor.unavailable().sum(),
+            monitor.unanswered().sum(),
+            proof);
+    context.output().data(checked, checked::text);
+    proof.findings().forEach(finding -> context.output().warn("check: " + finding));
+    return proof.holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
   }
 }

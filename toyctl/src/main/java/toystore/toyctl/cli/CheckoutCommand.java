@@ -88,11 +88,7 @@ final class CheckoutCommand {
         description = "The lines, such as: Tux 2 Whale 1.")
     private List<String> words = new ArrayList<>();
 
-    @Option(
-        names = "--customer",
-        paramLabel = "TEXT",
-        description = "The buyer. A product with a limit needs one.")
-    private @Nullable String customer;
+    @Mixin private final CustomerOption customer = new CustomerOption();
 
     @Option(
         names = "--reference",
@@ -135,7 +131,7 @@ final class CheckoutCommand {
         }
         lines.add(new Basket.Line(words.get(i), Integer.parseInt(words.get(i + 1))));
       }
-      Basket basket = new Basket(lines, customer, reference, seconds, total, confirm);
+      Basket basket = new Basket(lines, customer.value(), reference, seconds, total, confirm);
       return show(context, key.howToRepeat(), sales -> sales.create(basket, key.value()));
     }
   }

@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
@@ -46,7 +47,7 @@ final class DownCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = context.processConfig();
+    StoreConfig config = context.settings(OWN_DIRECTORY);
     if (wipe
         && !yes
         && !context
@@ -57,26 +58,24 @@ final class DownCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.FAILED, "down", "nothing was stopped or deleted", "toyctl down");
     }
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      Cluster cluster = context.cluster(config, http);
-      Deadline deadline = Deadline.in(context.timeout());
-      StopResult nodes = cluster.stopAll(deadline);
-      List<String> stopped = new ArrayList<>(nodes.stopped());
-      stopped.addAll(new Monitoring(context.dataDirectory()).stop(deadline));
-      nodes.requireGone(false);
-      if (wipe) {
-        wipe(cluster, config);
-      }
-      context
-          .output()
-          .outcome(
-              new Down(stopped, wipe),
-              () ->
-                  (stopped.isEmpty()
-                          ? "nothing was running"
-                          : "stopped " + String.join(", ", stopped))
-                      + (wipe ? "; deleted the store's data in " + context.dataDirectory() : ""));
+    Cluster cluster = context.cluster(config);
+    Deadline deadline = Deadline.in(context.timeout());
+    StopResult nodes = cluster.stopAll(deadline);
+    List<String> stopped = new ArrayList<>(nodes.stopped());
+    stopped.addAll(new Monitoring(context.dataDirectory()).stop(deadline));
+    nodes.requireGone(false);
+    if (wipe) {
+      wipe(cluster, config);
     }
+    context
+        .output()
+        .outcome(
+            new Down(stopped, wipe),
+            () ->
+                (stopped.isEmpty()
+                        ? "nothing was running"
+                        : "stopped " + String.join(", ", stopped))
+                    + (wipe ? "; deleted the store's data in " + context.dataDirectory() : ""));
     return ExitCode.OK;
   }
 

@@ -1,5 +1,8 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -7,7 +10,6 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import toystore.client.ApiHttpClient;
 import toystore.config.EngineChange;
 import toystore.config.RecordedSettings;
 import toystore.config.ReplicationSettings.Engine;
@@ -77,7 +79,7 @@ final class EngineCommand {
             "TOYSTORE_REPLICATION_ENGINE=" + EngineChange.name(to) + " toyctl up");
       }
       Engine from = recorded.engine();
-      StoreConfig config = context.ownConfig().withEngine(from);
+      StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS).withEngine(from);
       ClusterFile.checkReplicas(data, config, context.configFile() != null);
       Engine unfinished = EngineChange.read(data);
       if (unfinished == null && from == to) {
@@ -85,9 +87,7 @@ final class EngineCommand {
         return ExitCode.OK;
       }
       context.interruption().interruptThisThread();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        convert(config, from, unfinished, new NodeClient(http, config));
-      }
+      convert(config, from, unfinished, context.nodeClient(config));
       return ExitCode.OK;
     }
 
@@ -155,7 +155,7 @@ final class EngineCommand {
 
     /** A setting for the old engine would make the next start fail. */
     private void warnAboutSettings() {
-      Engine set = context.config().replication().engine();
+      Engine set = context.settings(OWN_PORTS).replication().engine();
       if (set != to) {
         context
             .output()

@@ -1,19 +1,18 @@
 package toystore.toyctl.cli;
 
-import java.time.Duration;
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
-import toystore.client.Deadline;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
-import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.process.Cluster;
@@ -39,12 +38,7 @@ final class HealCommand implements Callable<Integer> {
       description = "Name of a node, such as order-3.")
   private String node = "";
 
-  @Option(
-      names = "--wait-timeout",
-      paramLabel = "SECONDS",
-      converter = SecondsConverter.class,
-      description = "How long to wait until the node is ready (default: 120).")
-  private Duration waitTimeout = Duration.ofMinutes(2);
+  @Mixin private final WaitOption wait = new WaitOption("the node is ready", 120);
 
   HealCommand(CommandContext context) {
     this.context = context;
@@ -52,21 +46,19 @@ final class HealCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.startConfig();
+    StoreConfig config = context.settings(STARTABLE);
     Node wanted = context.localNodes(config, List.of(node)).getFirst();
     if (wanted.role() == Role.FRONTEND) {
       throw new ToyctlException(
           ExitCode.USAGE, node, "a front end stores no data that could be damaged", "toyctl up");
     }
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      Cluster cluster = context.cluster(config, http);
-      context.interruption().interruptThisThread();
-      try {
-        ReadyNode healed = cluster.heal(wanted, Deadline.in(waitTimeout));
-        context.output().outcome(new StartCommand.Nodes(List.of(healed)), healed::text);
-      } catch (InterruptedException e) {
-        throw context.interrupted(cluster, List.of(wanted), e);
-      }
+    Cluster cluster = context.cluster(config);
+    context.interruption().interruptThisThread();
+    try {
+      ReadyNode healed = cluster.heal(wanted, wait.deadline());
+      context.output().outcome(new StartCommand.Nodes(List.of(healed)), healed::text);
+    } catch (InterruptedException e) {
+      throw context.interrupted(cluster, List.of(wanted), e);
     }
     return ExitCode.OK;
   }

@@ -1,19 +1,17 @@
 package toystore.toyctl.cli;
 
-import java.time.Duration;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
-import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.change.LeadershipChange;
-import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** {@code toyctl leader …} */
 @Command(
@@ -36,12 +34,7 @@ final class LeaderCommand {
     @Parameters(paramLabel = "NODE", description = "Name of a replica, such as order-2.")
     private String node = "";
 
-    @Option(
-        names = "--wait-timeout",
-        paramLabel = "SECONDS",
-        converter = SecondsConverter.class,
-        description = "How long to wait until the replica leads (default: 30).")
-    private Duration waitTimeout = Duration.ofSeconds(30);
+    @Mixin private final WaitOption wait = new WaitOption("the replica leads", 30);
 
     TransferCommand(CommandContext context) {
       this.context = context;
@@ -52,19 +45,16 @@ final class LeaderCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      StoreConfig config = context.config();
+      StoreConfig config = context.settings(OWN_PORTS);
       Node wanted = context.node(config, node);
       context.interruption().interruptThisThread();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        boolean changed =
-            new LeadershipChange(config, new NodeClient(http, config))
-                .moveTo(wanted, Deadline.in(waitTimeout));
-        context
-            .output()
-            .outcome(
-                new Transferred(wanted.name(), changed),
-                () -> wanted.name() + (changed ? " leads now" : " already leads"));
-      }
+      boolean changed =
+          new LeadershipChange(config, context.nodeClient(config)).moveTo(wanted, wait.deadline());
+      context
+          .output()
+          .outcome(
+              new Transferred(wanted.name(), changed),
+              () -> wanted.name() + (changed ? " leads now" : " already leads"));
       return ExitCode.OK;
     }
   }

@@ -1,13 +1,15 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
@@ -18,6 +20,7 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -57,12 +60,7 @@ final class LoadCommand implements Callable<Integer> {
           "Probability that a client buys a product that it found in stock (default: 0.8).")
   private double buyProbability = 0.8;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description =
-          "Seed of the random choices; the same seed repeats the choices (default: random).")
-  private long seed = new Random().nextInt(1_000_000_000);
+  @Mixin private final SeedOption seed = new SeedOption();
 
   LoadCommand(CommandContext context) {
     this.context = context;
@@ -71,7 +69,7 @@ final class LoadCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     check();
-    StoreConfig config = context.config();
+    StoreConfig config = context.settings(OWN_PORTS);
     List<String> names = context.productNames(config);
     if (names.isEmpty()) {
       throw new ToyctlException(
@@ -81,7 +79,7 @@ final class LoadCommand implements Callable<Integer> {
     long begin = System.nanoTime();
     List<String> errors = run(CommandContext.frontEndUrls(config), names, statistics);
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
-    LoadReport report = statistics.report(clients, seed, took);
+    LoadReport report = statistics.report(clients, seed.value(), took);
     CommandOutput output = context.output();
     output.data(report, report::text);
     if (!report.clean()) {
@@ -117,7 +115,7 @@ final class LoadCommand implements Callable<Integer> {
     interruption.awaitEndOfCommand();
     BooleanSupplier limit = limit();
     context.output().describeProgress(statistics::text);
-    return new LoadRun(frontEnds, names, clients, buyProbability, seed, context.timeout())
+    return new LoadRun(frontEnds, names, clients, buyProbability, seed.value(), context.timeout())
         .run(
             statistics,
             () -> !interruption.isRequested() && limit.getAsBoolean(),

@@ -1,6 +1,7 @@
 package toystore.toyctl.cli;
 
 import static java.util.Objects.requireNonNullElse;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.time.Instant;
 import java.time.ZoneId;
@@ -13,7 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.logs.LogTime;
@@ -28,7 +28,6 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.origin.OrderOrigin;
 import toystore.toyctl.cluster.origin.OrderOriginReader;
 
@@ -107,10 +106,8 @@ final class OrderCommand {
         context.output().data(full, table::render);
         return ExitCode.OK;
       }
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        Order order = context.store(context.config(), http).order(number, context.timeout());
-        context.output().data(order, () -> table(List.of(order)).render());
-      }
+      Order order = context.store().order(number, context.timeout());
+      context.output().data(order, () -> table(List.of(order)).render());
       return ExitCode.OK;
     }
   }
@@ -138,29 +135,26 @@ final class OrderCommand {
     @Override
     public Integer call() throws InterruptedException {
       Deadline deadline = Deadline.in(context.timeout());
-      StoreConfig config = context.config();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        OrderOriginReader reader = new OrderOriginReader(config, new NodeClient(http, config));
-        Optional<OrderOrigin> origin =
-            number < 0 ? Optional.empty() : reader.read(number, deadline);
-        if (origin.isEmpty()) {
-          // This read fails with the reason, unless the order was placed a moment ago.
-          Order _ = context.store(config, http).order(number, deadline.timeLimit());
-          origin = reader.read(number, deadline);
-        }
-        OrderOrigin found =
-            origin.orElseThrow(
-                () ->
-                    new ToyctlException(
-                        ExitCode.STATE_UNKNOWN,
-                        "order " + number,
-                        "the order exists, but no order replica answers this command",
-                        "toyctl status"));
-        OrderOrigin whole =
-            requireNonNullElse(
-                context.store(config, http).ifKnown(context.timeout(), found::withSale), found);
-        context.output().data(whole, () -> whole.text(ZoneId.systemDefault()));
+      StoreConfig config = context.settings(OWN_PORTS);
+      OrderOriginReader reader = new OrderOriginReader(config, context.nodeClient(config));
+      Optional<OrderOrigin> origin = number < 0 ? Optional.empty() : reader.read(number, deadline);
+      if (origin.isEmpty()) {
+        // This read fails with the reason, unless the order was placed a moment ago.
+        Order _ = context.store(config).order(number, deadline.timeLimit());
+        origin = reader.read(number, deadline);
       }
+      OrderOrigin found =
+          origin.orElseThrow(
+              () ->
+                  new ToyctlException(
+                      ExitCode.STATE_UNKNOWN,
+                      "order " + number,
+                      "the order exists, but no order replica answers this command",
+                      "toyctl status"));
+      OrderOrigin whole =
+          requireNonNullElse(
+              context.store(config).ifKnown(context.timeout(), found::withSale), found);
+      context.output().data(whole, () -> whole.text(ZoneId.systemDefault()));
       return ExitCode.OK;
     }
   }
@@ -217,41 +211,36 @@ final class OrderCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        ThrowingStoreClient store = context.store(context.config(), http);
-        warnOfRestores(context, store, after);
-        Long last = after;
-        boolean first = true;
-        List<?> page;
-        do {
-          Long from = last;
-          page =
-              full
-                  ? store
-                      .sales(
-                          "order export",
-                          null,
-                          context.timeout(),
-                          sales -> sales.orders(from, PAGE))
-                      .stream()
-                      .map(Row::of)
-                      .toList()
-                  : store.orders(last, PAGE, context.timeout());
-          if (page.isEmpty()) {
-            break;
-          }
-          if (last == null && number(page.getFirst()) > 0) {
-            context.output().warn("the orders before " + number(page.getFirst()) + " are archived");
-          }
-          last = number(page.getLast());
-          List<?> orders = page;
-          boolean header = first;
-          if (!context.output().elements(orders, header, () -> DataText.csv(orders, header))) {
-            break;
-          }
-          first = false;
-        } while (page.size() == PAGE);
-      }
+      ThrowingStoreClient store = context.store();
+      warnOfRestores(context, store, after);
+      Long last = after;
+      boolean first = true;
+      List<?> page;
+      do {
+        Long from = last;
+        page =
+            full
+                ? store
+                    .sales(
+                        "order export", null, context.timeout(), sales -> sales.orders(from, PAGE))
+                    .stream()
+                    .map(Row::of)
+                    .toList()
+                : store.orders(last, PAGE, context.timeout());
+        if (page.isEmpty()) {
+          break;
+        }
+        if (last == null && number(page.getFirst()) > 0) {
+          context.output().warn("the orders before " + number(page.getFirst()) + " are archived");
+        }
+        last = number(page.getLast());
+        List<?> orders = page;
+        boolean header = first;
+        if (!context.output().elements(orders, header, () -> DataText.csv(orders, header))) {
+          break;
+        }
+        first = false;
+      } while (page.size() == PAGE);
       return ExitCode.OK;
     }
 
@@ -296,20 +285,18 @@ final class OrderCommand {
       }
       List<Order> orders = new ArrayList<>();
       Deadline deadline = Deadline.in(context.timeout());
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        ThrowingStoreClient store = context.store(context.config(), http);
-        warnOfRestores(context, store, after);
-        Long last = after;
-        // The command requests one additional order, to learn whether more orders follow.
-        while (orders.size() <= limit) {
-          int wanted = (int) Math.min(PAGE, limit + 1L - orders.size());
-          List<Order> page = store.orders(last, wanted, deadline.timeLimit());
-          orders.addAll(page);
-          if (page.size() < wanted) {
-            break;
-          }
-          last = page.getLast().number();
+      ThrowingStoreClient store = context.store();
+      warnOfRestores(context, store, after);
+      Long last = after;
+      // The command requests one additional order, to learn whether more orders follow.
+      while (orders.size() <= limit) {
+        int wanted = (int) Math.min(PAGE, limit + 1L - orders.size());
+        List<Order> page = store.orders(last, wanted, deadline.timeLimit());
+        orders.addAll(page);
+        if (page.size() < wanted) {
+          break;
         }
+        last = page.getLast().number();
       }
       List<Order> listed = orders.subList(0, Math.min(limit, orders.size()));
       context.output().data(listed, () -> table(listed).render());

@@ -13,7 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ProductChanges;
@@ -51,17 +50,15 @@ final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        ThrowingStoreClient store = context.store(context.config(), http);
-        ProductChanges.State product = store.changeProduct(name, fields(), context.timeout());
-        context.output().outcome(product, () -> text(product));
-        FullProduct full =
-            setsRules() && context.output().isVerbose()
-                ? store.ifKnown(context.timeout(), sales -> sales.product(name))
-                : null;
-        if (full != null) {
-          context.output().say(StockCommands.Rules.inWords(full));
-        }
+      ThrowingStoreClient store = context.store();
+      ProductChanges.State product = store.changeProduct(name, fields(), context.timeout());
+      context.output().outcome(product, () -> text(product));
+      FullProduct full =
+          setsRules() && context.output().isVerbose()
+              ? store.ifKnown(context.timeout(), sales -> sales.product(name))
+              : null;
+      if (full != null) {
+        context.output().say(StockCommands.Rules.inWords(full));
       }
       return ExitCode.OK;
     }
@@ -172,19 +169,17 @@ final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        List<JsonNode> changes =
-            context
-                .store(context.config(), http)
-                .productChanges(full || context.output().isVerbose(), context.timeout())
-                .stream()
-                .filter(
-                    change ->
-                        name == null
-                            || ProductName.canonical(name).equals(change.path("name").asText()))
-                .toList();
-        context.output().data(changes, () -> table(changes).render());
-      }
+      List<JsonNode> changes =
+          context
+              .store()
+              .productChanges(full || context.output().isVerbose(), context.timeout())
+              .stream()
+              .filter(
+                  change ->
+                      name == null
+                          || ProductName.canonical(name).equals(change.path("name").asText()))
+              .toList();
+      context.output().data(changes, () -> table(changes).render());
       return ExitCode.OK;
     }
 

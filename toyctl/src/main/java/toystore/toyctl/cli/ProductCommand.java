@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.client.Sales;
 import toystore.client.StoreClient;
 import toystore.protocol.api.FullProduct;
@@ -78,10 +77,8 @@ final class ProductCommand {
       if (context.output().isWide()) {
         return wide(context, Sales::products);
       }
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        List<Product> products = context.store(context.config(), http).products(context.timeout());
-        context.output().data(products, () -> table(products).render());
-      }
+      List<Product> products = context.store().products(context.timeout());
+      context.output().data(products, () -> table(products).render());
       return ExitCode.OK;
     }
   }
@@ -106,16 +103,13 @@ final class ProductCommand {
       if (context.output().isWide()) {
         return wide(context, sales -> List.of(sales.product(name)));
       }
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        StoreClient.ProductWithVersion found =
-            context.store(context.config(), http).product(name, context.timeout());
-        Product product = found.product();
-        context
-            .output()
-            .data(
-                new Versioned(product.name(), product.price(), product.quantity(), found.version()),
-                () -> table(List.of(product)).render());
-      }
+      StoreClient.ProductWithVersion found = context.store().product(name, context.timeout());
+      Product product = found.product();
+      context
+          .output()
+          .data(
+              new Versioned(product.name(), product.price(), product.quantity(), found.version()),
+              () -> table(List.of(product)).render());
       return ExitCode.OK;
     }
   }

@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.Sales;
 import toystore.config.ProductCsv;
@@ -34,7 +35,6 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /** The commands that import and export a product file. */
@@ -102,17 +102,15 @@ final class ProductFileCommands {
     public Integer call() throws InterruptedException {
       List<Item> items = options.imported(file, context.output());
       context.interruption().interruptThisThread();
-      StoreConfig config = context.config();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        ThrowingStoreClient store = context.store(config, http);
-        StockReader catalog = new StockReader(config, new NodeClient(http, config));
-        ImportPlan plan =
-            new ImportPlan(file.toString(), items, known(items, store, catalog), setQuantities);
-        if (!dryRun) {
-          send(store, plan.requests(config.http().maxBodyBytes()));
-        }
-        report(plan, items.size());
+      StoreConfig config = context.settings(OWN_PORTS);
+      ThrowingStoreClient store = context.store(config);
+      StockReader catalog = new StockReader(config, context.nodeClient(config));
+      ImportPlan plan =
+          new ImportPlan(file.toString(), items, known(items, store, catalog), setQuantities);
+      if (!dryRun) {
+        send(store, plan.requests(config.http().maxBodyBytes()));
       }
+      report(plan, items.size());
       return ExitCode.OK;
     }
 
@@ -241,25 +239,23 @@ final class ProductFileCommands {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        ThrowingStoreClient store = context.store(context.config(), http);
-        List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
-        // A store that uses no rules gets no columns for them.
-        if (full != null
-            && full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0)) {
-          List<Item> items = full.stream().map(ProductFileCommands::item).toList();
-          context.output().dataOrCsv(items, ProductCsv.text(items));
-          return ExitCode.OK;
-        }
-        List<Product> products = store.products(context.timeout());
-        if (full == null) {
-          context
-              .output()
-              .warn("the store has not told the restock rules and limits, so they are missing");
-        }
-        List<Item> items = products.stream().map(ProductFileCommands::item).toList();
-        context.output().dataOrCsv(products, ProductCsv.text(items));
+      ThrowingStoreClient store = context.store();
+      List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
+      // A store that uses no rules gets no columns for them.
+      if (full != null
+          && full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0)) {
+        List<Item> items = full.stream().map(ProductFileCommands::item).toList();
+        context.output().dataOrCsv(items, ProductCsv.text(items));
+        return ExitCode.OK;
       }
+      List<Product> products = store.products(context.timeout());
+      if (full == null) {
+        context
+            .output()
+            .warn("the store has not told the restock rules and limits, so they are missing");
+      }
+      List<Item> items = products.stream().map(ProductFileCommands::item).toList();
+      context.output().dataOrCsv(products, ProductCsv.text(items));
       return ExitCode.OK;
     }
   }

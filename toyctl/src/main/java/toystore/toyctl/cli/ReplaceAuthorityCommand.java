@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -73,7 +75,7 @@ final class ReplaceAuthorityCommand implements Callable<Integer> {
         outdated.add(name);
       }
     }
-    StoreConfig config = context.config();
+    StoreConfig config = context.settings(OWN_PORTS);
     Map<Node, NodeSettings> running =
         new StatusReader(config, context.dataDirectory()).inspect().running();
     for (Node node : config.nodes()) {

@@ -1,24 +1,24 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
-import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.change.RollingRestart;
-import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.NodePorts;
 import toystore.toyctl.cluster.process.ReadyNode;
@@ -48,12 +48,7 @@ final class RestartCommand implements Callable<Integer> {
           "Restart all nodes of this host, or the given ones, while clients use the store.")
   private boolean rolling;
 
-  @Option(
-      names = "--wait-timeout",
-      paramLabel = "SECONDS",
-      converter = SecondsConverter.class,
-      description = "How long to wait until each node is ready (default: 60).")
-  private Duration waitTimeout = Duration.ofSeconds(60);
+  @Mixin private final WaitOption wait = new WaitOption("each node is ready", 60);
 
   RestartCommand(CommandContext context) {
     this.context = context;
@@ -68,28 +63,26 @@ final class RestartCommand implements Callable<Integer> {
           "name the nodes, or restart all nodes with --rolling",
           "toyctl restart --rolling");
     }
-    StoreConfig config = context.startConfig();
+    StoreConfig config = context.settings(STARTABLE);
     List<Node> wanted =
         nodes.isEmpty() ? NodePorts.local(config.nodes()) : context.localNodes(config, nodes);
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      Cluster cluster = context.cluster(config, http);
-      List<ReadyNode> ready;
-      context.interruption().interruptThisThread();
-      try {
-        ready =
-            rolling
-                ? new RollingRestart(
-                        config, new NodeClient(http, config), cluster, context.output()::progress)
-                    .run(wanted, context.timeout(), waitTimeout)
-                : restart(cluster, wanted);
-      } catch (InterruptedException e) {
-        throw context.interrupted(cluster, wanted, e);
-      }
-      StartCommand.Nodes started = new StartCommand.Nodes(ready);
-      // A rolling restart has already printed a line for each node.
-      String names = ready.stream().map(ReadyNode::node).collect(Collectors.joining(", "));
-      context.output().outcome(started, () -> rolling ? "restarted " + names : started.text());
+    Cluster cluster = context.cluster(config);
+    List<ReadyNode> ready;
+    context.interruption().interruptThisThread();
+    try {
+      ready =
+          rolling
+              ? new RollingRestart(
+                      config, context.nodeClient(config), cluster, context.output()::progress)
+                  .run(wanted, context.timeout(), wait.limit())
+              : restart(cluster, wanted);
+    } catch (InterruptedException e) {
+      throw context.interrupted(cluster, wanted, e);
     }
+    StartCommand.Nodes started = new StartCommand.Nodes(ready);
+    // A rolling restart has already printed a line for each node.
+    String names = ready.stream().map(ReadyNode::node).collect(Collectors.joining(", "));
+    context.output().outcome(started, () -> rolling ? "restarted " + names : started.text());
     return ExitCode.OK;
   }
 
@@ -97,7 +90,7 @@ final class RestartCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     List<ReadyNode> ready = new ArrayList<>();
     for (Node node : wanted) {
-      ready.add(cluster.restart(node, context.timeout(), waitTimeout, context.output()::progress));
+      ready.add(cluster.restart(node, context.timeout(), wait.limit(), context.output()::progress));
     }
     return ready;
   }

@@ -1,21 +1,19 @@
 package toystore.toyctl.cli;
 
-import java.time.Duration;
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
-import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
 import toystore.toyctl.cli.context.NodeNameCandidates;
-import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.process.Cluster;
 import toystore.toyctl.cluster.process.ReadyNode;
@@ -37,12 +35,7 @@ final class StartCommand implements Callable<Integer> {
 
   @Mixin private final HostOption host = new HostOption();
 
-  @Option(
-      names = "--wait-timeout",
-      paramLabel = "SECONDS",
-      converter = SecondsConverter.class,
-      description = "How long to wait until the nodes are ready (default: 60).")
-  private Duration waitTimeout = Duration.ofSeconds(60);
+  @Mixin private final WaitOption wait = new WaitOption("the nodes are ready", 60);
 
   StartCommand(CommandContext context) {
     this.context = context;
@@ -61,17 +54,15 @@ final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.startConfig();
+    StoreConfig config = context.settings(STARTABLE);
     List<Node> wanted = host.nodes(context, config, nodes);
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      Cluster cluster = context.cluster(config, http);
-      context.interruption().interruptThisThread();
-      try {
-        Nodes started = new Nodes(cluster.start(wanted, Deadline.in(waitTimeout)));
-        context.output().outcome(started, started::text);
-      } catch (InterruptedException e) {
-        throw context.interrupted(cluster, wanted, e);
-      }
+    Cluster cluster = context.cluster(config);
+    context.interruption().interruptThisThread();
+    try {
+      Nodes started = new Nodes(cluster.start(wanted, wait.deadline()));
+      context.output().outcome(started, started::text);
+    } catch (InterruptedException e) {
+      throw context.interrupted(cluster, wanted, e);
     }
     return ExitCode.OK;
   }

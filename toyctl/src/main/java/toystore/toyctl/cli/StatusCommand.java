@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -30,7 +32,7 @@ final class StatusCommand implements Callable<Integer> {
   }
 
   private int show() throws InterruptedException {
-    StoreConfig config = context.processConfig();
+    StoreConfig config = context.settings(OWN_DIRECTORY);
     StatusReport report = new StatusReader(config, context.dataDirectory()).inspect().report();
     context
         .output()

@@ -52,6 +52,16 @@ final class StockCommands {
     }
   }
 
+  /** The option of {@code product adjust} and {@code product count}. */
+  static final class Reason {
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the history.")
+    private @Nullable String reason;
+
+    Map<String, Object> addTo(Map<String, Object> fields) {
+      return with(fields, "reason", reason);
+    }
+  }
+
   /** {@code toyctl product set} */
   @Command(
       name = "set",
@@ -85,8 +95,7 @@ final class StockCommands {
         description = "Units to add, or with a minus sign to remove.")
     private long quantity;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the history.")
-    private @Nullable String reason;
+    @Mixin private final Reason reason = new Reason();
 
     AdjustCommand(CommandContext context) {
       super(context);
@@ -94,7 +103,7 @@ final class StockCommands {
 
     @Override
     Map<String, Object> fields() {
-      return with(Map.of("action", "adjust", "quantity", quantity), "reason", reason);
+      return reason.addTo(Map.of("action", "adjust", "quantity", quantity));
     }
   }
 
@@ -117,8 +126,7 @@ final class StockCommands {
         description = "The version that toyctl product list -o wide showed before the count.")
     private long version;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the history.")
-    private @Nullable String reason;
+    @Mixin private final Reason reason = new Reason();
 
     CountCommand(CommandContext context) {
       super(context);
@@ -126,8 +134,7 @@ final class StockCommands {
 
     @Override
     Map<String, Object> fields() {
-      return with(
-          Map.of("action", "count", "quantity", quantity, "if_version", version), "reason", reason);
+      return reason.addTo(Map.of("action", "count", "quantity", quantity, "if_version", version));
     }
   }
 }

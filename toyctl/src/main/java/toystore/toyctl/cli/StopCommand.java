@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -7,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -50,18 +51,15 @@ final class StopCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.USAGE, "--kill", "the names of the nodes are missing", "toyctl status");
     }
-    StoreConfig config = context.processConfig();
+    StoreConfig config = context.settings(OWN_DIRECTORY);
     List<String> names = host.nodes(context, config, nodes).stream().map(Node::name).toList();
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      StopResult stopped =
-          context.cluster(config, http).stop(names, kill, Deadline.in(context.timeout()));
-      stopped.requireGone(kill);
-      StoppedNodes all =
-          new StoppedNodes(
-              stopped.stopped(),
-              names.stream().filter(name -> !stopped.stopped().contains(name)).toList());
-      context.output().outcome(all, () -> text(all));
-    }
+    StopResult stopped = context.cluster(config).stop(names, kill, Deadline.in(context.timeout()));
+    stopped.requireGone(kill);
+    StoppedNodes all =
+        new StoppedNodes(
+            stopped.stopped(),
+            names.stream().filter(name -> !stopped.stopped().contains(name)).toList());
+    context.output().outcome(all, () -> text(all));
     return ExitCode.OK;
   }
 

@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -8,7 +10,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import toystore.client.ApiHttpClient;
 import toystore.client.cluster.LoggedTokens;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -33,21 +34,20 @@ import toystore.toyctl.cluster.process.NodePorts;
  * The access tokens of a store: those in its order log, or those in this host's files while the log
  * does not run or has not taken them over.
  */
-final class StoreTokens implements AutoCloseable {
+final class StoreTokens {
   /** Front ends look at the files this often. */
   private static final Duration FILE_CHECK = Duration.ofSeconds(1);
 
   private final CommandContext context;
   private final StoreConfig config;
   private final TokenFile file;
-  private final ApiHttpClient http = new ApiHttpClient();
   private final NodeClient nodes;
   private final TokenLogClient log;
   private final boolean started;
 
   StoreTokens(CommandContext context) {
     this.context = context;
-    this.config = context.config();
+    this.config = context.settings(OWN_PORTS);
     if (!config.security().encrypted()) {
       throw new ToyctlException(
           ExitCode.USAGE,
@@ -58,7 +58,7 @@ final class StoreTokens implements AutoCloseable {
     }
     this.file =
         new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens());
-    this.nodes = new NodeClient(http, config);
+    this.nodes = context.nodeClient(config);
     this.log = new TokenLogClient(nodes, config.nodes(Role.ORDER), context.timeout());
     this.started = ClusterFile.read(context.dataDirectory()) != null;
   }
@@ -244,10 +244,5 @@ final class StoreTokens implements AutoCloseable {
     if (log.awaitsTakeover() || context.isFrontEndRunning(config)) {
       Thread.sleep(FILE_CHECK);
     }
-  }
-
-  @Override
-  public void close() {
-    http.close();
   }
 }

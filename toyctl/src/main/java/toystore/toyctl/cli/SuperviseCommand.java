@@ -1,14 +1,15 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.CERTIFICATE;
+import static toystore.toyctl.cli.context.SettingsCheck.RECORDED_REPLICAS;
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.logs.LogFileSettings;
@@ -27,11 +28,7 @@ import toystore.toyctl.cluster.process.Supervisor;
 final class SuperviseCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @Option(
-      names = "--catalog",
-      paramLabel = "FILE",
-      description = "File with the products of a new store (default: config/catalog.csv).")
-  private @Nullable Path catalog;
+  @Mixin private final CatalogOption catalog = new CatalogOption();
 
   @Option(names = "--start", description = "First start the nodes of this host.")
   private boolean start;
@@ -44,24 +41,21 @@ final class SuperviseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    LogFileSettings logs = context.uncheckedConfig().logs();
+    LogFileSettings logs = context.settings(CERTIFICATE).logs();
     OutputRotation.start(logs);
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      if (start) {
-        StoreConfig config = context.supervisorConfig();
-        context
-            .cluster(config, http)
-            .becomeSupervisor(host.nodes(config), catalog, Deadline.in(context.timeout()));
-      }
-      new Supervisor(
-              context.dataDirectory(),
-              () -> context.cluster(context.supervisorConfig(), http),
-              catalog,
-              logs,
-              line ->
-                  context.output().say(LogTime.text(Instant.now()) + " INFO supervisor " + line))
-          .run(ProcessHandle.current().pid());
+    if (start) {
+      StoreConfig config = context.settings(STARTABLE, RECORDED_REPLICAS);
+      context
+          .cluster(config)
+          .becomeSupervisor(host.nodes(config), catalog.file(), Deadline.in(context.timeout()));
     }
+    new Supervisor(
+            context.dataDirectory(),
+            () -> context.cluster(context.settings(STARTABLE, RECORDED_REPLICAS)),
+            catalog.file(),
+            logs,
+            line -> context.output().say(LogTime.text(Instant.now()) + " INFO supervisor " + line))
+        .run(ProcessHandle.current().pid());
     return ExitCode.OK;
   }
 }

@@ -70,10 +70,9 @@ final class TokenCommand {
             "it must have 1 to 63 letters, digits, dots, hyphens and underscores",
             null);
       }
-      try (StoreTokens tokens = new StoreTokens(context)) {
-        String secret = tokens.create(name, role);
-        context.output().data(new Created(name, role.word(), secret), () -> secret);
-      }
+      StoreTokens tokens = new StoreTokens(context);
+      String secret = tokens.create(name, role);
+      context.output().data(new Created(name, role.word(), secret), () -> secret);
       return ExitCode.OK;
     }
   }
@@ -105,13 +104,12 @@ final class TokenCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
       String secret = AccessToken.newSecret();
-      try (StoreTokens tokens = new StoreTokens(context)) {
-        tokens.replace(
-            name,
-            secret,
-            overlap,
-            role -> context.output().data(new Created(name, role.word(), secret), () -> secret));
-      }
+      StoreTokens tokens = new StoreTokens(context);
+      tokens.replace(
+          name,
+          secret,
+          overlap,
+          role -> context.output().data(new Created(name, role.word(), secret), () -> secret));
       return ExitCode.OK;
     }
   }
@@ -145,10 +143,9 @@ final class TokenCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-      try (StoreTokens tokens = new StoreTokens(context)) {
-        List<Row> rows = tokens.list().stream().map(Row::of).toList();
-        context.output().data(rows, () -> render(rows));
-      }
+      StoreTokens tokens = new StoreTokens(context);
+      List<Row> rows = tokens.list().stream().map(Row::of).toList();
+      context.output().data(rows, () -> render(rows));
       return ExitCode.OK;
     }
 
@@ -184,9 +181,8 @@ final class TokenCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-      try (StoreTokens tokens = new StoreTokens(context)) {
-        tokens.revoke(name);
-      }
+      StoreTokens tokens = new StoreTokens(context);
+      tokens.revoke(name);
       context
           .output()
           .outcome(new Revoked(name), () -> "the token " + name + " is no longer valid");

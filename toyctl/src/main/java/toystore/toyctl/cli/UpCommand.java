@@ -1,5 +1,7 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.ConfigException;
 import toystore.config.EngineChange;
@@ -26,7 +27,7 @@ import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
-import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cli.training.AotCacheTraining;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -50,11 +51,7 @@ final class UpCommand implements Callable<Integer> {
 
   @Mixin private final HostOption host = new HostOption();
 
-  @Option(
-      names = "--catalog",
-      paramLabel = "FILE",
-      description = "File with the products of a new store (default: config/catalog.csv).")
-  private @Nullable Path catalog;
+  @Mixin private final CatalogOption catalog = new CatalogOption();
 
   @Mixin private final ProductFileOptions fileOptions = new ProductFileOptions();
 
@@ -65,12 +62,7 @@ final class UpCommand implements Callable<Integer> {
           "Number of front ends (default: the present number). Later starts use the same number.")
   private @Nullable Integer frontends;
 
-  @Option(
-      names = "--wait-timeout",
-      paramLabel = "SECONDS",
-      converter = SecondsConverter.class,
-      description = "How long to wait until the store is ready (default: 60).")
-  private Duration waitTimeout = Duration.ofSeconds(60);
+  @Mixin private final WaitOption wait = new WaitOption("the store is ready", 60);
 
   @Option(
       names = "--supervise",
@@ -107,26 +99,24 @@ final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = withRequestedFrontEnds(context.startConfig());
+    StoreConfig config = withRequestedFrontEnds(context.settings(STARTABLE));
     List<Node> local = host.nodes(config);
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      Cluster cluster = context.cluster(config, http);
-      Path products = prepareCatalog(cluster);
-      createCaches(config.replication().engine());
-      Deadline deadline = Deadline.in(waitTimeout);
-      long begin = System.nanoTime();
-      context.interruption().interruptThisThread();
-      try {
-        List<NodeProcess> started = cluster.launch(local, products, deadline);
-        Map<Node, NodeStatus> ready = cluster.awaitReady(awaited(config, local), started, deadline);
-        Duration took = Duration.ofNanos(System.nanoTime() - begin);
-        // The supervisor starts last. If it started earlier, it would restart nodes that fail to
-        // start, and this command would not report their failures.
-        Long supervisor = cluster.supervise(supervise, products, deadline).orElse(null);
-        report(config, local, started, ready, took, supervisor, startMonitoring(config));
-      } catch (InterruptedException e) {
-        throw context.interrupted(cluster, local, e);
-      }
+    Cluster cluster = context.cluster(config);
+    Path products = prepareCatalog(cluster);
+    createCaches(config.replication().engine());
+    Deadline deadline = wait.deadline();
+    long begin = System.nanoTime();
+    context.interruption().interruptThisThread();
+    try {
+      List<NodeProcess> started = cluster.launch(local, products, deadline);
+      Map<Node, NodeStatus> ready = cluster.awaitReady(awaited(config, local), started, deadline);
+      Duration took = Duration.ofNanos(System.nanoTime() - begin);
+      // The supervisor starts last. If it started earlier, it would restart nodes that fail to
+      // start, and this command would not report their failures.
+      Long supervisor = cluster.supervise(supervise, products, deadline).orElse(null);
+      report(config, local, started, ready, took, supervisor, startMonitoring(config));
+    } catch (InterruptedException e) {
+      throw context.interrupted(cluster, local, e);
     }
     return ExitCode.OK;
   }
@@ -197,7 +187,8 @@ final class UpCommand implements Callable<Integer> {
    * large for the catalog's memory, or may be a pipe, which can be read only once.
    */
   private @Nullable Path prepareCatalog(Cluster cluster) throws IOException {
-    if (catalog == null) {
+    Path file = catalog.file();
+    if (file == null) {
       if (!fileOptions.typed().isEmpty()) {
         throw new ToyctlException(
             ExitCode.USAGE, "--columns", "needs --catalog", "toyctl up --help");
@@ -209,7 +200,7 @@ final class UpCommand implements Callable<Integer> {
       }
       return null;
     }
-    String text = ProductCsv.text(fileOptions.firstProducts(catalog, context.output()));
+    String text = ProductCsv.text(fileOptions.firstProducts(file, context.output()));
     if (cluster.hasCatalog()) {
       context
           .output()

@@ -1,11 +1,11 @@
 package toystore.toyctl.cli;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import toystore.client.ApiHttpClient;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
@@ -24,23 +24,21 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.config();
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      Verifier verifier = new Verifier(config, new NodeClient(http, config), context.timeout());
-      VerifyReport report = verifier.verify();
-      context.output().data(report, report::text);
-      verifier.findings().forEach(finding -> context.output().warn("verify: " + finding));
-      if (verifier.stoppedWaiting()) {
-        context
-            .output()
-            .warn(
-                "verify: stopped waiting at the time limit (--timeout) and checked the catalog's"
-                    + " last answer, in which stock was still held");
-      }
-      if (report.result() != VerifyReport.Result.EQUAL) {
-        context.output().hint("toyctl status");
-      }
-      return report.result().exitCode();
+    StoreConfig config = context.settings(OWN_PORTS);
+    Verifier verifier = new Verifier(config, context.nodeClient(config), context.timeout());
+    VerifyReport report = verifier.verify();
+    context.output().data(report, report::text);
+    verifier.findings().forEach(finding -> context.output().warn("verify: " + finding));
+    if (verifier.stoppedWaiting()) {
+      context
+          .output()
+          .warn(
+              "verify: stopped waiting at the time limit (--timeout) and checked the catalog's"
+                  + " last answer, in which stock was still held");
     }
+    if (report.result() != VerifyReport.Result.EQUAL) {
+      context.output().hint("toyctl status");
+    }
+    return report.result().exitCode();
   }
 }

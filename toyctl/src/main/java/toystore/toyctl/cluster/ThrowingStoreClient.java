@@ -38,7 +38,32 @@ public final class ThrowingStoreClient {
   /** The largest number of changes in a page of the record of all changes. */
   private static final int CHANGES_PAGE = 1_000;
 
-  private static final String PRODUCT = "product";
+  /** What a request is about, and the commands that help if the store refuses it. */
+  private enum Topic {
+    PRODUCT("toyctl product list", "toyctl product list", "toyctl product --help"),
+    ORDER("toyctl order list", "toyctl archive check", "toyctl --help"),
+    PURCHASE("toyctl order list", "toyctl product list", "toyctl buy --help"),
+    OTHER("toyctl order list", "toyctl product list", "toyctl --help");
+
+    private final String ifMissing;
+    private final String ifConflicting;
+    private final String ifWrong;
+
+    Topic(String ifMissing, String ifConflicting, String ifWrong) {
+      this.ifMissing = ifMissing;
+      this.ifConflicting = ifConflicting;
+      this.ifWrong = ifWrong;
+    }
+
+    String remedy(int status) {
+      return switch (status) {
+        case NOT_FOUND -> ifMissing;
+        case 409, 410 -> ifConflicting;
+        case WRONG_ARGUMENT -> ifWrong;
+        default -> "toyctl status";
+      };
+    }
+  }
 
   private final StoreClient client;
 
@@ -47,7 +72,7 @@ public final class ThrowingStoreClient {
   }
 
   public List<Product> products(Duration limit) throws InterruptedException {
-    return read("products", StoreClient::products, limit);
+    return read(Topic.PRODUCT, "products", StoreClient::products, limit);
   }
 
   public StoreClient.ProductWithVersion product(String name, Duration limit)
@@ -58,7 +83,7 @@ public final class ThrowingStoreClient {
       case StoreResult.Refused<?> refused when refused.status() == NOT_FOUND ->
           throw unknownProduct(name, "toyctl product get ", "", refused, deadline);
       case StoreResult.Failed<?> failed ->
-          throw failure("product " + name, failed, ExitCode.FAILED);
+          throw failure(Topic.PRODUCT, "product " + name, failed, ExitCode.FAILED);
     };
   }
 
@@ -110,7 +135,7 @@ public final class ThrowingStoreClient {
       throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
     if (sendChanges(changes, deadline) instanceof StoreResult.Failed<?> failed) {
-      throw changeFailure(PRODUCT, failed, deadline);
+      throw changeFailure("product", failed, deadline);
     }
   }
 
@@ -137,7 +162,7 @@ public final class ThrowingStoreClient {
                 + ErrorText.reason(failed)
                 + "); the change may still happen",
             "toyctl product history")
-        : failure(what, failed, ExitCode.FAILED);
+        : failure(Topic.PRODUCT, what, failed, ExitCode.FAILED);
   }
 
   /** Reads the record of all changes of products, oldest first. */
@@ -149,6 +174,7 @@ public final class ThrowingStoreClient {
       long after = all.isEmpty() ? -1 : all.getLast().path("number").asLong();
       page =
           read(
+              Topic.OTHER,
               "the history of products",
               (store, end) -> store.productChanges(after, CHANGES_PAGE, full, end),
               deadline.timeLimit());
@@ -158,7 +184,8 @@ public final class ThrowingStoreClient {
   }
 
   public Order order(long number, Duration limit) throws InterruptedException {
-    return read("order " + number, (store, deadline) -> store.order(number, deadline), limit);
+    return read(
+        Topic.ORDER, "order " + number, (store, deadline) -> store.order(number, deadline), limit);
   }
 
   /** Reads the restores of the store. A front end of an older version knows none. */
@@ -166,14 +193,16 @@ public final class ThrowingStoreClient {
     return switch (client.readWithFailover(StoreClient::restores, Deadline.in(limit))) {
       case StoreResult.Answered<List<Restore>>(var restores) -> restores;
       case StoreResult.Refused<?> refused when refused.status() == NOT_FOUND -> List.of();
-      case StoreResult.Failed<?> failed -> throw failure("orders", failed, ExitCode.FAILED);
+      case StoreResult.Failed<?> failed ->
+          throw failure(Topic.ORDER, "orders", failed, ExitCode.FAILED);
     };
   }
 
   /** Reads one page of orders; see {@link StoreClient#orders}. */
   public List<Order> orders(@Nullable Long after, int count, Duration limit)
       throws InterruptedException {
-    return read("orders", (store, deadline) -> store.orders(after, count, deadline), limit);
+    return read(
+        Topic.ORDER, "orders", (store, deadline) -> store.orders(after, count, deadline), limit);
   }
 
   /**
@@ -205,9 +234,9 @@ public final class ThrowingStoreClient {
             throw new ToyctlException(ExitCode.FAILED, "buy", refused.message(), command);
         // The store might have committed the purchase before the server error occurred.
         case PurchaseOutcome.Failed(StoreResult.Refused<?> refused) when refused.status() >= 500 ->
-            throw failure("buy", refused, ExitCode.STATE_UNKNOWN);
+            throw failure(Topic.PURCHASE, "buy", refused, ExitCode.STATE_UNKNOWN);
         case PurchaseOutcome.Failed failed ->
-            throw failure("buy", failed.failure(), ExitCode.FAILED);
+            throw failure(Topic.PURCHASE, "buy", failed.failure(), ExitCode.FAILED);
         case PurchaseOutcome.Undecided undecided ->
             throw new ToyctlException(
                 ExitCode.TIMED_OUT,
@@ -256,7 +285,7 @@ public final class ThrowingStoreClient {
             e);
       }
       throw howToRepeat == null || unsent
-          ? failure(what, e.failure(), ExitCode.FAILED)
+          ? failure(Topic.OTHER, what, e.failure(), ExitCode.FAILED)
           : new ToyctlException(
               ExitCode.TIMED_OUT,
               what,
@@ -291,22 +320,23 @@ public final class ThrowingStoreClient {
     }
   }
 
-  private <T> T read(String what, StoreClient.Request<T> read, Duration limit)
+  private <T> T read(Topic topic, String what, StoreClient.Request<T> read, Duration limit)
       throws InterruptedException {
     return switch (client.readWithFailover(read, Deadline.in(limit))) {
       case StoreResult.Answered<T>(T value) -> value;
-      case StoreResult.Failed<T> failed -> throw failure(what, failed, ExitCode.FAILED);
+      case StoreResult.Failed<T> failed -> throw failure(topic, what, failed, ExitCode.FAILED);
     };
   }
 
-  private ToyctlException failure(String what, StoreResult.Failed<?> failed, int exitCode) {
+  private ToyctlException failure(
+      Topic topic, String what, StoreResult.Failed<?> failed, int exitCode) {
     return switch (failed) {
       case StoreResult.Refused<?> refused ->
           new ToyctlException(
               refused.status() == WRONG_ARGUMENT ? ExitCode.USAGE : exitCode,
               what,
               refused.message(),
-              remedy(what, refused.status()));
+              topic.remedy(refused.status()));
       case StoreResult.Unanswered<?>(_, IOException cause)
           when FailureText.isRefusedCertificate(cause) ->
           new ToyctlException(
@@ -339,18 +369,6 @@ public final class ThrowingStoreClient {
                     "toyctl status",
                     unanswered.cause());
           };
-    };
-  }
-
-  private static String remedy(String what, int status) {
-    return switch (status) {
-      case NOT_FOUND -> what.startsWith(PRODUCT) ? "toyctl product list" : "toyctl order list";
-      case 409, 410 -> what.startsWith("order") ? "toyctl archive check" : "toyctl product list";
-      case WRONG_ARGUMENT ->
-          what.equals("buy")
-              ? "toyctl buy --help"
-              : what.startsWith(PRODUCT) ? "toyctl product --help" : "toyctl --help";
-      default -> "toyctl status";
     };
   }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Signals that an operation of toyctl failed. The exception says what failed, why, and which
  * command can help.
  */
-public final class ToyctlException extends RuntimeException {
+public class ToyctlException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int exitCode;

@@ -34,6 +34,7 @@ import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodeOverrides;
 import toystore.toyctl.cluster.process.NodePorts;
 import toystore.toyctl.cluster.process.NodeProcess;
+import toystore.toyctl.cluster.process.NotReadyException;
 
 /**
  * A complete store of real processes for fault injection. The store uses a temporary directory and
@@ -159,7 +160,7 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
       }
       // A failed start stops the nodes, so only their logs can show why they were not ready.
       keepFiles = true;
-      String why = e.why().replace(Cluster.NODES_STILL_RUN, "");
+      String why = e instanceof NotReadyException late ? late.reasons() : e.why();
       throw new ToyctlException(e.exitCode(), e.what(), why, null, e);
     }
   }

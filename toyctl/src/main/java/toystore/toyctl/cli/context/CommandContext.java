@@ -51,6 +51,7 @@ public final class CommandContext {
   private final CommandOutput output;
   private final Invocation invocation;
   private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
+  private @Nullable ApiHttpClient http;
 
   public CommandContext(GlobalOptions options, Invocation invocation) {
     this.options = options;
@@ -119,25 +120,56 @@ public final class CommandContext {
   }
 
   /**
-   * The settings for sending requests to the store. If the data directory already contains a store,
-   * the settings that cannot change after its first start come from this directory. Fails if the
-   * requests would reach the nodes of another directory.
+   * The settings of the store in the data directory. If the directory already contains a store, the
+   * settings that cannot change after its first start come from there.
    */
-  public StoreConfig config() {
-    return requireOwnPorts(uncheckedConfig());
-  }
-
-  private StoreConfig requireOwnPorts(StoreConfig config) {
-    Optional<ToyctlException> foreign = new ForeignNodes(config, options.data).find(OWNER_TIMEOUT);
-    if (foreign.isPresent()) {
-      throw foreign.get();
+  public StoreConfig settings(SettingsCheck... needed) {
+    List<SettingsCheck> checks = List.of(needed);
+    boolean starts = checks.contains(SettingsCheck.STARTABLE);
+    boolean ownDirectory = starts || checks.contains(SettingsCheck.OWN_DIRECTORY);
+    boolean ownPorts = starts || checks.contains(SettingsCheck.OWN_PORTS);
+    boolean recordedReplicas = checks.contains(SettingsCheck.RECORDED_REPLICAS);
+    RecordedSettings recorded = ClusterFile.read(options.data);
+    StoreConfig config = load(recorded, starts || checks.contains(SettingsCheck.USABLE_FILE));
+    if (starts && !recordedReplicas) {
+      warnAboutOverriddenFile(recorded, config);
+    }
+    if (ownDirectory || ownPorts || checks.contains(SettingsCheck.CERTIFICATE)) {
+      useCertificate(config);
+    }
+    if (ownDirectory) {
+      ClusterFile.check(options.data, config);
+    }
+    if (ownPorts) {
+      Optional<ToyctlException> other = new ForeignNodes(config, options.data).find(OWNER_TIMEOUT);
+      if (other.isPresent()) {
+        throw other.get();
+      }
+    }
+    if (recordedReplicas && recorded != null) {
+      config = recorded.withRecordedReplicas(config);
+    }
+    if (starts) {
+      requireStartable(config);
     }
     return config;
   }
 
-  /** Like {@link #config}, for commands that also work while another store uses the ports. */
-  public StoreConfig uncheckedConfig() {
-    StoreConfig config = settings();
+  private StoreConfig load(@Nullable RecordedSettings recorded, boolean needsFile) {
+    try {
+      return adopted(
+          recorded, warnAbout(RememberedSettings.load(options.data, options.config, recorded)));
+    } catch (ConfigException e) {
+      if (needsFile) {
+        throw e;
+      }
+      StoreConfig without = adopted(recorded, StoreConfig.load(options.config, recorded));
+      warnOnce(ErrorText.reason(e));
+      return without;
+    }
+  }
+
+  private void useCertificate(StoreConfig config) {
     ProcessCertificate certificate = OwnCertificate.use(config, CertificateFiles.OPERATOR);
     if (certificate != null && certificate.expiry().isBefore(Instant.now())) {
       output.warn(
@@ -145,30 +177,6 @@ public final class CommandContext {
               + certificate.expiry()
               + ", so no node answers; renew it with 'toyctl certs renew'");
     }
-    return config;
-  }
-
-  /**
-   * The same settings as {@link #config}, for commands that send no requests to the store. If the
-   * remembered settings file is unusable, this method only warns: the recorded settings are enough
-   * to reach and stop the nodes.
-   */
-  public StoreConfig settings() {
-    try {
-      return completeSettings();
-    } catch (ConfigException e) {
-      RecordedSettings recorded = ClusterFile.read(options.data);
-      StoreConfig without = adopted(recorded, StoreConfig.load(options.config, recorded));
-      warnOnce(ErrorText.reason(e));
-      return without;
-    }
-  }
-
-  /** Like {@link #settings}, but fails if the remembered settings file is unusable. */
-  public StoreConfig completeSettings() {
-    RecordedSettings recorded = ClusterFile.read(options.data);
-    return adopted(
-        recorded, warnAbout(RememberedSettings.load(options.data, options.config, recorded)));
   }
 
   /** The settings of a new store with this file, which the global options override. */
@@ -212,37 +220,11 @@ public final class CommandContext {
         .toList();
   }
 
-  /** Like {@link #processConfig}, but also fails if another store uses the ports. */
-  public StoreConfig ownConfig() {
-    return requireOwnPorts(processConfig());
-  }
-
-  /**
-   * The settings for showing and stopping processes. Fails if the data directory belongs to another
-   * store.
-   */
-  public StoreConfig processConfig() {
-    StoreConfig config = uncheckedConfig();
-    ClusterFile.check(options.data, config);
-    return config;
-  }
-
-  /**
-   * The settings for starting nodes. Fails if the data directory belongs to another store, or if
-   * the recorded replicas differ from the replicas in the settings, or if a change of the engine is
-   * incomplete.
-   */
-  public StoreConfig startConfig() {
-    warnAboutOverriddenFile(completeSettings());
-    return requireStartable(ownConfig());
-  }
-
-  private void warnAboutOverriddenFile(StoreConfig used) {
+  private void warnAboutOverriddenFile(@Nullable RecordedSettings recorded, StoreConfig used) {
     Path file = options.config == null ? RememberedSettings.file(options.data) : null;
     if (file == null) {
       return;
     }
-    RecordedSettings recorded = ClusterFile.read(options.data);
     StoreConfig listed = adopted(recorded, StoreConfig.load(file, recorded));
     if (!used.nodes().containsAll(listed.nodes())
         || used.replication().engine() != listed.replication().engine()
@@ -254,18 +236,7 @@ public final class CommandContext {
     }
   }
 
-  /**
-   * Like {@link #startConfig}, but ignores which replicas the settings file lists. A supervisor
-   * must also restart nodes while a person changes this file for {@code toyctl member}.
-   */
-  public StoreConfig supervisorConfig() {
-    var _ = completeSettings();
-    StoreConfig config = ownConfig();
-    RecordedSettings recorded = ClusterFile.read(options.data);
-    return requireStartable(recorded == null ? config : recorded.withRecordedReplicas(config));
-  }
-
-  private StoreConfig requireStartable(StoreConfig config) {
+  private void requireStartable(StoreConfig config) {
     if (new RecoveryFiles(options.data).hasPlan()) {
       throw new ToyctlException(
           ExitCode.FAILED,
@@ -276,15 +247,34 @@ public final class CommandContext {
     ClusterFile.requireNoEngineChange(options.data);
     RestoreDirectory.requireNone(options.data);
     ClusterFile.checkReplicas(options.data, config, options.config != null);
-    return config;
   }
 
-  public Cluster cluster(StoreConfig config, ApiHttpClient http) {
+  /** The one HTTP client of this command. */
+  private synchronized ApiHttpClient http() {
+    if (http == null) {
+      http = new ApiHttpClient();
+    }
+    return http;
+  }
+
+  /** Closes the connections of all clients that this object has returned so far. */
+  public synchronized void disconnect() {
+    if (http != null) {
+      http.close();
+      http = null;
+    }
+  }
+
+  public NodeClient nodeClient(StoreConfig config) {
+    return new NodeClient(http(), config);
+  }
+
+  public Cluster cluster(StoreConfig config) {
     return new Cluster(
         config,
         options.data,
         () -> new NodeLauncher(distribution(), config, options.config, options.data),
-        new NodeClient(http, config),
+        nodeClient(config),
         notice -> {
           if (!output.isQuiet()) {
             output.warn(notice);
@@ -292,12 +282,16 @@ public final class CommandContext {
         });
   }
 
+  /** A client of the store in the data directory. */
+  public ThrowingStoreClient store() throws InterruptedException {
+    return store(settings(SettingsCheck.OWN_PORTS));
+  }
+
   /**
    * Creates a client that prefers the first front end that answers, and uses the other front ends
    * if the preferred one fails.
    */
-  public ThrowingStoreClient store(StoreConfig config, ApiHttpClient http)
-      throws InterruptedException {
+  public ThrowingStoreClient store(StoreConfig config) throws InterruptedException {
     Optional<String> problem = CertificateChecks.ownProblem(config);
     if (problem.isPresent()) {
       throw new ToyctlException(
@@ -305,12 +299,11 @@ public final class CommandContext {
     }
     List<Node> all = frontEnds(config);
     return new ThrowingStoreClient(
-        new StoreClient(http, frontEndUrls(config), firstToAnswer(config, all, http)));
+        new StoreClient(http(), frontEndUrls(config), firstToAnswer(config, all)));
   }
 
-  private static int firstToAnswer(StoreConfig config, List<Node> frontEnds, ApiHttpClient http)
-      throws InterruptedException {
-    NodeClient client = new NodeClient(http, config);
+  private int firstToAnswer(StoreConfig config, List<Node> frontEnds) throws InterruptedException {
+    NodeClient client = nodeClient(config);
     for (int i = 0; i < frontEnds.size() && frontEnds.size() > 1; i++) {
       if (client.probe(frontEnds.get(i), PROBE_TIMEOUT) instanceof ProbeResult.Answered) {
         return i;
@@ -337,9 +330,7 @@ public final class CommandContext {
 
   /** The names of all products that the running store sells. */
   public List<String> productNames(StoreConfig config) throws InterruptedException {
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      return store(config, http).products(options.timeout).stream().map(Product::name).toList();
-    }
+    return store(config).products(options.timeout).stream().map(Product::name).toList();
   }
 
   /**
@@ -410,8 +401,6 @@ public final class CommandContext {
     if (howToRepeat != null) {
       interruption().interruptThisThread();
     }
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      return store(config(), http).sales(what, howToRepeat, timeout(), call);
-    }
+    return store().sales(what, howToRepeat, timeout(), call);
   }
 }

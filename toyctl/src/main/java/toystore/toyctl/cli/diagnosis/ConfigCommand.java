@@ -1,5 +1,7 @@
 package toystore.toyctl.cli.diagnosis;
 
+import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -84,7 +86,9 @@ public final class ConfigCommand {
     public Integer call() {
       // Invalid settings end this command with an error that names the setting.
       StoreConfig config =
-          file == null ? context.completeSettings() : context.warnAbout(StoreConfig.loadOnly(file));
+          file == null
+              ? context.settings(USABLE_FILE)
+              : context.warnAbout(StoreConfig.loadOnly(file));
       List<String> conflicts = SettingsChecks.conflicts(config);
       context.output().outcome(new Validation(conflicts), () -> "the settings are valid");
       conflicts.forEach(context.output()::warn);

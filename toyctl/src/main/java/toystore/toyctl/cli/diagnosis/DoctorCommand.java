@@ -1,5 +1,8 @@
 package toystore.toyctl.cli.diagnosis;
 
+import static toystore.toyctl.cli.context.SettingsCheck.CERTIFICATE;
+import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,7 +35,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    StoreConfig config = context.uncheckedConfig();
+    StoreConfig config = context.settings(CERTIFICATE);
     List<Finding> findings = new ArrayList<>(new HostChecks(config, context.dataDirectory()).run());
     StatusReader.Inspection inspection =
         new StatusReader(config, context.dataDirectory()).inspect();
@@ -58,7 +61,8 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private Finding settings(List<String> differences) {
     try {
-      List<String> warnings = new ArrayList<>(SettingsChecks.conflicts(context.completeSettings()));
+      List<String> warnings =
+          new ArrayList<>(SettingsChecks.conflicts(context.settings(USABLE_FILE)));
       warnings.addAll(differences);
       return finding("settings", warnings, "no settings contradict each other");
     } catch (ConfigException e) {

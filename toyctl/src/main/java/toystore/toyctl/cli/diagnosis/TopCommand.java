@@ -1,5 +1,7 @@
 package toystore.toyctl.cli.diagnosis;
 
+import static toystore.toyctl.cli.context.SettingsCheck.CERTIFICATE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +58,7 @@ public final class TopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig config = context.uncheckedConfig();
+    StoreConfig config = context.settings(CERTIFICATE);
     StatusReader reader = new StatusReader(config, context.dataDirectory());
     Map<String, Sample> before = new HashMap<>();
     QuitKey quit = new QuitKey(context.output());

@@ -2,11 +2,11 @@ package toystore.toyctl.cli.experiment;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import toystore.toyctl.chaos.missing.MissingPart;
@@ -14,6 +14,7 @@ import toystore.toyctl.chaos.missing.MissingPartDemo;
 import toystore.toyctl.chaos.missing.MissingPartReport;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 
 /** {@code toyctl demo broken} */
@@ -38,12 +39,7 @@ public final class BrokenDemoCommand implements Callable<Integer> {
               + " complete store.")
   private MissingPart missing = MissingPart.NOTHING;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description =
-          "Seed of the random choices; the same seed repeats the choices (default: random).")
-  private long seed = new Random().nextInt(1_000_000_000);
+  @Mixin private final SeedOption seed = new SeedOption();
 
   public BrokenDemoCommand(CommandContext context) {
     this.context = context;
@@ -76,14 +72,14 @@ public final class BrokenDemoCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     context.interruption().interruptThisThread();
-    context.output().progress("starting a throwaway store; seed " + seed);
+    context.output().progress("starting a throwaway store; seed " + seed.value());
     if (missing != MissingPart.NOTHING) {
       context
           .output()
           .warn("WARNING: this store has no " + missing.inWords() + ": " + missing.effect());
     }
     boolean asExpected =
-        new MissingPartDemo(missing, seed, context.output()::progress)
+        new MissingPartDemo(missing, seed.value(), context.output()::progress)
             .run(
                 context.distribution(),
                 context.checkedConfigFile(),

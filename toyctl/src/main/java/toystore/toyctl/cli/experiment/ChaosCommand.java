@@ -1,21 +1,17 @@
 package toystore.toyctl.cli.experiment;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.toyctl.chaos.ChaosRun;
-import toystore.toyctl.chaos.store.StoreExperiment;
-import toystore.toyctl.chaos.store.ThrowawayStore;
 import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
-import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -50,12 +46,7 @@ public final class ChaosCommand implements Callable<Integer> {
               + " catalog'.")
   private List<String> only = List.of();
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description =
-          "Seed of the random choices; the same seed repeats the choices (default: random).")
-  private long seed = new Random().nextInt(1_000_000_000);
+  @Mixin private final SeedOption seed = new SeedOption();
 
   @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 6).")
   private int clients = 6;
@@ -66,11 +57,7 @@ public final class ChaosCommand implements Callable<Integer> {
       description = "Number of front ends (default: 2).")
   private int frontEnds = 2;
 
-  @Option(
-      names = "--report",
-      paramLabel = "FILE",
-      description = "Write the report as an HTML page to this file, and as JSON next to this file.")
-  private @Nullable Path report;
+  @Mixin private final FaultReportOption report = new FaultReportOption();
 
   public ChaosCommand(CommandContext context) {
     this.context = context;
@@ -98,30 +85,16 @@ public final class ChaosCommand implements Callable<Integer> {
           ExitCode.USAGE, "--duration", "must be longer than 0", "toyctl chaos --help");
     }
     ThrowawayStorePlan plan =
-        ThrowawayStorePlan.minimal(seed)
-            .withConfigFile(context.checkedConfigFile())
+        ThrowawayStorePlan.minimal(seed.value())
             .withFrontEnds(frontEnds)
             .withCatalog(ChaosRun.catalog())
             .withAllFaults();
-    FaultReportPrinter.requireWritable("chaos", report);
-    context.interruption().interruptThisThread();
-    context.output().progress("starting a throwaway store; seed " + seed);
-    boolean holds =
-        StoreExperiment.run(plan, context.distribution(), Interruption.LIMIT, this::holds);
-    return holds ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
-  }
-
-  private boolean holds(ThrowawayStore store) throws IOException, InterruptedException {
-    return FaultReportPrinter.print(
+    ChaosRun.Length length = new ChaosRun.Length(duration, faults);
+    return report.run(
         context,
         "chaos",
-        ChaosRun.run(
-            store,
-            new ChaosRun.Length(duration, faults),
-            only,
-            clients,
-            seed,
-            context.output()::progress),
-        report);
+        plan,
+        store ->
+            ChaosRun.run(store, length, only, clients, seed.value(), context.output()::progress));
   }
 }

@@ -4,21 +4,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.chaos.CrashDemo;
 import toystore.toyctl.chaos.demo.InteractiveDemo;
-import toystore.toyctl.chaos.store.StoreExperiment;
 import toystore.toyctl.chaos.store.ThrowawayStore;
 import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -144,19 +144,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 8).")
     private int clients = 8;
 
-    @Option(
-        names = "--seed",
-        paramLabel = "N",
-        description =
-            "Seed of the random choices; the same seed repeats the choices (default: random).")
-    private long seed = new Random().nextInt(1_000_000_000);
+    @Mixin private final SeedOption seed = new SeedOption();
 
-    @Option(
-        names = "--report",
-        paramLabel = "FILE",
-        description =
-            "Write the report as an HTML page to this file, and as JSON next to this file.")
-    private @Nullable Path report;
+    @Mixin private final FaultReportOption report = new FaultReportOption();
 
     public CrashCommand(CommandContext context) {
       this.context = context;
@@ -165,22 +155,13 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
       check();
-      ThrowawayStorePlan plan =
-          ThrowawayStorePlan.minimal(seed).withConfigFile(context.checkedConfigFile());
-      FaultReportPrinter.requireWritable("demo crash", report);
-      context.interruption().interruptThisThread();
-      context.output().progress("starting a throwaway store; seed " + seed);
-      boolean holds =
-          StoreExperiment.run(plan, context.distribution(), Interruption.LIMIT, this::holds);
-      return holds ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
-    }
-
-    private boolean holds(ThrowawayStore store) throws IOException, InterruptedException {
-      return FaultReportPrinter.print(
+      return report.run(
           context,
-          "demo",
-          CrashDemo.run(store, target, times, clients, seed, context.output()::progress),
-          report);
+          "demo crash",
+          ThrowawayStorePlan.minimal(seed.value()),
+          store ->
+              CrashDemo.run(
+                  store, target, times, clients, seed.value(), context.output()::progress));
     }
 
     private void check() {

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.toyctl.chaos.evaluation.Evaluation;
 import toystore.toyctl.chaos.evaluation.EvaluationReport;
@@ -18,6 +18,7 @@ import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -61,12 +62,7 @@ public final class EvaluateCommand implements Callable<Integer> {
       description = "How long the clients use each store before the measurements (default: 20s).")
   private Duration warmUp = Duration.ofSeconds(20);
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description =
-          "Seed of the random choices; the same seed repeats the choices (default: random).")
-  private long seed = new Random().nextInt(1_000_000_000);
+  @Mixin private final SeedOption seed = new SeedOption();
 
   @Option(
       names = "--report",
@@ -84,14 +80,14 @@ public final class EvaluateCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Evaluation.Plan plan =
         new Evaluation.Plan(
-            ThrowawayStorePlan.minimal(seed).withConfigFile(context.checkedConfigFile()),
+            ThrowawayStorePlan.minimal(seed.value()).withConfigFile(context.checkedConfigFile()),
             clients,
             probabilities.stream().map(EvaluateCommand::probability).distinct().sorted().toList(),
             duration,
             warmUp,
-            seed);
+            seed.value());
     check();
-    FaultReportPrinter.requireWritable("evaluate", report);
+    FaultReportOption.requireWritable("evaluate", report);
     context.interruption().interruptThisThread();
     EvaluationReport result =
         Evaluation.run(

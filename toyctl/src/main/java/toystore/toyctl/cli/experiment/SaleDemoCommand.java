@@ -1,17 +1,13 @@
 package toystore.toyctl.cli.experiment;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Random;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.toyctl.chaos.SaleDemo;
-import toystore.toyctl.chaos.store.StoreExperiment;
-import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -29,18 +25,9 @@ public final class SaleDemoCommand implements Callable<Integer> {
   @Option(names = "--buyers", paramLabel = "N", description = "Number of buyers (default: 10000).")
   private int buyers = 10_000;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description =
-          "Seed of the random choices; the same seed repeats the choices (default: random).")
-  private long seed = new Random().nextInt(1_000_000_000);
+  @Mixin private final SeedOption seed = new SeedOption();
 
-  @Option(
-      names = "--report",
-      paramLabel = "FILE",
-      description = "Write the report as an HTML page to this file, and as JSON next to this file.")
-  private @Nullable Path report;
+  @Mixin private final FaultReportOption report = new FaultReportOption();
 
   public SaleDemoCommand(CommandContext context) {
     this.context = context;
@@ -52,22 +39,10 @@ public final class SaleDemoCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.USAGE, "--buyers", "must be from 100 to 50000", "toyctl demo sale --help");
     }
-    ThrowawayStorePlan plan =
-        SaleDemo.plan(buyers, seed).withConfigFile(context.checkedConfigFile());
-    FaultReportPrinter.requireWritable("demo sale", report);
-    context.interruption().interruptThisThread();
-    context.output().progress("starting a throwaway store; seed " + seed);
-    boolean holds =
-        StoreExperiment.run(
-            plan,
-            context.distribution(),
-            Interruption.LIMIT,
-            store ->
-                FaultReportPrinter.print(
-                    context,
-                    "demo",
-                    SaleDemo.run(store, buyers, seed, context.output()::progress),
-                    report));
-    return holds ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+    return report.run(
+        context,
+        "demo sale",
+        SaleDemo.plan(buyers, seed.value()),
+        store -> SaleDemo.run(store, buyers, seed.value(), context.output()::progress));
   }
 }

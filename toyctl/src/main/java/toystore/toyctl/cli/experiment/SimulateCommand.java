@@ -73,7 +73,7 @@ public final class SimulateCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     check("--steps", steps, MAX_STEPS);
     check("--members", members, MAX_MEMBERS);
-    FaultReportPrinter.requireWritable("simulate", report);
+    FaultReportOption.requireWritable("simulate", report);
     RecordedWorld world = WorldRecorder.record(seed, members, steps);
     Files.writeString(report, page(world), UTF_8);
     Summary summary =

@@ -1,16 +1,17 @@
 package toystore.toyctl.cli.membership;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
-import toystore.client.Deadline;
 import toystore.config.ConfigException;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
@@ -19,7 +20,7 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.NodeNameCandidates;
-import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
@@ -29,7 +30,6 @@ import toystore.toyctl.cluster.change.GroupMemberReader.GroupMember;
 import toystore.toyctl.cluster.change.NodeChangesClient;
 import toystore.toyctl.cluster.change.ReplicaChange;
 import toystore.toyctl.cluster.datadir.ClusterFile;
-import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.NodeLauncher;
 import toystore.toyctl.cluster.process.NodePorts;
 
@@ -66,7 +66,7 @@ public final class MemberCommand {
 
   /** The settings of a store whose members can change. */
   private static StoreConfig changeable(CommandContext context) throws InterruptedException {
-    StoreConfig config = context.ownConfig();
+    StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS);
     ClusterFile.requireNoEngineChange(context.dataDirectory());
     // A new host of a store has no data directory yet.
     if (ClusterFile.read(context.dataDirectory()) == null && !hasOtherHosts(config)) {
@@ -83,13 +83,12 @@ public final class MemberCommand {
     return !config.nodes().stream().allMatch(NodePorts::isLocal);
   }
 
-  private static ReplicaChange change(
-      CommandContext context, StoreConfig config, ApiHttpClient http) {
+  private static ReplicaChange change(CommandContext context, StoreConfig config) {
     return new ReplicaChange(
         config,
         context.dataDirectory(),
-        new NodeClient(http, config),
-        context.cluster(config, http),
+        context.nodeClient(config),
+        context.cluster(config),
         context.output()::progress);
   }
 
@@ -131,13 +130,11 @@ public final class MemberCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-      StoreConfig config = context.config();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        List<GroupMember> members =
-            new GroupMemberReader(config, new NodeClient(http, config))
-                .read(catalog ? Role.CATALOG : Role.ORDER);
-        context.output().data(members, () -> table(members));
-      }
+      StoreConfig config = context.settings(OWN_PORTS);
+      List<GroupMember> members =
+          new GroupMemberReader(config, context.nodeClient(config))
+              .read(catalog ? Role.CATALOG : Role.ORDER);
+      context.output().data(members, () -> table(members));
       return ExitCode.OK;
     }
 
@@ -174,12 +171,7 @@ public final class MemberCommand {
         description = "Name of the new replica: order- or catalog- and its id, such as order-4.")
     private String name = "";
 
-    @Option(
-        names = "--wait-timeout",
-        paramLabel = "SECONDS",
-        converter = SecondsConverter.class,
-        description = "How long to wait until the replica has caught up (default: 300).")
-    private Duration waitTimeout = Duration.ofMinutes(5);
+    @Mixin private final WaitOption wait = new WaitOption("the replica has caught up", 300);
 
     public AddCommand(CommandContext context) {
       this.context = context;
@@ -191,42 +183,37 @@ public final class MemberCommand {
       StoreConfig config = withNode(present);
       Node added = config.node(name);
       context.interruption().interruptThisThread();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        if (added.role() == Role.CATALOG) {
-          config = withCatalogReplica(config, added, http);
+      if (added.role() == Role.CATALOG) {
+        config = withCatalogReplica(config, added);
+      }
+      if (!NodePorts.isLocal(added)) {
+        RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
+        if (recorded == null || !recorded.nodes().contains(added)) {
+          change(context, config).recordOnThisHost(added, wait.deadline());
         }
-        if (!NodePorts.isLocal(added)) {
-          RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
-          if (recorded == null || !recorded.nodes().contains(added)) {
-            change(context, config, http).recordOnThisHost(added, Deadline.in(waitTimeout));
-          }
-          RemoteReplica remote = new RemoteReplica(name, added.host());
-          context.output().outcome(remote, remote::text);
-          return ExitCode.OK;
-        }
-        if (new GroupMemberReader(config, new NodeClient(http, config))
-            .read(added.role()).stream()
-                .anyMatch(
-                    member -> member.node().equals(name) && Boolean.TRUE.equals(member.votes()))) {
-          throw new ToyctlException(
-              ExitCode.USAGE, name, "this node is already a member", "toyctl member list");
-        }
-        try {
-          Members members =
-              new Members(change(context, config, http).add(added, Deadline.in(waitTimeout)));
-          context
-              .output()
-              .outcome(members, () -> members.text(name + " is a member", added.role()));
-          warnIfEven(context, members.members());
-        } catch (InterruptedException e) {
-          throw interrupted("add", added, e);
-        }
+        RemoteReplica remote = new RemoteReplica(name, added.host());
+        context.output().outcome(remote, remote::text);
+        return ExitCode.OK;
+      }
+      if (new GroupMemberReader(config, context.nodeClient(config))
+          .read(added.role()).stream()
+              .anyMatch(
+                  member -> member.node().equals(name) && Boolean.TRUE.equals(member.votes()))) {
+        throw new ToyctlException(
+            ExitCode.USAGE, name, "this node is already a member", "toyctl member list");
+      }
+      try {
+        Members members = new Members(change(context, config).add(added, wait.deadline()));
+        context.output().outcome(members, () -> members.text(name + " is a member", added.role()));
+        warnIfEven(context, members.members());
+      } catch (InterruptedException e) {
+        throw interrupted("add", added, e);
       }
       return ExitCode.OK;
     }
 
     /** The settings with the present replicas and the new one, whichever others the file lists. */
-    private StoreConfig withCatalogReplica(StoreConfig config, Node added, ApiHttpClient http)
+    private StoreConfig withCatalogReplica(StoreConfig config, Node added)
         throws InterruptedException {
       var _ = context.localNodes(config, List.of(name));
       if (config.nodes(Role.CATALOG).size() == 1) {
@@ -239,7 +226,7 @@ public final class MemberCommand {
       RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
       StoreConfig known = recorded == null ? config : recorded.withRecordedReplicas(config);
       StoreConfig changed =
-          new NodeChangesClient(known, new NodeClient(http, known))
+          new NodeChangesClient(known, context.nodeClient(known))
               .fetch()
               .withChanges(NodeChanges.adding(added));
       var _ = context.node(changed, name);
@@ -341,12 +328,7 @@ public final class MemberCommand {
         description = "Name of a replica, such as order-4.")
     private String name = "";
 
-    @Option(
-        names = "--wait-timeout",
-        paramLabel = "SECONDS",
-        converter = SecondsConverter.class,
-        description = "How long to wait until the replica is removed and stopped (default: 60).")
-    private Duration waitTimeout = Duration.ofSeconds(60);
+    @Mixin private final WaitOption wait = new WaitOption("the replica is removed and stopped", 60);
 
     public RemoveCommand(CommandContext context) {
       this.context = context;
@@ -358,27 +340,22 @@ public final class MemberCommand {
       Node removed = context.node(config, name);
       requireReplica(removed);
       context.interruption().interruptThisThread();
-      try (ApiHttpClient http = new ApiHttpClient()) {
-        try {
-          Members members =
-              new Members(change(context, config, http).remove(removed, Deadline.in(waitTimeout)));
-          String done = NodePorts.isLocal(removed) ? " is removed and stopped" : " is removed";
+      try {
+        Members members = new Members(change(context, config).remove(removed, wait.deadline()));
+        String done = NodePorts.isLocal(removed) ? " is removed and stopped" : " is removed";
+        context
+            .output()
+            .outcome(members, () -> members.text(removed.name() + done, removed.role()));
+        if (hasOtherHosts(config) && !ReplicaChange.reachesAllHosts(config, removed)) {
           context
               .output()
-              .outcome(members, () -> members.text(removed.name() + done, removed.role()));
-          if (hasOtherHosts(config) && !ReplicaChange.reachesAllHosts(config, removed)) {
-            context
-                .output()
-                .warn(
-                    "on each host, run this command and delete "
-                        + name
-                        + " from the settings file");
-          }
-          warnIfEven(context, members.members());
-          warnIfListed(removed);
-        } catch (InterruptedException e) {
-          throw interrupted("remove", removed, e);
+              .warn(
+                  "on each host, run this command and delete " + name + " from the settings file");
         }
+        warnIfEven(context, members.members());
+        warnIfListed(removed);
+      } catch (InterruptedException e) {
+        throw interrupted("remove", removed, e);
       }
       return ExitCode.OK;
     }

@@ -1,5 +1,10 @@
 package toystore.toyctl.cli.membership;
 
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+import static toystore.toyctl.cli.context.SettingsCheck.RECORDED_REPLICAS;
+import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,10 +15,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.NodeChanges;
-import toystore.config.RecordedSettings;
 import toystore.config.RecoveryFiles;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -72,10 +75,7 @@ public final class RecoverCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path data = context.dataDirectory();
-    var _ = context.completeSettings();
-    StoreConfig given = context.ownConfig();
-    RecordedSettings recorded = ClusterFile.read(data);
-    StoreConfig config = recorded == null ? given : recorded.withRecordedReplicas(given);
+    StoreConfig config = context.settings(USABLE_FILE, OWN_DIRECTORY, OWN_PORTS, RECORDED_REPLICAS);
     ClusterFile.requireNoEngineChange(data);
     if (LastHost.isLeftBehind(config, data)) {
       throw new ToyctlException(
@@ -83,7 +83,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
     LastHost host = new LastHost(config, data);
     var _ = context.localNodes(config, host.replicas().stream().map(Node::name).toList());
-    try (ApiHttpClient http = new ApiHttpClient()) {
+    try {
       boolean interrupted = new RecoveryFiles(data).hasPlan();
       if (!interrupted && host.hasMajorities()) {
         if (config.topology().changes().lost().isEmpty() || !host.elsewhere().isEmpty()) {
@@ -93,10 +93,10 @@ public final class RecoverCommand implements Callable<Integer> {
               "this host has a majority of the order replicas and of the catalog replicas",
               "toyctl up");
         }
-        start(config, null, http);
+        start(config, null);
       } else {
-        LastHost.Result result = recover(config, host, http);
-        start(result.config(), result, http);
+        LastHost.Result result = recover(config, host);
+        start(result.config(), result);
       }
     } catch (InterruptedException e) {
       throw new ToyctlException(
@@ -109,10 +109,10 @@ public final class RecoverCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private LastHost.Result recover(StoreConfig config, LastHost host, ApiHttpClient http)
+  private LastHost.Result recover(StoreConfig config, LastHost host)
       throws IOException, InterruptedException {
     Path data = context.dataDirectory();
-    NodeClient client = new NodeClient(http, config);
+    NodeClient client = context.nodeClient(config);
     host.requireAlone(client);
     if (!yes) {
       confirm(host);
@@ -122,7 +122,7 @@ public final class RecoverCommand implements Callable<Integer> {
     RunFiles runs = new RunFiles(data);
     // Without a majority the nodes finish no request, and a kill loses nothing.
     context
-        .cluster(config, http)
+        .cluster(config)
         .stop(runs.nodes(), true, Deadline.in(context.timeout()))
         .requireGone(true);
     try (Closeable _ = runs.lock(Deadline.in(context.timeout()))) {
@@ -156,9 +156,9 @@ public final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private void start(StoreConfig config, LastHost.@Nullable Result result, ApiHttpClient http)
+  private void start(StoreConfig config, LastHost.@Nullable Result result)
       throws InterruptedException {
-    var _ = context.cluster(config, http).start(config.nodes(), Deadline.in(START_TIME));
+    var _ = context.cluster(config).start(config.nodes(), Deadline.in(START_TIME));
     NodeChanges changes = config.topology().changes();
     Recovered recovered =
         new Recovered(

@@ -1,20 +1,20 @@
 package toystore.toyctl.cli.membership;
 
+import static toystore.toyctl.cli.context.SettingsCheck.RECORDED_REPLICAS;
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import toystore.client.ApiHttpClient;
-import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.tls.CertificateFiles;
 import toystore.toyctl.cli.context.CommandContext;
-import toystore.toyctl.cli.context.SecondsConverter;
+import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -46,12 +46,7 @@ public final class ReplaceHostCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "NEW", description = "The address or name of the new host.")
   private String newHost = "";
 
-  @Option(
-      names = "--wait-timeout",
-      paramLabel = "SECONDS",
-      converter = SecondsConverter.class,
-      description = "How long to wait until all new nodes are ready (default: 600).")
-  private Duration waitTimeout = Duration.ofMinutes(10);
+  @Mixin private final WaitOption wait = new WaitOption("all new nodes are ready", 600);
 
   public ReplaceHostCommand(CommandContext context) {
     this.context = context;
@@ -62,10 +57,10 @@ public final class ReplaceHostCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    StoreConfig known = context.supervisorConfig();
+    StoreConfig known = context.settings(STARTABLE, RECORDED_REPLICAS);
     context.interruption().interruptThisThread();
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      NodeClient client = new NodeClient(http, known);
+    try {
+      NodeClient client = context.nodeClient(known);
       StoreConfig config = new NodeChangesClient(known, client).fetch();
       ReplacementPlan plan = new ReplacementPlan(config, oldHost, newHost);
       plan.newNodes().forEach(node -> requireStartable(config, node));
@@ -74,9 +69,9 @@ public final class ReplaceHostCommand implements Callable<Integer> {
               plan,
               context.dataDirectory(),
               client,
-              changed -> context.cluster(changed, http),
+              changed -> context.cluster(changed),
               context.output()::progress)
-          .run(Deadline.in(waitTimeout));
+          .run(wait.deadline());
       NewHost host = new NewHost(newHost, plan.newNodes().stream().map(Node::name).toList());
       context
           .output()

@@ -34,6 +34,7 @@ final class CheckedExecution implements IExecutionStrategy {
     try {
       return new RunLast().execute(result);
     } finally {
+      context.disconnect();
       context.output().endProgress();
     }
   }

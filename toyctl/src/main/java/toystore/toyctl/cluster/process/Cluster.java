@@ -32,9 +32,6 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** Starts and stops the processes of a store on this host, and waits until nodes are ready. */
 public final class Cluster {
-  /** The end of the reason that {@link #awaitReady} gives if its deadline passes. */
-  public static final String NODES_STILL_RUN = "; the started nodes continue to run";
-
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
   private final StoreConfig config;

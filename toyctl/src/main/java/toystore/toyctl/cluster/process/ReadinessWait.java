@@ -85,10 +85,9 @@ final class ReadinessWait {
       }
     }
     if (!late.isEmpty()) {
-      throw new ToyctlException(
-          ExitCode.TIMED_OUT,
+      throw new NotReadyException(
           "not ready after " + deadline.inWords(),
-          String.join(", ", late) + Cluster.NODES_STILL_RUN,
+          String.join(", ", late),
           othersMissing ? "toyctl up" : "toyctl status");
     }
     return ready;

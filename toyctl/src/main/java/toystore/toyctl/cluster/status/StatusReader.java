@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import toystore.client.Deadline;
 import toystore.client.cluster.ClusterState;
 import toystore.client.cluster.ClusterState.Condition;
 import toystore.client.cluster.NodeAnswer;
@@ -79,10 +80,9 @@ public final class StatusReader {
   /** Does the same as {@link #read}, and also checks the settings and certificates of the nodes. */
   public Inspection inspect() throws InterruptedException {
     Map<Node, NodeObservation> observed = ParallelTasks.forEach(config.nodes(), this::observe);
-    long begun = System.nanoTime();
-    while (isElecting(report(observed.values()).cluster())
-        && System.nanoTime() - begun < ELECTION.toNanos()) {
-      Thread.sleep(PAUSE);
+    Deadline election = Deadline.in(ELECTION);
+    while (isElecting(report(observed.values()).cluster()) && !election.passed()) {
+      election.pause(PAUSE);
       observed = ParallelTasks.forEach(config.nodes(), this::observe);
     }
     Map<Node, ProbeResult> probes = new LinkedHashMap<>();

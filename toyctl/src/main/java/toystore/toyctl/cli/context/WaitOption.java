@@ -1,0 +1,42 @@
+package toystore.toyctl.cli.context;
+
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Spec;
+import toystore.client.Deadline;
+
+/** The option {@code --wait-timeout}. Each command has its own default and its own help for it. */
+@Command
+public final class WaitOption {
+  private final OptionSpec option;
+
+  /**
+   * @param until what the command waits for, such as "the node is ready"
+   */
+  public WaitOption(String until, int defaultSeconds) {
+    option =
+        OptionSpec.builder("--wait-timeout")
+            .paramLabel("SECONDS")
+            .type(Duration.class)
+            .converters(new SecondsConverter())
+            .initialValue(Duration.ofSeconds(defaultSeconds))
+            .description("How long to wait until " + until + " (default: " + defaultSeconds + ").")
+            .build();
+  }
+
+  @Spec
+  void addTo(CommandSpec mixin) {
+    mixin.addOption(option);
+  }
+
+  public Duration limit() {
+    return option.getValue();
+  }
+
+  /** The end of a wait that begins now. */
+  public Deadline deadline() {
+    return Deadline.in(limit());
+  }
+}
