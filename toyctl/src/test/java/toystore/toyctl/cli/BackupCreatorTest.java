@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
 import toystore.client.cluster.NodeSettings;
@@ -38,6 +39,7 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupCreator;
@@ -45,6 +47,7 @@ import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** Creates backups of fake replicas. Each file of these backups has at most five orders. */
+@ExtendWith(TestClock.class)
 class BackupCreatorTest {
   private static final int ORDERS_PER_FILE = 5;
   private static final int PAGE = 3;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
@@ -22,11 +23,13 @@ import toystore.protocol.message.Stock;
 import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.verify.CatalogComparison;
 import toystore.toyctl.cluster.verify.VerifyReport;
 
 /** Compares three catalogs whose states are set by the tests. */
+@ExtendWith(TestClock.class)
 class CatalogComparisonTest {
   private static final long FENCE = 12;
   private static final String LEADER = "catalog-2";

@@ -23,20 +23,24 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import toystore.client.cluster.NodeSettings;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeStatus;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
 import toystore.tls.CertificateSummary;
 import toystore.tls.PemFile;
 import toystore.tls.ProcessCertificate;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Real certificates, and a front end in this JVM that answers only questions about itself. */
 @Tag("slow")
 @Isolated("toyctl sets the default SSLContext of the JVM")
+@ExtendWith(TestClock.class)
 class CertificateCommandsTest {
   @TempDir private Path directory = Path.of("");
   private CliHarness cli = new CliHarness(directory, 1);
@@ -106,7 +110,14 @@ class CertificateCommandsTest {
             connection.setSSLParameters(parameters);
           }
         });
-    FakeNode.serve(server, "/", answer);
+    byte[] body = Json.toJson(answer);
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
     server.start();
     servers.add(server);
   }

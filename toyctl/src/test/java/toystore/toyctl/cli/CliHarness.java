@@ -18,6 +18,7 @@ import toystore.protocol.message.NodeStatus;
 import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.process.Distribution;
 
@@ -53,6 +54,11 @@ final class CliHarness {
     return plain(all.toArray(String[]::new));
   }
 
+  /** Runs a command that waits for no process, with a {@link TestClock}. */
+  Result runWithoutPauses(String... args) {
+    return TestClock.during(() -> run(args));
+  }
+
   /** Runs a command on this store. If the command fails, the test fails and shows its output. */
   void succeeds(String... args) {
     Result result = run(args);
@@ -79,12 +85,16 @@ final class CliHarness {
   /** The system property with the home directory of the distribution. */
   static final String HOME = "fake.home";
 
+  /** The system property with {@link FakeNodeHost#PORT} in a process that a test has started. */
+  static final String HOST_PORT = "fake.host-port";
+
   /** A distribution in which every node is a {@link FakeNode}. */
   static Distribution fakeNodes() {
+    Integer hostPort = Integer.getInteger(HOST_PORT);
     String main = FakeNode.class.getName();
     return new Distribution(
         Path.of(System.getProperty(HOME, "no-such-home")),
-        System.getProperty("java.class.path"),
+        FakeNode.classPath(hostPort == null ? FakeNodeHost.PORT : hostPort),
         Map.of(Role.CATALOG, main, Role.ORDER, main, Role.FRONTEND, main));
   }
 

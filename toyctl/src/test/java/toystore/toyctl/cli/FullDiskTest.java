@@ -80,7 +80,7 @@ class FullDiskTest {
         cli.runs().nodes().stream().map(node -> cli.runs().process(node).orElseThrow()).toList();
     fillDisk();
 
-    assertThat(cli.run("status", "-o", "json").json().get("nodes")).hasSize(5);
+    assertThat(cli.runWithoutPauses("status", "-o", "json").json().get("nodes")).hasSize(5);
     CliHarness.Result stopped = cli.run(command.split(" ", -1));
 
     assertThat(stopped.err()).isEmpty();

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -21,10 +22,12 @@ import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.change.LeadershipChange;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
+@ExtendWith(TestClock.class)
 class LeadershipChangeTest {
   @TempDir private Path directory = Path.of("");
 
@@ -55,17 +58,6 @@ class LeadershipChangeTest {
     return servers;
   }
 
-  /** The first requests of a JVM can take longer than a change of the leader waits for a probe. */
-  private static NodeClient warmClient(CliHarness cli, ApiHttpClient http)
-      throws IOException, InterruptedException {
-    NodeClient client = new NodeClient(http, cli.config());
-    for (Topology.Node node : cli.config().nodes(Role.ORDER)) {
-      var _ = client.get(node, ApiPaths.STATUS, Duration.ofSeconds(60));
-    }
-    var _ = client.probeAll(cli.config().nodes(Role.ORDER), Duration.ofSeconds(60));
-    return client;
-  }
-
   /** After a transfer, the other replicas decline leadership as long as the new leader leads. */
   @Test
   @DisplayName("Before a leader declines leadership, the other replicas accept it again")
@@ -73,7 +65,8 @@ class LeadershipChangeTest {
     CliHarness cli = CliHarness.onFreePorts(directory);
     List<FakeServer> servers = startReplicas(cli);
     try (ApiHttpClient http = new ApiHttpClient()) {
-      LeadershipChange change = new LeadershipChange(cli.config(), warmClient(cli, http));
+      LeadershipChange change =
+          new LeadershipChange(cli.config(), new NodeClient(http, cli.config()));
 
       assertThatThrownBy(
               () ->
@@ -100,7 +93,8 @@ class LeadershipChangeTest {
     CliHarness cli = CliHarness.onFreePorts(directory);
     List<FakeServer> servers = startReplicas(cli);
     try (ApiHttpClient http = new ApiHttpClient()) {
-      LeadershipChange change = new LeadershipChange(cli.config(), warmClient(cli, http));
+      LeadershipChange change =
+          new LeadershipChange(cli.config(), new NodeClient(http, cli.config()));
 
       assertThat(change.moveTo(cli.config().node("order-3"), Deadline.in(Duration.ofSeconds(60))))
           .isFalse();

@@ -62,7 +62,7 @@ class ProcessesTest {
     assertThat(again.json().get("started")).isEmpty();
     assertThat(pids()).isEqualTo(pids);
 
-    CliHarness.Result status = cli.run("status", "-o", "json");
+    CliHarness.Result status = cli.runWithoutPauses("status", "-o", "json");
     assertThat(status.exitCode()).isZero();
     assertThat(status.json().get("health").asText()).isEqualTo("healthy");
     assertThat(states(status))
@@ -78,7 +78,7 @@ class ProcessesTest {
     cli.succeeds("down", "--wipe");
     assertThat(pids.values()).noneMatch(pid -> alive(pid));
     assertThat(cli.data).isEmptyDirectory();
-    assertThat(cli.run("status").exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
+    assertThat(cli.runWithoutPauses("status").exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
   }
 
   @Test
@@ -88,10 +88,11 @@ class ProcessesTest {
     assertThat(up.err()).isEmpty();
     assertThat(up.json().get("started")).hasSize(6);
     assertThat(up.json().get("url").asText()).endsWith(":" + (cli.portBase + 3));
-    assertThat(states(cli.run("status", "-o", "json"))).containsEntry("frontend-2", "ready");
+    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
+        .containsEntry("frontend-2", "ready");
 
     cli.succeeds("stop", "frontend-2");
-    CliHarness.Result degraded = cli.run("status", "-o", "json");
+    CliHarness.Result degraded = cli.runWithoutPauses("status", "-o", "json");
     assertThat(degraded.exitCode()).isEqualTo(ExitCode.DEGRADED);
     assertThat(degraded.json().get("nodes")).hasSize(6);
     assertThat(cli.run("up", "-o", "json").json().get("started").toString())
@@ -132,7 +133,7 @@ class ProcessesTest {
       assertThat(cli.run(command.split(" ", -1))).as(command).matches(r -> r.exitCode() == 0);
     }
 
-    CliHarness.Result status = cli.run("status", "-o", "json");
+    CliHarness.Result status = cli.runWithoutPauses("status", "-o", "json");
     assertThat(status.json().get("health").asText()).isEqualTo("healthy");
     assertThat(status.json().get("catalog_leader").asText()).isEqualTo("catalog-3");
     assertThat(states(status)).containsEntry("catalog-2", "ready");
@@ -145,7 +146,8 @@ class ProcessesTest {
           .contains("the catalog has 3 replicas, but the settings say 1 replica")
           .contains("remove the setting 'catalog.replicas'");
     }
-    assertThat(states(cli.run("status", "-o", "json"))).containsEntry("catalog-2", "stopped");
+    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
+        .containsEntry("catalog-2", "stopped");
     cli.succeeds("down", "--wipe");
     assertThat(cli.data).isEmptyDirectory();
   }
@@ -180,7 +182,7 @@ class ProcessesTest {
     assertThat(cli.run("up", "-o", "json").json().get("started").valueStream())
         .extracting(JsonNode::asText)
         .containsExactly("catalog", "web");
-    assertThat(states(cli.run("status", "-o", "json")))
+    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
         .isEqualTo(Map.of("catalog", "ready", "order-3", "ready", "web", "ready"));
     String other = config(nodes.replace("id: 3", "id: 4")).toString();
     CliHarness.Result refused = cli.run("up", "--config", other);
@@ -201,11 +203,16 @@ class ProcessesTest {
       })
   void missingNodesAreNamedWhileWaiting(String node, String notice) throws IOException {
     String starting = config("jvm: {common: -Dfake.starting=true}").toString();
-    assertThat(cli.run("start", node, "--wait-timeout", "1", "--config", starting).exitCode())
+    assertThat(
+            cli.runWithoutPauses("start", node, "--wait-timeout", "1", "--config", starting)
+                .exitCode())
         .isEqualTo(ExitCode.TIMED_OUT);
-    await().until(() -> "starting".equals(states(cli.run("status", "-o", "json")).get(node)));
+    await()
+        .until(
+            () ->
+                "starting".equals(states(cli.runWithoutPauses("status", "-o", "json")).get(node)));
 
-    CliHarness.Result late = cli.run("start", node, "--wait-timeout", "6");
+    CliHarness.Result late = cli.runWithoutPauses("start", node, "--wait-timeout", "6");
 
     assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(late.err().lines())
@@ -244,14 +251,13 @@ class ProcessesTest {
   void healNamesReplicasThatDoNotAnswer() throws IOException {
     cli.succeeds("start", "order-3");
     int port = cli.config().httpPort(cli.config().node("order-2"));
-    try (ServerSocket silent = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       CliHarness.Result refused = cli.run("heal", "order-1", "--wait-timeout", "0.5");
 
       assertThat(refused.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
       assertThat(refused.err())
           .contains("order-1 cannot be healed: the state of order-2 is unknown (no answer within ")
           .contains("try: toyctl status");
-      assertThat(silent.isBound()).isTrue();
     }
   }
 
@@ -272,11 +278,12 @@ class ProcessesTest {
         .contains("missed no orders");
 
     assertThat(cli.run("stop", "order-1").out()).contains("stopped order-1");
-    assertThat(states(cli.run("status", "-o", "json"))).containsEntry("order-1", "stopped");
+    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
+        .containsEntry("order-1", "stopped");
     assertThat(cli.run("stop", "order-1").out()).contains("not running: order-1");
 
     kill("order-3");
-    CliHarness.Result crashed = cli.run("status", "-o", "json");
+    CliHarness.Result crashed = cli.runWithoutPauses("status", "-o", "json");
     assertThat(states(crashed)).containsEntry("order-3", "crashed");
     assertThat(crashed.json().get("health").asText()).isEqualTo("down");
 
@@ -286,7 +293,8 @@ class ProcessesTest {
     assertThat(pids()).isNotEqualTo(before);
 
     assertThat(cli.run("stop", "--kill", "order-3").out()).contains("killed order-3");
-    assertThat(states(cli.run("status", "-o", "json"))).containsEntry("order-3", "stopped");
+    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
+        .containsEntry("order-3", "stopped");
   }
 
   @Test
@@ -306,10 +314,10 @@ class ProcessesTest {
         .contains("the rolling restart has stopped at order-2")
         .contains("cannot start for a reason")
         .contains("not restarted: order-1");
-    assertThat(states(cli.run("status", "-o", "json")))
+    assertThat(states(cli.runWithoutPauses("status", "-o", "json")))
         .containsEntry("order-1", "ready")
         .containsEntry("order-3", "ready");
-    CliHarness.Result again = cli.run("restart", "--rolling", "order-1");
+    CliHarness.Result again = cli.runWithoutPauses("restart", "--rolling", "order-1");
     assertThat(again.err()).contains("order-2 is not ready").contains("toyctl start order-2");
     assertThat(cli.run("restart").err()).contains("restart --rolling");
   }
@@ -317,18 +325,23 @@ class ProcessesTest {
   @Test
   @DisplayName("A change of the members that is impossible is refused, and the message says why")
   void impossibleChangesOfTheMembersAreRefused() {
-    assertThat(cli.run("member", "add", "order-4").err()).contains("no store was started");
+    assertThat(cli.runWithoutPauses("member", "add", "order-4").err())
+        .contains("no store was started");
     cli.succeeds("start", "order-1", "order-3");
 
-    assertThat(cli.run("member", "list").out())
+    assertThat(cli.runWithoutPauses("member", "list").out())
         .containsPattern("order-2 +2 .* voting +down")
         .containsPattern("order-3 +3 .* voting +ready, leads");
-    assertThat(cli.run("member", "add", "order-1").err()).contains("already a member");
-    assertThat(cli.run("member", "add", "replica").err()).contains("toyctl member add order-4");
-    assertThat(cli.run("member", "add", "order-4").err()).contains("toyctl start order-2");
-    assertThat(cli.run("member", "add", "catalog").err()).contains("catalog replicas");
-    assertThat(cli.run("member", "remove", "order-1").err()).contains("not ready: order-2");
-    assertThat(cli.run("member", "remove", "order-7").err()).contains("no node 'order-7'");
+    assertThat(cli.runWithoutPauses("member", "add", "order-1").err()).contains("already a member");
+    assertThat(cli.runWithoutPauses("member", "add", "replica").err())
+        .contains("toyctl member add order-4");
+    assertThat(cli.runWithoutPauses("member", "add", "order-4").err())
+        .contains("toyctl start order-2");
+    assertThat(cli.runWithoutPauses("member", "add", "catalog").err()).contains("catalog replicas");
+    assertThat(cli.runWithoutPauses("member", "remove", "order-1").err())
+        .contains("not ready: order-2");
+    assertThat(cli.runWithoutPauses("member", "remove", "order-7").err())
+        .contains("no node 'order-7'");
   }
 
   /** The simulated replica order-3 always leads. */
@@ -338,7 +351,8 @@ class ProcessesTest {
     cli.succeeds("start", "order-1", "order-3", "catalog");
 
     assertThat(cli.run("leader", "transfer", "order-3").out()).contains("order-3 already leads");
-    CliHarness.Result late = cli.run("leader", "transfer", "order-1", "--wait-timeout", "4");
+    CliHarness.Result late =
+        cli.runWithoutPauses("leader", "transfer", "order-1", "--wait-timeout", "4");
     assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(late.err()).contains("order-1 does not lead").contains("order-3 leads");
     assertThat(cli.run("leader", "transfer", "order-2").err()).contains("toyctl start order-2");
@@ -395,7 +409,7 @@ class ProcessesTest {
         .contains("catalog cannot start for a reason")
         .contains(cli.data.resolve("logs").resolve("catalog.log").toAbsolutePath().toString());
     assertThat(cli.runs().nodes()).isEmpty();
-    assertThat(cli.run("status").exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
+    assertThat(cli.runWithoutPauses("status").exitCode()).isEqualTo(ExitCode.NOT_RUNNING);
   }
 
   @Test
@@ -416,11 +430,18 @@ class ProcessesTest {
   void storeThatIsNotReadyInTimeKeepsRunning() throws IOException {
     Path config = config("jvm:\n  frontend: -Dfake.starting=true\n");
 
-    CliHarness.Result up = cli.run("up", "--config", config.toString(), "--wait-timeout", "3");
+    CliHarness.Result up =
+        cli.runWithoutPauses("up", "--config", config.toString(), "--wait-timeout", "3");
 
     assertThat(up.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(up.err()).contains("frontend").contains("toyctl status");
     assertThat(cli.runs().nodes()).hasSize(5);
+    assertThat(cli.run("start", "catalog", "order-1", "order-2", "order-3").out().lines())
+        .hasSize(4)
+        .allMatch(line -> line.contains("was already running and is ready"));
+    assertThat(cli.runWithoutPauses("up", "--wait-timeout", "3").err())
+        .contains("frontend")
+        .doesNotContain("order-");
     cli.succeeds("down");
   }
 
@@ -431,7 +452,7 @@ class ProcessesTest {
     cli.succeeds("up");
     for (String node : List.of("order-1", "order-3")) {
       Path electing = Files.createFile(cli.data.resolve(node).resolve("electing"));
-      assertThat(cli.run("status").out()).contains("healthy; order-3 leads");
+      assertThat(cli.runWithoutPauses("status").out()).contains("healthy; order-3 leads");
       assertThat(electing).doesNotExist();
     }
   }

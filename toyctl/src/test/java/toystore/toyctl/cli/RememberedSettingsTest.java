@@ -37,7 +37,7 @@ class RememberedSettingsTest {
   void restartReadsTheFile() throws IOException {
     assertThat(cli.run("config", "show").out()).containsPattern("restock-interval +1d +" + file);
     Files.writeString(file, "catalog: {restock-interval: 24h}");
-    assertThat(cli.run("status", "-o", "json").json().get("warnings")).isEmpty();
+    assertThat(cli.runWithoutPauses("status", "-o", "json").json().get("warnings")).isEmpty();
 
     Files.writeString(file, "catalog: {restock-interval: 2h}\nreplication: {engine: ratis}");
 
@@ -48,7 +48,7 @@ class RememberedSettingsTest {
     CliHarness.Result restart = cli.run("restart", "frontend");
     assertThat(restart.exitCode()).as(restart.err()).isZero();
     assertThat(restart.err()).contains("only with --config");
-    assertThat(cli.run("status", "-o", "json").json().get("warnings")).isEmpty();
+    assertThat(cli.runWithoutPauses("status", "-o", "json").json().get("warnings")).isEmpty();
     assertThat(cli.run("config", "show").out()).containsPattern("replication.engine +builtin");
   }
 

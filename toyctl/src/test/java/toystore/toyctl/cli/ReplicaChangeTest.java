@@ -11,13 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -27,6 +26,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.GroupMembers;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.change.ReplicaChange;
 import toystore.toyctl.cluster.datadir.ClusterFile;
@@ -34,8 +34,8 @@ import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.process.Cluster;
 
 /** Removes a replica from simulated nodes. At first, order-3 leads. */
-@Tag("slow")
 class ReplicaChangeTest {
+  @RegisterExtension private final TestClock clock = new TestClock();
   @TempDir private Path directory = Path.of("");
 
   private final List<FakeServer> servers = new ArrayList<>();
@@ -92,7 +92,7 @@ class ReplicaChangeTest {
           return Reply.problem(409, node + " does not lead");
         }
         if (changes.size() > answered) {
-          LockSupport.parkNanos(TimeUnit.MINUTES.toNanos(1));
+          clock.staySilent();
         }
         if (changes.size() > accepted) {
           return Reply.problem(409, "not committed");
@@ -187,6 +187,7 @@ class ReplicaChangeTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A replica without a certificate is not recorded, and gets one before it is added")
   void newReplicaNeedsCertificate() throws IOException {
     Path settings = directory.resolve("settings.yaml");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,17 +16,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Order;
 import toystore.toyctl.cli.FakeServer.Reply;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 
 /** Tests the commands that send requests to a front end, which is a {@link FakeStore}. */
 class StoreCommandsTest {
+  @RegisterExtension private final TestClock clock = new TestClock();
   @TempDir private Path directory = Path.of("");
 
   private final FakeStore store = new FakeStore();
@@ -48,6 +52,15 @@ class StoreCommandsTest {
     if (firstServer != null) {
       firstServer.close();
     }
+  }
+
+  /** Serves a store that takes 50 ms for each answer. */
+  private void serveSlowly() throws IOException {
+    serve(
+        request -> {
+          clock.advance(Duration.ofMillis(50));
+          return store.handle(request);
+        });
   }
 
   private void serve(FakeServer.Handler handler) throws IOException {
@@ -415,7 +428,8 @@ class StoreCommandsTest {
 
   @Test
   @DisplayName("load prints a summary as text")
-  void loadPrintsASummary() {
+  void loadPrintsASummary() throws IOException {
+    serveSlowly();
     assertThat(cli.run("load", "--duration", "100ms").out())
         .contains("5 clients")
         .contains("queries")
@@ -424,7 +438,8 @@ class StoreCommandsTest {
 
   @Test
   @DisplayName("bench reports the number of answers and their latencies")
-  void benchReportsThroughputAndLatency() {
+  void benchReportsThroughputAndLatency() throws IOException {
+    serveSlowly();
     CliHarness.Result bench = bench("--what", "read", "--clients", "2");
 
     assertThat(bench.exitCode()).isZero();
@@ -446,11 +461,7 @@ class StoreCommandsTest {
     serve(
         request -> {
           if (asked.incrementAndGet() == 3) {
-            try {
-              Thread.sleep(500);
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            }
+            clock.advance(Duration.ofMillis(500));
           }
           return store.handle(request);
         });

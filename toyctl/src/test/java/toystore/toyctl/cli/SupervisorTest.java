@@ -275,7 +275,7 @@ class SupervisorTest {
 
   private JsonNode node(String field) {
     return StreamSupport.stream(
-            cli.run("status", "-o", "json").json().get("nodes").spliterator(), false)
+            cli.runWithoutPauses("status", "-o", "json").json().get("nodes").spliterator(), false)
         .filter(node -> node.get("node").asText().equals("order-3"))
         .findFirst()
         .orElseThrow()

@@ -41,6 +41,7 @@ public final class ToyctlChild implements AutoCloseable {
   static List<String> java(Class<?> main) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-D" + CliHarness.HOST_PORT + "=" + FakeNodeHost.PORT);
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
     command.add(System.getProperty("java.class.path"));
     command.add(main.getName());

@@ -11,15 +11,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
@@ -38,12 +37,14 @@ import toystore.protocol.sale.RequestKey;
 import toystore.protocol.sale.SalePaths;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
+import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Verifies fake replicas, each of which is a list of rows. Some lists contain errors. */
 class VerifierTest {
   private static final int ORDERS = 12;
 
+  @RegisterExtension private final TestClock clock = new TestClock();
   @TempDir private Path directory = Path.of("");
 
   private CliHarness cli = new CliHarness(directory, 1);
@@ -352,7 +353,7 @@ class VerifierTest {
     stockChange =
         _ -> {
           if (stockReads.get() > 2) {
-            LockSupport.parkNanos(TimeUnit.MINUTES.toNanos(1));
+            clock.staySilent();
           }
           return new Stock("Tux", 1599, 100, 76, 4, 20, 26);
         };
@@ -418,8 +419,7 @@ class VerifierTest {
             Reply.ok(
                 new Stock.Report(
                     12, List.of(stockChange.apply(exact)), journals.isEmpty() ? null : 1L));
-        int reads = stockReads.incrementAndGet();
-        assertThat(reads).isPositive();
+        stockReads.incrementAndGet();
         yield reply;
       }
       default -> Reply.problem(404, "no such path");

@@ -15,11 +15,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreClient;
 import toystore.toyctl.chaos.check.RequestProblems.Kind;
+import toystore.toyctl.clock.TestClock;
 
 class WorkloadClientTest {
+  @RegisterExtension private final TestClock clock = new TestClock();
   private final ApiHttpClient http = new ApiHttpClient();
   private final HttpServer frontEnd;
   private final AtomicInteger requests = new AtomicInteger();
@@ -42,11 +45,11 @@ class WorkloadClientTest {
     try (exchange) {
       int request = requests.incrementAndGet();
       if (request == 1) {
-        firstNanos = System.nanoTime();
+        firstNanos = clock.nanoTime();
       } else {
         // The second request gets 503 however late it arrives.
         boolean available =
-            request > 2 && System.nanoTime() - firstNanos > 2 * RequestProblems.LONG_WAIT.toNanos();
+            request > 2 && clock.nanoTime() - firstNanos > 2 * RequestProblems.LONG_WAIT.toNanos();
         byte[] body =
             (available
                     ? "{\"data\":{\"order_number\":0}}"

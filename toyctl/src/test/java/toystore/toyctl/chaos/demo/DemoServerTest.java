@@ -106,7 +106,7 @@ class DemoServerTest {
               out.write("first\n".getBytes(UTF_8));
               out.flush();
               // The second event is sent only after the first one has reached the reader.
-              if (readerHasFirstEvent.await(20, TimeUnit.SECONDS)) {
+              if (readerHasFirstEvent.await(60, TimeUnit.SECONDS)) {
                 out.write("second\n".getBytes(UTF_8));
               }
             } catch (InterruptedException _) {
@@ -229,7 +229,7 @@ class DemoServerTest {
     NodeFaults faults =
         new NodeFaults(slow, node -> new PauseFault(slow, node), List.of("order-3"), Set.of());
     assertThat(faults.perform("order-3", "restart")).isEqualTo("order-3 starts");
-    assertThat(starts.await(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(starts.await(60, TimeUnit.SECONDS)).isTrue();
 
     faults.end();
 

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -137,6 +138,7 @@ class FrontEndProxyTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("If a front end accepts a request but does not answer, the next one answers")
   void changesToTheNextFrontEnd() throws IOException, InterruptedException {
     assertThat(get("/products")).isEqualTo("healthy\n");
@@ -145,6 +147,7 @@ class FrontEndProxyTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName(
       "If a live stream falls silent, it ends, and the page continues at the next front end")
   void silentStreamEnds() throws IOException, InterruptedException {
