@@ -131,7 +131,7 @@ class CatalogComparisonTest {
     down.close();
     states.remove("catalog");
 
-    Outcome outcome = compare(config, Duration.ofSeconds(10));
+    Outcome outcome = compare(config, Duration.ofSeconds(1));
 
     assertThat(outcome.results())
         .containsExactly(
@@ -148,7 +148,7 @@ class CatalogComparisonTest {
     assertThat(leader).isNotNull();
     leader.close();
 
-    assertThat(compare(config, Duration.ofSeconds(6)).results())
+    assertThat(compare(config, Duration.ofSeconds(1)).results())
         .containsOnly(VerifyReport.Result.INCOMPLETE);
   }
 

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,6 +43,8 @@ import toystore.toyctl.cluster.ExitCode;
 @Isolated("toyctl sets the default SSLContext of the JVM")
 @ExtendWith(TestClock.class)
 class CertificateCommandsTest {
+  @TempDir private static Path shared = Path.of("");
+
   @TempDir private Path directory = Path.of("");
   private CliHarness cli = new CliHarness(directory, 1);
   private CertificateFiles files = new CertificateFiles(directory);
@@ -66,7 +69,22 @@ class CertificateCommandsTest {
           - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
         """
                 .formatted(cli.portBase, files.directory()));
-    run(ExitCode.OK, "certs init");
+    // Each certificate takes a run of keytool, so all tests begin with copies of the same ones.
+    Path first = shared.resolve("certificates");
+    if (Files.exists(first)) {
+      copy(first, files.directory());
+    } else {
+      run(ExitCode.OK, "certs init");
+      copy(files.directory(), first);
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> all = Files.walk(from)) {
+      for (Path file : all.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
   }
 
   @AfterEach

@@ -24,6 +24,8 @@ import toystore.toyctl.cluster.process.Distribution;
 
 /** Runs commands in the JVM of the test, with their own data directory and port base. */
 final class CliHarness {
+  private static final StoreConfig SHIPPED = StoreConfig.load(null);
+
   final Path data;
   final int portBase;
 
@@ -99,7 +101,7 @@ final class CliHarness {
   }
 
   StoreConfig config() {
-    return StoreConfig.load(null).withPortBase(portBase);
+    return SHIPPED.withPortBase(portBase);
   }
 
   /** What a replica reports when it is ready and order-3 leads. */

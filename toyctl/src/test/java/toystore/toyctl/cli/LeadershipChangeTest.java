@@ -71,7 +71,7 @@ class LeadershipChangeTest {
       assertThatThrownBy(
               () ->
                   change.moveAwayFrom(
-                      cli.config().node("order-3"), Deadline.in(Duration.ofSeconds(5))))
+                      cli.config().node("order-3"), Deadline.in(Duration.ofSeconds(1))))
           .isInstanceOf(ToyctlException.class)
           .hasMessageContaining("order-3 still leads");
       assertThat(declines)
@@ -99,7 +99,7 @@ class LeadershipChangeTest {
       assertThat(change.moveTo(cli.config().node("order-3"), Deadline.in(Duration.ofSeconds(60))))
           .isFalse();
       assertThatThrownBy(
-              () -> change.moveTo(cli.config().node("order-1"), Deadline.in(Duration.ofSeconds(3))))
+              () -> change.moveTo(cli.config().node("order-1"), Deadline.in(Duration.ofSeconds(1))))
           .isInstanceOf(ToyctlException.class)
           .hasMessageContaining("order-3 leads");
       assertThat(declines)
@@ -108,7 +108,7 @@ class LeadershipChangeTest {
       // If toyctl is killed now, both replicas accept leadership 10 s after the deadline.
       assertThat(declining)
           .hasSize(2)
-          .allMatch(request -> request.matches("order-[23] declines=1[0-3]&leader=order-1"));
+          .allMatch(request -> request.matches("order-[23] declines=1[01]&leader=order-1"));
     } finally {
       servers.forEach(FakeServer::close);
     }

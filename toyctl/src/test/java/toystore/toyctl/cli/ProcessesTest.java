@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -212,7 +213,7 @@ class ProcessesTest {
             () ->
                 "starting".equals(states(cli.runWithoutPauses("status", "-o", "json")).get(node)));
 
-    CliHarness.Result late = cli.runWithoutPauses("start", node, "--wait-timeout", "6");
+    CliHarness.Result late = cli.runWithoutPauses("start", node, "--wait-timeout", "2");
 
     assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(late.err().lines())
@@ -251,12 +252,15 @@ class ProcessesTest {
   void healNamesReplicasThatDoNotAnswer() throws IOException {
     cli.succeeds("start", "order-3");
     int port = cli.config().httpPort(cli.config().node("order-2"));
-    try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket silent = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      // Each command first asks whose store uses the ports. That request need not wait.
+      Thread.ofVirtual().start(new FutureTask<>(() -> closeNextConnection(silent)));
       CliHarness.Result refused = cli.run("heal", "order-1", "--wait-timeout", "0.5");
 
       assertThat(refused.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
       assertThat(refused.err())
-          .contains("order-1 cannot be healed: the state of order-2 is unknown (no answer within ")
+          .contains(
+              "order-1 cannot be healed: ", "the state of order-2 is unknown (no answer within ")
           .contains("try: toyctl status");
     }
   }
@@ -352,7 +356,7 @@ class ProcessesTest {
 
     assertThat(cli.run("leader", "transfer", "order-3").out()).contains("order-3 already leads");
     CliHarness.Result late =
-        cli.runWithoutPauses("leader", "transfer", "order-1", "--wait-timeout", "4");
+        cli.runWithoutPauses("leader", "transfer", "order-1", "--wait-timeout", "1");
     assertThat(late.exitCode()).isEqualTo(ExitCode.TIMED_OUT);
     assertThat(late.err()).contains("order-1 does not lead").contains("order-3 leads");
     assertThat(cli.run("leader", "transfer", "order-2").err()).contains("toyctl start order-2");
@@ -527,6 +531,11 @@ class ProcessesTest {
     assertThat(wipe.exitCode()).isEqualTo(ExitCode.IN_USE);
     assertThat(cli.data.resolve("order-3").resolve("orders.mv.db")).exists();
     cli.runs().write(run);
+  }
+
+  private static boolean closeNextConnection(ServerSocket server) throws IOException {
+    server.accept().close();
+    return true;
   }
 
   private Path config(String text) throws IOException {

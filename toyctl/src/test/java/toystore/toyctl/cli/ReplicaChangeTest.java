@@ -143,7 +143,7 @@ class ReplicaChangeTest {
     accepted = 1;
     start("order-2", "order-3");
 
-    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(8)))
+    assertThatThrownBy(() -> remove("order-1", Duration.ofSeconds(2)))
         .isInstanceOf(ToyctlException.class);
 
     assertThat(changes).hasSizeGreaterThan(1);

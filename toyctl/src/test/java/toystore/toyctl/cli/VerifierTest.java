@@ -245,7 +245,7 @@ class VerifierTest {
   void replicaBehindTheFenceIsIncomplete() {
     applied.put("order-2", 29L);
 
-    CliHarness.Result result = verify("--timeout", "5");
+    CliHarness.Result result = verify("--timeout", "1");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
     assertThat(result.err())
@@ -274,7 +274,7 @@ class VerifierTest {
   void noLeaderMeansUnknownState() {
     leader = null;
 
-    CliHarness.Result result = verify("--timeout", "2");
+    CliHarness.Result result = verify("--timeout", "1");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
     assertThat(result.err()).contains("no order leader");

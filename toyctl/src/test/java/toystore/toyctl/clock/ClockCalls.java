@@ -2,6 +2,7 @@ package toystore.toyctl.clock;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -44,6 +45,16 @@ public final class ClockCalls {
     } else {
       clock.advance(Duration.ofNanos(nanos));
     }
+  }
+
+  /** The pause between two attempts of a client, which ends early if the client is closed. */
+  public static boolean await(CountDownLatch closed, long time, TimeUnit unit)
+      throws InterruptedException {
+    if (TestClock.current() == null) {
+      return closed.await(time, unit);
+    }
+    sleep(Duration.ofNanos(unit.toNanos(time)));
+    return closed.getCount() == 0;
   }
 
   /** The deadline of a status request. */

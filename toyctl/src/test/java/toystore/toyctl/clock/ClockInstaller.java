@@ -34,13 +34,15 @@ public final class ClockInstaller implements LauncherSessionListener {
     if (!INSTALLED.getAndSet(true)) {
       // Defining a class can load the classes that it uses, so those come first.
       define("toystore.client.Deadline", TIME);
-      define("toystore.client.ApiHttpClient", Set.of("CompletableFuture.get"));
+      define(
+          "toystore.client.ApiHttpClient", Set.of("CompletableFuture.get", "CountDownLatch.await"));
       define("toystore.client.cluster.StatusClient", Set.of("Deadline.in"));
       define("toystore.toyctl.chaos.check.RequestProblems", TIME);
       define("toystore.toyctl.chaos.check.WorkloadClient", TIME);
       define("toystore.toyctl.chaos.load.BenchClient$Schedule", TIME);
       define("toystore.toyctl.chaos.load.BenchClient", TIME);
       define("toystore.toyctl.chaos.load.BenchRun", TIME);
+      define("toystore.toyctl.cluster.change.RollingRestart", TIME);
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Injects faults into a real process that writes files in the same way as H2 and the Raft log. */
 class DiskFaultShimTest {
+  private static Path compiled = Path.of("");
+
   @TempDir private Path temp = Path.of("");
   private @Nullable Process process;
   private @Nullable DiskFaultShim library;
@@ -58,12 +61,16 @@ class DiskFaultShimTest {
     }
   }
 
-  @BeforeEach
-  void start() throws IOException, InterruptedException {
+  @BeforeAll
+  static void compile(@TempDir Path directory) throws IOException, InterruptedException {
     assumeThat(DiskFaultShim.isSupported()).as("needs Linux and gcc").isTrue();
+    compiled = DiskFaultShim.compile(directory);
+  }
+
+  @BeforeEach
+  void start() throws IOException {
     Path directory = temp.resolve("data");
-    library =
-        DiskFaultShim.forProcess(DiskFaultShim.compile(temp), temp.resolve("control"), directory);
+    library = DiskFaultShim.forProcess(compiled, temp.resolve("control"), directory);
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
