@@ -75,7 +75,7 @@ public final class CatalogMain {
     CatalogService service =
         new CatalogService(
             replica.state(), proposer, opening, publisher, accounted, node.metrics());
-    LeaderClient orders = new LeaderClient(caller, node::config, Role.ORDER, LeaderObserver.NONE);
+    LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, LeaderObserver.NONE);
     OrderComparison comparison =
         new OrderComparison(service, opening, replica.state(), accounted, orders);
     service.onUnknownHold(comparison::start);

@@ -77,7 +77,7 @@ class OrderComparisonTest {
     }
 
     @Override
-    public synchronized CompletableFuture<Applied> submit(byte[] command) {
+    public synchronized CompletableFuture<Applied> submit(byte[] command, long term) {
       index++;
       bytes += command.length;
       return CompletableFuture.completedFuture(

@@ -68,10 +68,9 @@ public final class FrontendMain {
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());
-    LeaderClient orders = new LeaderClient(caller, node::config, Role.ORDER, leaderMetrics);
+    LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, leaderMetrics);
     leaderMetrics.show(orders, node.metrics());
-    LeaderClient catalog =
-        new LeaderClient(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
+    LeaderClient catalog = LeaderClient.of(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
     ProductCache cache =
         config.cache().enabled()
             ? ProductCache.create(config.cache(), Ticker.systemTicker(), node.metrics())
@@ -134,7 +133,7 @@ public final class FrontendMain {
           new TokenPoller(
               node.name(),
               tokens,
-              new LeaderClient(caller, node::config, Role.ORDER, LeaderObserver.NONE)));
+              LeaderClient.of(caller, node::config, Role.ORDER, LeaderObserver.NONE)));
     }
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));

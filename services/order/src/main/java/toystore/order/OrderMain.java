@@ -101,8 +101,7 @@ public final class OrderMain {
     replica.onLeadership(log);
     OrderHistoryReader histories =
         new OrderHistoryReader(node.name(), log, replica.logEnd(), System.currentTimeMillis());
-    LeaderClient catalog =
-        new LeaderClient(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
+    LeaderClient catalog = LeaderClient.of(caller, node::config, Role.CATALOG, LeaderObserver.NONE);
     HoldClient holds =
         node.onStop(
             "hold client",

@@ -10,6 +10,10 @@ import toystore.toyctl.chaos.faults.NetworkFault;
 /** The kinds of faults that affect the network: partitions, delays and packet loss. */
 final class NetworkFaultKinds {
   private static final Duration MAX_DELAY = Duration.ofMillis(200);
+
+  /** TCP has delivered a message 27 s after it was written. */
+  private static final Duration MAX_LATE = Duration.ofSeconds(30);
+
   private static final double MIN_LOSS = 0.05;
   private static final double LOSS_RANGE = 0.4;
 
@@ -36,6 +40,7 @@ final class NetworkFaultKinds {
             choices -> NetworkFault.incoming(network, choices.leader(), nodes, LinkConditions.CUT)),
         new FaultKind("follower cannot send", choices -> cutOutgoing(choices.follower())),
         new FaultKind("some node cannot send", choices -> cutOutgoing(choices.anyNode())),
+        new FaultKind("late messages", this::late),
         new FaultKind("slow network", this::slow),
         new FaultKind("lossy network", this::lossy));
   }
@@ -46,6 +51,11 @@ final class NetworkFaultKinds {
 
   private NetworkFault cutOutgoing(String node) {
     return NetworkFault.outgoing(network, node, nodes, LinkConditions.CUT);
+  }
+
+  private NetworkFault late(RandomChoices choices) {
+    return NetworkFault.bothWays(
+        network, choices.leader(), nodes, LinkConditions.cutAndLate(choices.upTo(MAX_LATE)));
   }
 
   private NetworkFault slow(RandomChoices choices) {

@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
  * to its own {@link ReplicatedState}. A group may have a single member. Thread-safe.
  */
 public interface ReplicatedLog extends AutoCloseable {
+  /** Lets {@link #submit(byte[], long)} append a command in whichever term this member leads. */
+  long ANY_TERM = -1;
+
   /**
    * The outcome of a command that was applied on this member.
    *
@@ -23,7 +26,15 @@ public interface ReplicatedLog extends AutoCloseable {
    *     future fails with {@link NotLeaderException} if the command was not appended to the log.
    *     The future fails with {@link IndeterminateException} if the command might be in the log
    */
-  CompletableFuture<Applied> submit(byte[] command);
+  default CompletableFuture<Applied> submit(byte[] command) {
+    return submit(command, ANY_TERM);
+  }
+
+  /**
+   * Like {@link #submit(byte[])}, but appends the command only while this member leads in this
+   * term. In any other term, the future fails with {@link NotLeaderException}.
+   */
+  CompletableFuture<Applied> submit(byte[] command, long term);
 
   /**
    * Commits an entry that contains no command and changes nothing. A member that has applied this

@@ -112,10 +112,10 @@ public final class BuiltinLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Applied> submit(byte[] command) {
+  public CompletableFuture<Applied> submit(byte[] command, long term) {
     CommitStallDetector stallDetector = monitor.stallDetector();
     stallDetector.commandSubmitted();
-    CompletableFuture<Applied> submission = node.submit(command);
+    CompletableFuture<Applied> submission = node.submit(command, term);
     submission.whenComplete((applied, e) -> stallDetector.commandCompleted());
     return submission;
   }

@@ -24,11 +24,14 @@ final class CommandSubmitter {
   }
 
   /** See {@link ReplicatedLog#submit}. Returns once the entry is durable in this member's log. */
-  CompletableFuture<ReplicatedLog.Applied> submit(byte[] command) {
+  CompletableFuture<ReplicatedLog.Applied> submit(byte[] command, long term) {
     LeaderState leader = member.leaderState();
     CompletableFuture<ReplicatedLog.Applied> submission;
     try {
-      submission = leader == null ? null : member.propose(leader, command);
+      submission =
+          leader != null && (term == ReplicatedLog.ANY_TERM || term == leader.term())
+              ? member.propose(leader, command)
+              : null;
     } catch (UncheckedIOException e) {
       return CompletableFuture.failedFuture(
           new IndeterminateException("the entry may or may not be in the log", e));

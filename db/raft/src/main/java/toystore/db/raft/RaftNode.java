@@ -155,7 +155,11 @@ final class RaftNode implements Closeable {
 
   /** See {@link CommandSubmitter#submit}. */
   CompletableFuture<ReplicatedLog.Applied> submit(byte[] command) {
-    return submitter.submit(command);
+    return submit(command, ReplicatedLog.ANY_TERM);
+  }
+
+  CompletableFuture<ReplicatedLog.Applied> submit(byte[] command, long term) {
+    return submitter.submit(command, term);
   }
 
   /** See {@link ReplicatedLog#barrier}. */

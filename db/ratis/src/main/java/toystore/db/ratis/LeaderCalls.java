@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import toystore.db.log.ReplicatedLog;
 
 /** Sends requests of this member to the leader, as a client of Ratis. */
 final class LeaderCalls implements Closeable {
@@ -79,7 +80,7 @@ final class LeaderCalls implements Closeable {
             .setServerId(leader)
             .setGroupId(group)
             .setCallId(CallId.getAndIncrement())
-            .setMessage(new Submission(new byte[0]))
+            .setMessage(new Submission(new byte[0], ReplicatedLog.ANY_TERM))
             .setType(RaftClientRequest.writeRequestType())
             .build();
     return rpc.sendRequestAsyncUnordered(request)

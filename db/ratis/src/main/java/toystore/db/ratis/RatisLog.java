@@ -146,8 +146,8 @@ final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Applied> submit(byte[] command) {
-    Submission submission = new Submission(command);
+  public CompletableFuture<Applied> submit(byte[] command, long term) {
+    Submission submission = new Submission(command, term);
     CommitStallDetector stallDetector = monitor.stallDetector();
     stallDetector.commandSubmitted();
     return send(submission)

@@ -17,6 +17,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -131,8 +132,14 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   @Override
-  public TransactionContext preAppendTransaction(TransactionContext transaction) {
+  public TransactionContext preAppendTransaction(TransactionContext transaction)
+      throws IOException {
     if (transaction.getStateMachineContext() instanceof Submission submission) {
+      // Ratis holds the lock under which the term changes.
+      if (!submission.allows(division().getInfo().getCurrentTerm())) {
+        throw new StateMachineException(
+            "the command is for another term", /* leaderShouldStepDown= */ false);
+      }
       submission.markAppended();
     }
     return transaction;

@@ -3,14 +3,22 @@ package toystore.db.ratis;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import toystore.db.log.ReplicatedLog;
 
 /** A command that was submitted in this process. An empty command changes nothing. */
 final class Submission implements Message {
   private final byte[] command;
+  private final long term;
   private volatile boolean appended;
 
-  Submission(byte[] command) {
+  /** See {@link ReplicatedLog#submit(byte[], long)}. */
+  Submission(byte[] command, long term) {
     this.command = command;
+    this.term = term;
+  }
+
+  boolean allows(long presentTerm) {
+    return term == ReplicatedLog.ANY_TERM || term == presentTerm;
   }
 
   /** Ratis calls this method just before it appends the entry. */

@@ -21,6 +21,7 @@ import toystore.node.access.AccessControl;
 import toystore.node.access.TokenRegistry;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
+import toystore.node.rpc.CallAdmission;
 import toystore.node.rpc.MessageDispatcher;
 import toystore.node.rpc.MessageHandler;
 import toystore.protocol.api.ApiException;
@@ -105,6 +106,12 @@ public final class NodeRoutes {
   public <T> NodeRoutes message(
       String path, Class<T> type, Set<PeerRole> senders, MessageHandler<T> handler) {
     messages.add(path, type, senders, handler);
+    return this;
+  }
+
+  /** See {@link MessageDispatcher#admitBy}. */
+  public NodeRoutes admitBy(CallAdmission calls) {
+    messages.admitBy(calls);
     return this;
   }
 

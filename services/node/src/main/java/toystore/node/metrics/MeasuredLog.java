@@ -4,17 +4,15 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.CompletableFuture;
-import toystore.db.log.GroupContact;
-import toystore.db.log.GroupMembership;
-import toystore.db.log.LogStatus;
+import toystore.db.log.ForwardingLog;
 import toystore.db.log.ReplicatedLog;
 
 /** Measures how long the log needs to commit and apply a command of this member. */
-public record MeasuredLog(ReplicatedLog log, Timer commitTime) implements ReplicatedLog {
+public record MeasuredLog(ReplicatedLog log, Timer commitTime) implements ForwardingLog {
   @Override
-  public CompletableFuture<Applied> submit(byte[] command) {
+  public CompletableFuture<Applied> submit(byte[] command, long term) {
     long begun = System.nanoTime();
-    CompletableFuture<Applied> submission = log.submit(command);
+    CompletableFuture<Applied> submission = log.submit(command, term);
     var _ =
         submission.whenComplete(
             (applied, e) -> {
@@ -23,50 +21,5 @@ public record MeasuredLog(ReplicatedLog log, Timer commitTime) implements Replic
               }
             });
     return submission;
-  }
-
-  @Override
-  public CompletableFuture<Applied> commitNoOp() {
-    return log.commitNoOp();
-  }
-
-  @Override
-  public CompletableFuture<Void> barrier() {
-    return log.barrier();
-  }
-
-  @Override
-  public void setAbleToServe(boolean able) {
-    log.setAbleToServe(able);
-  }
-
-  @Override
-  public void setDeclinesLeadership(boolean declines) {
-    log.setDeclinesLeadership(declines);
-  }
-
-  @Override
-  public GroupMembership membership() {
-    return log.membership();
-  }
-
-  @Override
-  public boolean leads() {
-    return log.leads();
-  }
-
-  @Override
-  public LogStatus status() {
-    return log.status();
-  }
-
-  @Override
-  public GroupContact contact() {
-    return log.contact();
-  }
-
-  @Override
-  public void close() {
-    log.close();
   }
 }

@@ -35,6 +35,7 @@ import toystore.node.engine.LogMove;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
+import toystore.node.rpc.CallAdmission;
 import toystore.node.start.AnnouncementServer;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -60,7 +61,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   private final S state;
   private final long logEnd;
   private final ReplicaEvents events;
-  private final ReplicatedLog log;
+  private final CallAdmission log;
   private final Database database;
   private final ReplicaMetrics metrics;
   private final ReadGuard readGuard;
@@ -82,7 +83,11 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     this.metrics = new ReplicaMetrics(node.metrics());
     this.events = new ReplicaEvents(node.name(), node::halt, metrics::synced);
     this.log =
-        metrics.measured(ready.log().start(group.settings(), metrics.measured(state), events));
+        new CallAdmission(
+            node.name(),
+            metrics.measured(ready.log().start(group.settings(), metrics.measured(state), events)),
+            System::nanoTime,
+            node.metrics());
     this.readGuard = new ReadGuard(node.name(), log);
     this.catchUp = new CatchUpMonitor(log);
     this.decline = new LeadershipDecline(log);
@@ -233,6 +238,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
   public NodeRoutes withMemberRoutes(NodeRoutes routes) {
     MemberRoutes members = new MemberRoutes(node, log);
     return routes
+        .admitBy(log)
         .get(ApiPaths.NODES, members::listNodeChanges)
         .post(ApiPaths.NODES, members::learnNodeChanges)
         .post(ApiPaths.MEMBERS, members::change)

@@ -80,6 +80,15 @@ public final class LeaderClient {
     this(caller, settings, config -> config.nodes(role), observer);
   }
 
+  /**
+   * Creates the client with which a node calls the leader of another group. Its messages have
+   * stamps, so none takes effect after the answer to its repetition.
+   */
+  public static LeaderClient of(
+      NodeCaller caller, Supplier<StoreConfig> settings, Role role, LeaderObserver observer) {
+    return new LeaderClient(new StampingCaller(caller), settings, role, observer);
+  }
+
   private LeaderClient(
       NodeCaller caller,
       Supplier<StoreConfig> settings,

@@ -38,6 +38,12 @@ public final class MessageDispatcher {
 
   private final Map<String, Route<?>> byPath = new LinkedHashMap<>();
   private volatile List<String> lost = List.of();
+  private @Nullable CallAdmission admission;
+
+  /** Accepts messages with stamps, as every member of a group does. */
+  public void admitBy(CallAdmission calls) {
+    admission = calls;
+  }
 
   /** Refuses all messages of the nodes that a recovery has left behind. */
   public void refuse(List<String> lostNodes) {
@@ -66,6 +72,12 @@ public final class MessageDispatcher {
    * @param sender the role of the sender, or null if the connection is not encrypted
    */
   NodeReply answer(MessageFrames.Request request, @Nullable PeerRole sender) {
+    return admission == null
+        ? execute(request, sender)
+        : admission.answer(request, admitted -> execute(admitted, sender));
+  }
+
+  private NodeReply execute(MessageFrames.Request request, @Nullable PeerRole sender) {
     Route<?> route = byPath.get(request.path());
     if (route == null) {
       return refusal(new ApiProblem(404, "there is no handler for " + request.path()), null);
@@ -85,7 +97,7 @@ public final class MessageDispatcher {
     }
   }
 
-  private static NodeReply refusal(ApiProblem problem, @Nullable String leader) {
+  static NodeReply refusal(ApiProblem problem, @Nullable String leader) {
     return new NodeReply(problem.code(), Json.toJson(new ApiProblem.Body(problem)), leader);
   }
 }

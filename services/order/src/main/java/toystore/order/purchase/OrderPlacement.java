@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.db.log.NotLeaderException;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.OrderNumbering;
 import toystore.order.log.OrderProposer;
@@ -58,10 +59,14 @@ final class OrderPlacement {
       switch (awaited) {
         case AwaitedResult.Failure<List<OrderLogCommand.Outcome>> failure when isUndecided ->
             endOnceDecided(held, i, outcomes);
-        // It is unknown whether an order refers to the hold. The catalog will ask for the outcome
-        // (step 7).
-        case AwaitedResult.Failure<List<OrderLogCommand.Outcome>> failure ->
-            held.pending().answer().complete(failure.undecided());
+        case AwaitedResult.Failure<List<OrderLogCommand.Outcome>> failure -> {
+          // Unless the entry was not appended, it is unknown whether an order refers to the hold.
+          // The catalog then asks for the outcome (step 7).
+          if (failure.cause() instanceof NotLeaderException) {
+            catalog.reportReleased(held.holdId());
+          }
+          held.pending().answer().complete(failure.undecided());
+        }
         case AwaitedResult.Value<List<OrderLogCommand.Outcome>> result -> {
           PurchaseRequest.Answer answer = answerAndReport(held, result.value().get(i));
           if (answer == null) {

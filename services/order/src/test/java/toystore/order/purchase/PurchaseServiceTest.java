@@ -254,6 +254,21 @@ class PurchaseServiceTest {
   }
 
   @Test
+  @DisplayName("The hold of a purchase whose entry was not appended is released at once")
+  void releasesAHoldWithoutAnEntry() throws InterruptedException {
+    replicated().close();
+
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isInstanceOf(PurchaseRequest.Undecided.class);
+
+    Hold.Batch batch = catalog.next();
+    while (batch.holds().isEmpty()) {
+      batch = catalog.next();
+    }
+    assertThat(catalog.next().report().released())
+        .containsExactly(batch.holds().getFirst().holdId());
+  }
+
+  @Test
   @DisplayName("A purchase is not refused for lack of stock while its earlier log entry is pending")
   void doesNotRefuseForStockIfAnEntryIsPending() {
     leaveAPendingEntry(TUX);

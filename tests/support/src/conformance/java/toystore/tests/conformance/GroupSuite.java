@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.db.log.LogStatus;
 import toystore.db.log.LogStorageException;
+import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
@@ -98,6 +99,23 @@ public abstract class GroupSuite {
       assertThat(status.leader()).isEqualTo("member-1");
       assertThat(status.lag()).isEmpty();
       assertThat(status.appliedIndex()).isEqualTo(status.commitIndex());
+    }
+  }
+
+  @Test
+  @DisplayName("A leader appends a command for a term only in that term")
+  void commandIsBoundToItsTerm() {
+    try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
+      ReplicatedLog leader = group.awaitLeader(1).log();
+      long term = leader.status().term();
+
+      for (long other : List.of(term - 1, term + 1)) {
+        assertThatThrownBy(() -> leader.submit(TestLedger.command(1, 0), other).join())
+            .hasCauseInstanceOf(NotLeaderException.class);
+      }
+      get(leader.submit(TestLedger.command(2, 0), term));
+
+      assertThat(group.member(1).ledger().ids()).containsExactly(2L);
     }
   }
 

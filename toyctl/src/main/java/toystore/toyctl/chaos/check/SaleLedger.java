@@ -30,6 +30,7 @@ public final class SaleLedger {
   private static final class Entry {
     final Basket basket;
     long deadlineNanos;
+    boolean refused;
     Checkout.@Nullable State told;
     @Nullable Checkout answer;
     @Nullable Checkout inFeed;
@@ -100,6 +101,11 @@ public final class SaleLedger {
   /** Notes a basket before it is sent. */
   synchronized void requested(Basket basket) {
     baskets.put(basket.reference(), new Entry(basket));
+  }
+
+  /** Notes that the only request for a basket was refused. The feed must never show it. */
+  synchronized void refused(Basket basket) {
+    requireNonNull(baskets.get(basket.reference())).refused = true;
   }
 
   private Entry entry(Checkout checkout) {
@@ -217,6 +223,9 @@ public final class SaleLedger {
   /** Compares all answers with the feed, once the shoppers have ended and the feed is read. */
   synchronized void finish() {
     for (Entry entry : baskets.values()) {
+      if (entry.inFeed != null) {
+        require(!entry.refused, entry.inFeed, "is in the feed although its basket was refused");
+      }
       Checkout answer = entry.answer;
       if (answer != null) {
         Checkout now = entry.inFeed;

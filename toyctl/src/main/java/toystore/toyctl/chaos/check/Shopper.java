@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
 import toystore.client.Sales;
 import toystore.client.StoreException;
 import toystore.protocol.api.Basket;
@@ -18,6 +19,12 @@ import toystore.toyctl.cluster.ThrowingStoreClient;
 
 /** Takes one basket from its reservation to its end, and tells a ledger every answer. */
 public record Shopper(Sales sales, SaleLedger ledger) {
+  /**
+   * After this time, the client repeats a request at another front end. A refusal there says
+   * nothing about the first request, which may still be in progress.
+   */
+  private static final Duration FIRST_REQUEST = Duration.ofSeconds(3);
+
   /** What a shopper does with a reservation. */
   public enum Fate {
     PAYS,
@@ -38,12 +45,16 @@ public record Shopper(Sales sales, SaleLedger ledger) {
   /** Returns null if the store refuses the basket, whose reference is also its key. */
   public @Nullable Checkout reserve(Basket basket) throws InterruptedException {
     ledger.requested(basket);
+    Deadline firstRequest = Deadline.in(FIRST_REQUEST);
     try {
       Checkout checkout = sales.create(basket, requireNonNull(basket.reference()));
       ledger.told(checkout);
       return checkout;
     } catch (StoreException e) {
       var _ = refusal(e);
+      if (!firstRequest.passed()) {
+        ledger.refused(basket);
+      }
       return null;
     }
   }

@@ -60,7 +60,10 @@ public final class FaultyNetwork implements AutoCloseable {
       Map<String, LinkDirection> fromHere = new HashMap<>();
       directions.put(from.name(), fromHere);
       for (Node to : nodes) {
-        fromHere.put(to.name(), new LinkDirection(seed * 31 + number(from) * 100L + number(to)));
+        fromHere.put(
+            to.name(),
+            new LinkDirection(
+                seed * 31 + number(from) * 100L + number(to), from.role() == to.role()));
       }
     }
     for (Node from : nodes) {

@@ -7,7 +7,8 @@ import java.time.Duration;
  *
  * @param cut whether no bytes arrive; the sender sees no error, and the bytes wait until the
  *     direction is no longer cut, as if TCP retransmitted them
- * @param delay the delay of every byte
+ * @param delay the delay of every byte. In a direction that is cut, the time for which the waiting
+ *     bytes still wait after the cut has ended, while other connections already work
  * @param jitter the largest random additional delay of a chunk of bytes; chunks still arrive in
  *     order
  * @param loss the probability that a chunk is lost; a lost chunk arrives 200 ms later, like a
@@ -26,6 +27,11 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
     }
   }
 
+  /** A cut after which TCP needs this time for its next retransmission. */
+  public static LinkConditions cutAndLate(Duration late) {
+    return new LinkConditions(true, late, Duration.ZERO, 0);
+  }
+
   public static LinkConditions slow(Duration delay, Duration jitter) {
     return new LinkConditions(false, delay, jitter, 0);
   }
@@ -37,7 +43,7 @@ public record LinkConditions(boolean cut, Duration delay, Duration jitter, doubl
   /** The conditions in words, for example "cut", "delayed by 50 to 80 ms", or "losing 10 %". */
   String inWords() {
     if (cut) {
-      return "cut";
+      return delay.isZero() ? "cut" : "cut, with messages " + delay.toMillis() + " ms late,";
     }
     StringBuilder words = new StringBuilder();
     if (!delay.isZero() || !jitter.isZero()) {

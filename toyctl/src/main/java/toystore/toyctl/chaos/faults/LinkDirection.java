@@ -13,10 +13,16 @@ final class LinkDirection {
   private static final long RETRANSMISSION_NANOS = Duration.ofMillis(200).toNanos();
 
   private final Random random;
+  private final boolean withinGroup;
   private LinkConditions conditions = LinkConditions.NORMAL;
 
-  LinkDirection(long seed) {
+  /**
+   * @param withinGroup whether A and B are members of one group. Their bytes are never late after a
+   *     cut, so that a lost leader leads again before the late messages reach it
+   */
+  LinkDirection(long seed, boolean withinGroup) {
     this.random = new Random(seed);
+    this.withinGroup = withinGroup;
   }
 
   synchronized void set(LinkConditions next) {
@@ -26,7 +32,7 @@ final class LinkDirection {
 
   /** Draws the random delay of a chunk that is sent now. */
   synchronized long drawDelayNanos() {
-    long nanos = conditions.delay().toNanos();
+    long nanos = conditions.cut() ? 0 : conditions.delay().toNanos();
     long jitter = conditions.jitter().toNanos();
     if (jitter > 0) {
       nanos += (long) (random.nextDouble() * jitter);
@@ -37,10 +43,17 @@ final class LinkDirection {
     return nanos;
   }
 
-  /** Waits until the direction is not cut. */
-  synchronized void awaitOpen() throws InterruptedException {
+  /**
+   * Waits until the direction is not cut.
+   *
+   * @return how much longer the bytes must wait that were sent during the cut
+   */
+  synchronized Duration awaitOpen() throws InterruptedException {
+    Duration late = Duration.ZERO;
     while (conditions.cut()) {
+      late = withinGroup ? Duration.ZERO : conditions.delay();
       wait();
     }
+    return late;
   }
 }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -145,7 +146,10 @@ final class ProxyConnection implements Runnable {
         if (early > 0) {
           TimeUnit.NANOSECONDS.sleep(early);
         }
-        direction.awaitOpen();
+        Duration late = direction.awaitOpen();
+        if (late.isPositive()) {
+          Thread.sleep(late);
+        }
         out.write(chunk.bytes);
       } while (!chunk.isEnd());
       to.shutdownOutput();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.api.Basket;
@@ -52,6 +53,20 @@ class SaleLedgerTest {
 
     assertThat(violations.first().isEmpty()).isEqualTo(finding.isEmpty());
     assertThat(violations.first().toString()).contains(finding);
+  }
+
+  @Test
+  @DisplayName("The ledger reports a basket that appears in the feed after its refusal")
+  void findsARefusedBasket() {
+    Violations violations = new Violations();
+    SaleLedger ledger = new SaleLedger(violations, Map.of());
+    Basket basket = Basket.of(new Basket.Line("Tux", 2)).withReference("cart");
+    ledger.requested(basket);
+    ledger.refused(basket);
+    ledger.saw(new FeedEvent("", "checkout.reserved", checkout("reserved")));
+    ledger.finish();
+
+    assertThat(violations.first().toString()).contains("although its basket was refused");
   }
 
   private static Checkout checkout(String state) {

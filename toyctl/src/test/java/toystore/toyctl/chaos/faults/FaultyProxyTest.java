@@ -21,8 +21,8 @@ class FaultyProxyTest {
   private static final int SOON_MS = 150;
   private static final int LATE_MS = 60_000;
 
-  private final LinkDirection requests = new LinkDirection(1);
-  private final LinkDirection responses = new LinkDirection(2);
+  private final LinkDirection requests = new LinkDirection(1, false);
+  private final LinkDirection responses = new LinkDirection(2, false);
   private final ServerSocket server;
   private final FaultyProxy proxy;
   private final Socket client;

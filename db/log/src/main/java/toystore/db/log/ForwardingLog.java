@@ -1,0 +1,54 @@
+package toystore.db.log;
+
+import java.util.concurrent.CompletableFuture;
+
+/** A log that changes how commands are submitted, and leaves everything else to another log. */
+public interface ForwardingLog extends ReplicatedLog {
+  /** The log that does the work. */
+  ReplicatedLog log();
+
+  @Override
+  default CompletableFuture<Applied> commitNoOp() {
+    return log().commitNoOp();
+  }
+
+  @Override
+  default CompletableFuture<Void> barrier() {
+    return log().barrier();
+  }
+
+  @Override
+  default void setAbleToServe(boolean able) {
+    log().setAbleToServe(able);
+  }
+
+  @Override
+  default void setDeclinesLeadership(boolean declines) {
+    log().setDeclinesLeadership(declines);
+  }
+
+  @Override
+  default GroupMembership membership() {
+    return log().membership();
+  }
+
+  @Override
+  default boolean leads() {
+    return log().leads();
+  }
+
+  @Override
+  default LogStatus status() {
+    return log().status();
+  }
+
+  @Override
+  default GroupContact contact() {
+    return log().contact();
+  }
+
+  @Override
+  default void close() {
+    log().close();
+  }
+}

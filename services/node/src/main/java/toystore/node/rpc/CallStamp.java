@@ -1,0 +1,62 @@
+package toystore.node.rpc;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Says when a message to a leader may still take effect (docs/design/purchase.md). {@link
+ * StampingCaller} puts the stamp before the body, and {@link CallAdmission} enforces it.
+ *
+ * @param term a term in which the receiver has led
+ * @param expiresMs the caller's deadline, as a time of the receiver's monotonic clock
+ * @param caller a random number that tells the calling process from all others
+ * @param number grows with each message of the caller
+ * @param awaited the numbers of the caller's earlier messages whose answers it still awaits. It has
+ *     given up all other earlier messages for good
+ */
+record CallStamp(long term, long expiresMs, long caller, long number, List<Long> awaited) {
+  /** The leader answers an empty message to this path with its {@link LeaderTime}. */
+  static final String TERM_PATH = "/term";
+
+  /** Comes before the path of a message with a stamp. Older nodes answer with status 404. */
+  static final String PREFIX = "/stamped";
+
+  /** The status for a message that was not executed because of its stamp. */
+  static final int OUTDATED = 412;
+
+  /** The term of a leader, and the time of its monotonic clock. */
+  record LeaderTime(long term, long clockMs) {
+    static final int BYTES = 2 * Long.BYTES;
+
+    byte[] encode() {
+      return ByteBuffer.allocate(BYTES).putLong(term).putLong(clockMs).array();
+    }
+
+    static LeaderTime read(ByteBuffer in) {
+      return new LeaderTime(in.getLong(), in.getLong());
+    }
+  }
+
+  /** Returns this stamp, followed by the body. */
+  byte[] before(byte[] body) {
+    ByteBuffer out = ByteBuffer.allocate((5 + awaited.size()) * Long.BYTES + body.length);
+    out.putLong(term).putLong(expiresMs).putLong(caller).putLong(number).putLong(awaited.size());
+    awaited.forEach(out::putLong);
+    return out.put(body).array();
+  }
+
+  /**
+   * Reads a stamp, and leaves the body in the buffer.
+   *
+   * @throws java.nio.BufferUnderflowException if the stamp is truncated
+   */
+  static CallStamp read(ByteBuffer in) {
+    return new CallStamp(in.getLong(), in.getLong(), in.getLong(), in.getLong(), numbers(in));
+  }
+
+  private static List<Long> numbers(ByteBuffer in) {
+    long count = Math.max(0, in.getLong());
+    return Stream.generate(in::getLong).limit(Math.min(count, in.remaining() + 1)).toList();
+  }
+}

@@ -1,0 +1,140 @@
+package toystore.node.rpc;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.client.http.NodeAddress;
+import toystore.client.http.NodeCaller;
+import toystore.client.http.SilentNodePolicy;
+import toystore.protocol.message.NodeReply;
+
+/**
+ * Gives each message of a {@link LeaderClient} a {@link CallStamp}, so that a message that the
+ * client has given up cannot take effect after the answer to its repetition. Closing the socket
+ * would not ensure this: TCP still delivers what was written to it.
+ */
+public final class StampingCaller implements NodeCaller {
+  /** After this time a leader is asked again, so that the drift of two clocks stays small. */
+  private static final Duration TIME_LASTS = Duration.ofSeconds(10);
+
+  /** A node that knows no stamps needs longer than this to restart with a newer version. */
+  private static final Duration OLD_VERSION_LASTS = Duration.ofSeconds(1);
+
+  /**
+   * What a node has said about itself.
+   *
+   * @param time null if the node knows no stamps
+   */
+  private record Heard(CallStamp.@Nullable LeaderTime time, long nanos) {
+    boolean lastsAt(long nowNanos) {
+      return nowNanos - nanos < (time == null ? OLD_VERSION_LASTS : TIME_LASTS).toNanos();
+    }
+  }
+
+  private final NodeCaller caller;
+  private final LongSupplier nanos;
+  private final long id = new SecureRandom().nextLong();
+  private final Map<String, Heard> heardFrom = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private final Set<Long> awaited = new HashSet<>();
+  private long lastNumber;
+
+  public StampingCaller(NodeCaller caller) {
+    this(caller, System::nanoTime);
+  }
+
+  StampingCaller(NodeCaller caller, LongSupplier nanos) {
+    this.caller = caller;
+    this.nanos = nanos;
+  }
+
+  /** Only for GET requests, which change nothing and need no stamp. */
+  @Override
+  public CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
+    if (body != null) {
+      throw new IllegalArgumentException("a message gets its stamp only from send");
+    }
+    return caller.call(url, null, timeout);
+  }
+
+  @Override
+  public NodeReply send(
+      String url, byte @Nullable [] body, Duration timeout, SilentNodePolicy silence)
+      throws IOException, InterruptedException {
+    if (body == null) {
+      return caller.send(url, null, timeout, silence);
+    }
+    Deadline deadline = Deadline.in(timeout);
+    long endNanos = nanos.getAsLong() + timeout.toNanos();
+    String node = url.substring(0, NodeAddress.endOfAuthority(url));
+    String stampedUrl = node + CallStamp.PREFIX + url.substring(node.length());
+    NodeReply notFound = null;
+    while (!deadline.passed()) {
+      Heard heard = heardFrom.get(node);
+      if (heard == null || !heard.lastsAt(nanos.getAsLong())) {
+        NodeReply reply =
+            caller.send(node + CallStamp.TERM_PATH, new byte[0], deadline.left(), silence);
+        if (!reply.ok() && reply.status() != 404) {
+          return reply;
+        }
+        heard = new Heard(reply.ok() ? time(reply) : null, nanos.getAsLong());
+        heardFrom.put(node, heard);
+      }
+      CallStamp.LeaderTime time = heard.time();
+      if (time == null) {
+        return caller.send(url, body, deadline.left(), silence);
+      }
+      if (notFound != null) {
+        return notFound;
+      }
+      // The leader read its clock before its answer arrived, so this time is never too late.
+      long expiresMs = time.clockMs() + NANOSECONDS.toMillis(endNanos - heard.nanos());
+      CallStamp stamp = await(time.term(), expiresMs);
+      NodeReply reply;
+      try {
+        reply = caller.send(stampedUrl, stamp.before(body), deadline.left(), silence);
+      } finally {
+        giveUp(stamp);
+      }
+      if (reply.status() == 404) {
+        // This is the answer of the handler, unless the node has returned to an older version.
+        notFound = reply;
+      } else if (reply.status() != CallStamp.OUTDATED) {
+        return reply;
+      }
+      heardFrom.remove(node, heard);
+    }
+    throw new SocketTimeoutException("no time is left for a call to " + url);
+  }
+
+  private static CallStamp.LeaderTime time(NodeReply reply) throws IOException {
+    if (reply.body().length < CallStamp.LeaderTime.BYTES) {
+      throw new IOException("the term of the leader is truncated");
+    }
+    return CallStamp.LeaderTime.read(ByteBuffer.wrap(reply.body()));
+  }
+
+  private synchronized CallStamp await(long term, long expiresMs) {
+    CallStamp stamp = new CallStamp(term, expiresMs, id, ++lastNumber, List.copyOf(awaited));
+    awaited.add(stamp.number());
+    return stamp;
+  }
+
+  private synchronized void giveUp(CallStamp stamp) {
+    awaited.remove(stamp.number());
+  }
+}

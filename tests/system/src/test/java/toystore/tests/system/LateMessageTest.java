@@ -1,0 +1,127 @@
+package toystore.tests.system;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.ApiHttpClient;
+import toystore.client.Sales;
+import toystore.client.StoreClient;
+import toystore.config.Role;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.toyctl.chaos.faults.FaultyNetwork;
+import toystore.toyctl.chaos.faults.LinkConditions;
+import toystore.toyctl.chaos.faults.NetworkFault;
+import toystore.toyctl.chaos.store.ThrowawayStore;
+import toystore.toyctl.chaos.store.ThrowawayStorePlan;
+import toystore.toyctl.cluster.ParallelTasks;
+
+/**
+ * Loses the order leader silently while requests for a sold-out product are on their way to it.
+ * Their messages arrive when it leads again and the units have returned. {@code -Dlate.losses=20}
+ * repeats the loss.
+ */
+@Tag("slow")
+class LateMessageTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final String LEADER = "order-3";
+  private static final int UNITS = 10;
+
+  /** The path and the body of a request. */
+  private record Write(String path, String body) {}
+
+  private static final List<Write> WRITES =
+      List.of(
+          new Write("/orders", "{\"name\":\"Seat\",\"quantity\":1}"),
+          new Write(
+              "/checkouts", "{\"lines\":[{\"name\":\"Seat\",\"quantity\":1}],\"confirm\":true}"));
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @DisplayName("A purchase or checkout that got status 409 never becomes an order")
+  void refusalIsFinal(String engine) throws Exception {
+    // With this deadline, only their term can stop the late messages.
+    Map<String, String> settings =
+        Map.of(
+            "replication.engine", engine,
+            "http.request-deadline", "2m",
+            "catalog.restock-to", "0");
+    try (ApiHttpClient http = new ApiHttpClient();
+        ThrowawayStore store =
+            ThrowawayStore.start(
+                ThrowawayStorePlan.minimal(0)
+                    .withCatalog("name,price,quantity\nSeat,10.00," + UNITS + "\n")
+                    .withNetworkFaults()
+                    .withSettings(settings))) {
+      for (int loss = 0; loss < Integer.getInteger("late.losses", 1); loss++) {
+        loseTheLeader(store, http, "all-" + loss);
+      }
+    }
+  }
+
+  private static void loseTheLeader(ThrowawayStore store, ApiHttpClient http, String key)
+      throws Exception {
+    Sales sales = new Sales(new StoreClient(http, store.frontEnds(), 0), TIMEOUT, true);
+    FaultyNetwork network = store.network().orElseThrow();
+    String frontEnd = store.names(Role.FRONTEND).getFirst();
+    awaitLeader(store);
+    Checkout all = sales.create(Basket.of(new Basket.Line("Seat", UNITS)), key);
+    // Each message needs an open connection to the leader, in which it can wait.
+    for (int i = 0; i < 10; i++) {
+      assertRefused(store, http);
+    }
+
+    NetworkFault loss = NetworkFault.bothWays(network, LEADER, store.names(), LinkConditions.CUT);
+    loss.inject();
+    assertRefused(store, http);
+    sales.release(all.id());
+    NetworkFault.bothWays(network, LEADER, store.names(Role.ORDER), LinkConditions.CUT).heal();
+    NetworkFault.bothWays(network, LEADER, store.names(Role.CATALOG), LinkConditions.CUT).heal();
+    awaitLeader(store);
+    double before = outdatedCalls(store, http);
+    network.set(frontEnd, LEADER, LinkConditions.NORMAL);
+    network.set(LEADER, frontEnd, LinkConditions.NORMAL);
+
+    await().until(() -> outdatedCalls(store, http) > before || !sales.orders(null, 9).isEmpty());
+    // All units are free, and no order exists, once the leader has decided one more request.
+    Checkout again = sales.create(Basket.of(new Basket.Line("Seat", UNITS)), key + "-again");
+    assertThat(sales.orders(null, 9)).isEmpty();
+    sales.release(again.id());
+  }
+
+  private static void awaitLeader(ThrowawayStore store) {
+    await().atMost(TIMEOUT).until(() -> store.awaitLeader(null, TIMEOUT).equals(LEADER));
+  }
+
+  private static void assertRefused(ThrowawayStore store, ApiHttpClient http)
+      throws InterruptedException {
+    String url = store.frontEnds().getFirst();
+    assertThat(
+            ParallelTasks.forEach(
+                    WRITES,
+                    write ->
+                        http.post(url + write.path(), write.body().getBytes(UTF_8), null, TIMEOUT)
+                            .status())
+                .values())
+        .containsOnly(409);
+  }
+
+  private static double outdatedCalls(ThrowawayStore store, ApiHttpClient http)
+      throws IOException, InterruptedException {
+    String url = store.config().observeUrl(store.config().node(LEADER)) + "/metrics";
+    return new String(http.get(url, TIMEOUT).body(), UTF_8)
+        .lines()
+        .filter(line -> line.startsWith("toystore_calls_outdated_total"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .findFirst().orElseThrow();
+  }
+}
