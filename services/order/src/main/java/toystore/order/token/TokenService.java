@@ -1,5 +1,7 @@
 package toystore.order.token;
 
+import static java.util.Objects.requireNonNull;
+
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.sale.SaleIds;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
@@ -126,11 +129,15 @@ public final class TokenService {
             Level.WARNING,
             "access token not added, because its name is taken: {0}",
             change.added().getFirst().name());
-        propose(List.of(new TokenChange(change.id(), null, 0, List.of())));
+        propose(List.of(withoutEffect(change)));
       }
     } finally {
       changing.unlock();
     }
+  }
+
+  private static TokenChange withoutEffect(TokenChange change) {
+    return new TokenChange(change.id(), null, 0, List.of());
   }
 
   private boolean takesUsedName(TokenChange change) {
@@ -198,18 +205,15 @@ public final class TokenService {
   void change(TokenChange change) throws Exception {
     changing.lockInterruptibly();
     try {
-      TokenTable table = table();
       String ended = change.ended();
-      if (isLogged(change)) {
-        return;
+      boolean possible = ended == null ? !takesUsedName(change) : table().has(ended);
+      // The log applies each id once, so a copy of a refused request cannot succeed later.
+      propose(List.of(possible ? change : withoutEffect(change)));
+      if (requireNonNull(journal.byKey(change.id())).entry() instanceof TokensChanged(var logged)
+          && logged.equals(withoutEffect(change))) {
+        throw new ApiException(
+            409, ended == null ? "a token has this name already" : "there is no token with this name");
       }
-      if (ended != null && !table.has(ended)) {
-        throw new ApiException(409, "there is no token with this name");
-      }
-      if (takesUsedName(change)) {
-        throw new ApiException(409, "a token has this name already");
-      }
-      propose(List.of(change));
     } finally {
       changing.unlock();
     }

@@ -59,7 +59,7 @@ public final class InstantLog implements ReplicatedLog {
   }
 
   @Override
-  public CompletableFuture<Applied> submit(byte[] command) {
+  public CompletableFuture<Applied> submit(byte[] command, long term) {
     if (!leads) {
       return CompletableFuture.failedFuture(new NotLeaderException(null));
     }

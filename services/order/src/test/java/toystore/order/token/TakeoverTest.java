@@ -173,6 +173,20 @@ class TakeoverTest {
   }
 
   @Test
+  @DisplayName("A refused change stays refused if a copy of its request arrives late")
+  void refusalIsFinal() throws Exception {
+    takeOver("a1");
+    List<TokenChange> refused = List.of(create("a2"), revoke("b"));
+    refused.forEach(change -> assertThatThrownBy(() -> service.change(change)));
+    service.change(revoke("a"));
+    service.change(create("b1"));
+
+    assertThatThrownBy(() -> service.change(refused.get(0))).hasMessageContaining("already");
+    assertThatThrownBy(() -> service.change(refused.get(1))).hasMessageContaining("no token");
+    assertThat(valid()).containsExactly("b1");
+  }
+
+  @Test
   @DisplayName("A front end is behind until it reports the new tokens or its lease has ended")
   void revocationWaitsForEachFrontEnd() throws Exception {
     takeOver("a1");

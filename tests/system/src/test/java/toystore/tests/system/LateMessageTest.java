@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
 import toystore.client.Sales;
 import toystore.client.StoreClient;
 import toystore.config.Role;
@@ -35,6 +36,7 @@ class LateMessageTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String LEADER = "order-3";
   private static final int UNITS = 10;
+  private static final int SPARE_LOSSES = 10;
 
   /** The path and the body of a request. */
   private record Write(String path, String body) {}
@@ -62,19 +64,33 @@ class LateMessageTest {
                     .withCatalog("name,price,quantity\nSeat,10.00," + UNITS + "\n")
                     .withNetworkFaults()
                     .withSettings(settings))) {
-      for (int loss = 0; loss < Integer.getInteger("late.losses", 1); loss++) {
-        loseTheLeader(store, http, "all-" + loss);
+      int wanted = Integer.getInteger("late.losses", 1);
+      int withLateMessages = 0;
+      try {
+        for (int loss = 0; withLateMessages < wanted && loss < wanted + SPARE_LOSSES; loss++) {
+          withLateMessages += loseTheLeader(store, http, "all-" + loss) ? 1 : 0;
+        }
+      } catch (Exception | AssertionError e) {
+        System.out.println(store.nodeLogs());
+        throw e;
       }
+      assertThat(withLateMessages).as("losses with late messages").isEqualTo(wanted);
     }
   }
 
-  private static void loseTheLeader(ThrowawayStore store, ApiHttpClient http, String key)
+  /**
+   * Fails if a refused request takes effect.
+   *
+   * @return whether a message came late. None does if the front end was just asking for the term,
+   *     or if an election had led it to another replica
+   */
+  private static boolean loseTheLeader(ThrowawayStore store, ApiHttpClient http, String key)
       throws Exception {
     Sales sales = new Sales(new StoreClient(http, store.frontEnds(), 0), TIMEOUT, true);
     FaultyNetwork network = store.network().orElseThrow();
-    String frontEnd = store.names(Role.FRONTEND).getFirst();
+    Basket everything = Basket.of(new Basket.Line("Seat", UNITS));
     awaitLeader(store);
-    Checkout all = sales.create(Basket.of(new Basket.Line("Seat", UNITS)), key);
+    Checkout all = sales.create(everything, key);
     // Each message needs an open connection to the leader, in which it can wait.
     for (int i = 0; i < 10; i++) {
       assertRefused(store, http);
@@ -84,18 +100,19 @@ class LateMessageTest {
     loss.inject();
     assertRefused(store, http);
     sales.release(all.id());
-    NetworkFault.bothWays(network, LEADER, store.names(Role.ORDER), LinkConditions.CUT).heal();
-    NetworkFault.bothWays(network, LEADER, store.names(Role.CATALOG), LinkConditions.CUT).heal();
+    for (Role role : List.of(Role.ORDER, Role.CATALOG)) {
+      NetworkFault.bothWays(network, LEADER, store.names(role), LinkConditions.CUT).heal();
+    }
     awaitLeader(store);
     double before = outdatedCalls(store, http);
-    network.set(frontEnd, LEADER, LinkConditions.NORMAL);
-    network.set(LEADER, frontEnd, LinkConditions.NORMAL);
+    loss.heal();
 
-    await().until(() -> outdatedCalls(store, http) > before || !sales.orders(null, 9).isEmpty());
-    // All units are free, and no order exists, once the leader has decided one more request.
-    Checkout again = sales.create(Basket.of(new Basket.Line("Seat", UNITS)), key + "-again");
-    assertThat(sales.orders(null, 9)).isEmpty();
-    sales.release(again.id());
+    Deadline arrival = Deadline.in(Duration.ofSeconds(10));
+    await().until(() -> outdatedCalls(store, http) > before || arrival.passed());
+    boolean late = outdatedCalls(store, http) > before;
+    assertThat(sales.orders(null, UNITS)).isEmpty();
+    sales.release(sales.create(everything, key + "-again").id());
+    return late;
   }
 
   private static void awaitLeader(ThrowawayStore store) {
