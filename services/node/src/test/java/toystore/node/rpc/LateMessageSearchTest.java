@@ -12,8 +12,10 @@ import toystore.client.http.NodeCaller;
 import toystore.protocol.message.NodeReply;
 
 /**
- * Explores every sequence of up to eight steps for one request to a sold-out store, whose units return after the refusal. One or two attempts arrive arbitrarily late, and a leader can stall between the arrival of a message and its entry. The
- * production classes make and enforce the stamps.
+ * Explores every sequence of up to eight steps for one request to a sold-out store, whose units
+ * return after the refusal. One or two attempts arrive arbitrarily late, and a leader can stall
+ * between the arrival of a message and its entry. The production classes make and enforce the
+ * stamps.
  */
 class LateMessageSearchTest {
   private static final int DEPTH = 8;

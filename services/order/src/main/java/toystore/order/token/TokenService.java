@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiException;
-import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.journal.TokensChanged;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.SaleIds;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
@@ -212,7 +212,8 @@ public final class TokenService {
       if (requireNonNull(journal.byKey(change.id())).entry() instanceof TokensChanged(var logged)
           && logged.equals(withoutEffect(change))) {
         throw new ApiException(
-            409, ended == null ? "a token has this name already" : "there is no token with this name");
+            409,
+            ended == null ? "a token has this name already" : "there is no token with this name");
       }
     } finally {
       changing.unlock();

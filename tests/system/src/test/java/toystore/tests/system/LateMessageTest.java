@@ -19,9 +19,11 @@ import toystore.client.StoreClient;
 import toystore.config.Role;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.toyctl.chaos.faults.Fault;
 import toystore.toyctl.chaos.faults.FaultyNetwork;
 import toystore.toyctl.chaos.faults.LinkConditions;
 import toystore.toyctl.chaos.faults.NetworkFault;
+import toystore.toyctl.chaos.faults.PauseFault;
 import toystore.toyctl.chaos.store.ThrowawayStore;
 import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cluster.ParallelTasks;
@@ -96,16 +98,20 @@ class LateMessageTest {
       assertRefused(store, http);
     }
 
-    NetworkFault loss = NetworkFault.bothWays(network, LEADER, store.names(), LinkConditions.CUT);
-    loss.inject();
-    assertRefused(store, http);
-    sales.release(all.id());
-    for (Role role : List.of(Role.ORDER, Role.CATALOG)) {
-      NetworkFault.bothWays(network, LEADER, store.names(role), LinkConditions.CUT).heal();
+    Fault withheld =
+        NetworkFault.bothWays(network, LEADER, store.names(Role.FRONTEND), LinkConditions.CUT);
+    Fault silent = new PauseFault(store, LEADER);
+    withheld.inject();
+    silent.inject();
+    try {
+      assertRefused(store, http);
+      sales.release(all.id());
+    } finally {
+      silent.heal();
     }
     awaitLeader(store);
     double before = outdatedCalls(store, http);
-    loss.heal();
+    withheld.heal();
 
     Deadline arrival = Deadline.in(Duration.ofSeconds(10));
     await().until(() -> outdatedCalls(store, http) > before || arrival.passed());
@@ -139,6 +145,7 @@ class LateMessageTest {
         .lines()
         .filter(line -> line.startsWith("toystore_calls_outdated_total"))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-        .findFirst().orElseThrow();
+        .findFirst()
+        .orElseThrow();
   }
 }
