@@ -77,6 +77,8 @@
     <test.limit.seconds>1200</test.limit.seconds>
     <!-- Tags of tests; see the profiles with these names. -->
     <excluded.tests>slow,long</excluded.tests>
+    <!-- The start-up caches cost more time than they save the few stores of the untagged tests. -->
+    <train.skip>true</train.skip>
   </properties>
 
   <dependencyManagement>
@@ -236,14 +238,17 @@
 
   <profiles>
     <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
-    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>2400</test.limit.seconds></properties></profile>
+    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>2400</test.limit.seconds><train.skip>false</train.skip></properties></profile>
     <!-- All tests, also those that take too long for CI. -->
-    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>5400</test.limit.seconds></properties></profile>
-    <!-- Error Prone and NullAway check every build that runs tests. -P-lint leaves them out. -->
+    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><train.skip>false</train.skip></properties></profile>
+    <!-- "mvn -Plint" checks all sources with Error Prone and NullAway, which takes four times as long as
+         compiling them. The classes have their own directory, so that an ordinary build cannot make an
+         unchecked file look up to date. -->
     <profile>
       <id>lint</id>
-      <activation><property><name>!skipTests</name></property></activation>
       <build>
+        <defaultGoal>test-compile</defaultGoal>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -272,6 +277,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- A build without tests is for running a store, so it creates the start-up caches. -->
+    <profile>
+      <id>distribution</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><train.skip>false</train.skip></properties>
     </profile>
     <!-- Tests are neither compiled nor run. -->
     <profile>

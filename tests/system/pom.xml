@@ -23,8 +23,7 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <properties>
-    <!-- -Dtrain.skip shortens the build; nodes then start more slowly. -->
-    <train.skip>false</train.skip>
+    <skipTests>false</skipTests>
     <!-- The formatter uses internal classes of javac. -->
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</test.jvm>
   </properties>
@@ -65,6 +64,23 @@
                 <argument>toystore.toyctl.cli.ToyctlMain</argument>
                 <argument>-q</argument>
                 <argument>train</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>what-was-skipped</id>
+            <phase>verify</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/test/java/toystore/tests/system/SkippedTests.java</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${maven.build.timestamp}</argument>
+                <argument>${train.skip}</argument>
+                <argument>excluded:${excluded.tests}</argument>
               </arguments>
             </configuration>
           </execution>
