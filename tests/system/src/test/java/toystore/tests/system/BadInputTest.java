@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -32,14 +33,17 @@ class BadInputTest {
 
   /** All data that a purchase would change. */
   private static String stateOf(TestStore store) {
-    return store.get(store.catalog() + "/stock").json().get("stock")
-        + store.get(store.orderReplica(3) + "/status").json().get("orders").asText();
+    return store.get(store.catalog() + "/stock").json().get("stock") + orders(store, 3);
+  }
+
+  private static String orders(TestStore store, int replica) {
+    return store.get(store.orderReplica(replica) + "/status").json().get("orders").asText();
   }
 
   @BeforeEach
   void recordState(TestStore store) {
-    // The catalog may still be settling the last purchase of another test.
-    awaitNoHolds(store);
+    // The catalog or a replica may not have finished the last purchase of another test.
+    awaitRest(store);
     before = stateOf(store);
   }
 
@@ -308,7 +312,7 @@ class BadInputTest {
     TestStore.Answer first =
         store.post("/orders", TestStore.purchase("Marbles", 1), "Idempotency-Key", key);
     assertThat(first.status()).isEqualTo(200);
-    awaitNoHolds(store);
+    awaitRest(store);
     before = stateOf(store);
 
     assertRefused(
@@ -327,8 +331,11 @@ class BadInputTest {
     assertThat(first.header("Idempotent-Replayed")).isEmpty();
   }
 
-  /** Waits until the catalog no longer holds stock for any purchase. */
-  private static void awaitNoHolds(TestStore store) {
+  /** Waits until all replicas have all orders, and the catalog holds no stock for a purchase. */
+  private static void awaitRest(TestStore store) {
+    Awaitility.await()
+        .pollDelay(Duration.ZERO)
+        .until(() -> Stream.of(1, 2, 3).map(id -> orders(store, id)).distinct().count() == 1);
     Awaitility.await()
         .pollDelay(Duration.ZERO)
         .until(

@@ -99,6 +99,14 @@ final class Buyers implements AutoCloseable {
     longestWait = waited.compareTo(longestWait) > 0 ? waited : longestWait;
   }
 
+  /** Kills a node, waits for further purchases, and starts the node again. */
+  void buyWithout(TestStore nodes, String node) {
+    nodes.kill(node);
+    // The first of these purchases may have been decided before the kill.
+    awaitMore(clients.size() + 1, "after the kill of " + node);
+    nodes.startNode(node);
+  }
+
   /**
    * Ends the purchases. Fails if any purchase has failed, or if two purchases got the same number.
    *

@@ -190,7 +190,9 @@ class CatalogGroupTest {
     assertThat(verified.get("result").asText()).isEqualTo("equal");
     assertThat(verified.get("catalogs")).hasSize(3);
     verified.get("stock").forEach(s -> assertThat(s.get("exact").asBoolean()).isTrue());
-    assertThat(store.status().get("health").asText()).isEqualTo("healthy");
+    Awaitility.await()
+        .untilAsserted(
+            () -> assertThat(store.status().get("health").asText()).isEqualTo("healthy"));
     store.down();
 
     List<String> log = DatabaseFiles.orders(store.data(), "order-3");

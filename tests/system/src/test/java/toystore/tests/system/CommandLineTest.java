@@ -77,28 +77,30 @@ class CommandLineTest {
   @DisplayName("A port in use gives exit code 6, and no node is started")
   void portInUseIsExitCode6(TestStore store) {
     Path data = temp.resolve("other");
-    ToyctlProcess other =
-        new ToyctlProcess(
-            "--data", data.toString(), "--port-base", Integer.toString(store.portBase()));
+    ToyctlInTest other =
+        new ToyctlInTest(
+            List.of("--data", data.toString(), "--port-base", Integer.toString(store.portBase())));
 
     ToyctlProcess.Outcome outcome = other.run("up");
 
     assertThat(outcome.exitCode()).isEqualTo(6);
     assertThat(outcome.err()).contains("port in use").contains("try:");
-    assertThat(other.run("status", "-o", "json").json().get("nodes").findValuesAsText("pid"))
-        .isNotEmpty();
+    assertThat(other.run("status", "-o", "json").json().get("nodes"))
+        .hasSize(5)
+        .noneMatch(node -> node.hasNonNull("pid"));
     assertThat(data.resolve("order-1")).doesNotExist();
   }
 
   @Test
   @DisplayName("The data directory of another cluster gives exit code 6")
   void dataOfAnotherClusterIsExitCode6(TestStore store) {
-    ToyctlProcess other =
-        new ToyctlProcess(
-            "--data",
-            store.data().toString(),
-            "--port-base",
-            Integer.toString(store.portBase() + 300));
+    ToyctlInTest other =
+        new ToyctlInTest(
+            List.of(
+                "--data",
+                store.data().toString(),
+                "--port-base",
+                Integer.toString(store.portBase() + 300)));
 
     ToyctlProcess.Outcome outcome = other.run("up");
 
@@ -110,8 +112,9 @@ class CommandLineTest {
   @DisplayName("An unknown setting gives exit code 2, and the message names the setting")
   void unknownSettingIsExitCode2AndNamed() throws IOException {
     Path config = Files.writeString(temp.resolve("c.yaml"), "cache:\n  sise: 8\n", UTF_8);
-    ToyctlProcess toyctl =
-        new ToyctlProcess("--data", temp.resolve("d").toString(), "--config", config.toString());
+    ToyctlInTest toyctl =
+        new ToyctlInTest(
+            List.of("--data", temp.resolve("d").toString(), "--config", config.toString()));
 
     ToyctlProcess.Outcome outcome = toyctl.run("up");
 
@@ -126,8 +129,8 @@ class CommandLineTest {
     Path catalog =
         Files.writeString(
             temp.resolve("c.csv"), "name,price,quantity\nTux,1.99,5\nFox,cheap,5\n", UTF_8);
-    ToyctlProcess toyctl =
-        new ToyctlProcess("--data", temp.resolve("d").toString(), "--port-base", "21000");
+    ToyctlInTest toyctl =
+        new ToyctlInTest(List.of("--data", temp.resolve("d").toString(), "--port-base", "21000"));
 
     ToyctlProcess.Outcome outcome = toyctl.run("up", "--catalog", catalog.toString());
 
@@ -219,10 +222,13 @@ class CommandLineTest {
   @DisplayName(
       "Leadership moves on request, and returns if a change of the leader is not completed")
   void leadershipMovesAndReturns(TestStore store) {
-    store.toyctl().run("leader", "transfer", "order-1").succeeded();
+    // Each transfer must succeed, but an election can undo it before the status shows it.
     Awaitility.await()
-        .untilAsserted(
-            () -> assertThat(store.status().get("leader").asText()).isEqualTo("order-1"));
+        .until(
+            () -> {
+              store.toyctl().run("leader", "transfer", "order-1").succeeded();
+              return store.status().get("leader").asText().equals("order-1");
+            });
 
     // The request of a toyctl that is killed before order-2 leads.
     HttpRequest.Builder declines =

@@ -1,5 +1,7 @@
 package toystore.tests.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -9,6 +11,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 
 /** Reads the H2 files of stopped nodes without using the code of the store. */
 final class DatabaseFiles {
@@ -37,6 +41,26 @@ final class DatabaseFiles {
     } catch (SQLException e) {
       throw new AssertionError("cannot read " + database, e);
     }
+  }
+
+  /**
+   * Fails unless all order replicas have the same rows, with exactly these orders and no gap.
+   *
+   * @param orders the result of {@link Buyers#finish}
+   */
+  static void assertEachReplicaHas(Path data, Map<Long, String> orders) {
+    List<String> log = orders(data, "order-3");
+    assertThat(orders(data, "order-1")).isEqualTo(log);
+    assertThat(orders(data, "order-2")).isEqualTo(log);
+    assertThat(orders.keySet())
+        .containsExactlyElementsOf(LongStream.range(0, orders.size()).boxed().toList());
+    assertThat(
+            rows(
+                data,
+                "order-1",
+                "orders",
+                "SELECT number, name, quantity FROM orders ORDER BY number"))
+        .isEqualTo(List.copyOf(orders.values()));
   }
 
   /** All rows and columns of the order log of a replica. */

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -49,6 +50,10 @@ class DocumentedCommandsTest {
       Pattern.compile(
           TOYCTL
               + "(?!demo|chaos|evaluate|simulate|product import|config init|--config)[-\\w ,.]+");
+
+  /** Commands that only look. An election or a slow probe changes their result for some seconds. */
+  private static final Pattern OBSERVING =
+      Pattern.compile(TOYCTL + "(status|top|order why \\d+|member list)");
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern BLOCK =
@@ -177,6 +182,17 @@ class DocumentedCommandsTest {
    * @param toyctl runs {@linkplain #PLAIN plain} commands, or null if bash must run each command
    */
   private static void check(Command documented, Path work, @Nullable ToyctlInTest toyctl)
+      throws IOException, InterruptedException {
+    if (OBSERVING.matcher(documented.line()).matches()) {
+      Awaitility.await()
+          .pollDelay(Duration.ZERO)
+          .untilAsserted(() -> checkOnce(documented, work, toyctl));
+    } else {
+      checkOnce(documented, work, toyctl);
+    }
+  }
+
+  private static void checkOnce(Command documented, Path work, @Nullable ToyctlInTest toyctl)
       throws IOException, InterruptedException {
     String command = documented.line();
     for (Map.Entry<String, String> each : SHORTER.entrySet()) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -51,6 +52,7 @@ import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 @Order(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class FaultMatrixTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -170,6 +172,7 @@ class FaultMatrixTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A follower is killed")
   void followerIsKilled() throws Exception {
     injectUntilServed(kill(follower()));
@@ -188,6 +191,7 @@ class FaultMatrixTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("All nodes are killed at once")
   void allNodesAreKilledAtOnce() throws Exception {
     experiment.inject(new KillFault(store, store.names()), () -> {});
@@ -323,6 +327,7 @@ class FaultMatrixTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("The leader runs out of memory")
   void leaderRunsOutOfMemory() throws Exception {
     assumeThat(ResourceLimitFault.isSupported()).as("needs prlimit").isTrue();
@@ -348,6 +353,7 @@ class FaultMatrixTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A node loses power after a failed sync has dropped data")
   void nodeLosesPowerAfterAFailedSyncHasDroppedData() throws Exception {
     assumeThat(store.loopDisks()).as("needs root and loop devices").isNotEmpty();

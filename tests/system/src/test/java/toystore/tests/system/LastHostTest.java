@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +48,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
  * is a loopback address with a data directory of its own.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Order(3)
 class LastHostTest {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final long STOCKED = 1_000_000;
@@ -160,7 +162,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName(
       "With Apache Ratis, the last host keeps all that it has acknowledged, and refuses the old hosts")
   void ratisKeepsEverything() throws IOException, InterruptedException {
@@ -168,7 +170,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   @DisplayName("With the built-in engine, the last host keeps all that it has acknowledged too")
   void builtinKeepsEverything() throws IOException, InterruptedException {
     keepEverything("builtin");

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -24,10 +24,10 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Clients buy while the leader is repeatedly killed and restarted (P1, P2, P3, P6), first on the
  * built-in engine and then on Apache Ratis. The tests use the same store in a fixed order, because
  * starting a store takes much CPU time. Therefore they also test the move from one engine to the
- * other, and the metrics of a store on Ratis.
+ * other.
  */
-@Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class LeaderKillTest {
   private static final int CLIENTS = 3;
   private static final int KILLS = Integer.getInteger("leader.kills", 3);
@@ -68,11 +68,7 @@ class LeaderKillTest {
   private static void killLeaderRepeatedly() throws InterruptedException {
     try (Buyers buyers = new Buyers(store, PRODUCTS, CLIENTS, PAUSE)) {
       for (int kill = 1; kill <= KILLS; kill++) {
-        String leader = store.awaitLeader();
-        store.kill(leader);
-        // The first of these purchases may have been decided before the kill.
-        buyers.awaitMore(CLIENTS + 1, "after kill " + kill + ", of " + leader);
-        store.startNode(leader);
+        buyers.buyWithout(store, store.awaitLeader());
       }
       Map<Long, String> bought = buyers.finish();
       assertThat(ACKNOWLEDGED).doesNotContainKeys(bought.keySet().toArray(Long[]::new));
@@ -132,14 +128,6 @@ class LeaderKillTest {
 
   @Test
   @Order(4)
-  @DisplayName("A store on Ratis has the documented metrics")
-  void ratisHasTheDocumentedMetrics() throws IOException {
-    MetricsTest.assertDocumented(store);
-    MetricsTest.awaitMeasurementsOfTheLog(store);
-  }
-
-  @Test
-  @Order(5)
   @DisplayName("The store moves back, and its logs contain exactly the acknowledged orders")
   void storeMovesBackWithExactlyTheAcknowledgedOrders() {
     store.down();
@@ -150,18 +138,6 @@ class LeaderKillTest {
     store.assertExact();
     store.down();
 
-    List<String> log = DatabaseFiles.orders(store.data(), "order-3");
-    assertThat(DatabaseFiles.orders(store.data(), "order-1")).isEqualTo(log);
-    assertThat(DatabaseFiles.orders(store.data(), "order-2")).isEqualTo(log);
-    assertThat(ACKNOWLEDGED.keySet())
-        .containsExactlyElementsOf(LongStream.range(0, ACKNOWLEDGED.size()).boxed().toList());
-    // Every request got an answer, so the log contains exactly the acknowledged orders.
-    assertThat(
-            DatabaseFiles.rows(
-                store.data(),
-                "order-1",
-                "orders",
-                "SELECT number, name, quantity FROM orders ORDER BY number"))
-        .isEqualTo(List.copyOf(ACKNOWLEDGED.values()));
+    DatabaseFiles.assertEachReplicaHas(store.data(), ACKNOWLEDGED);
   }
 }

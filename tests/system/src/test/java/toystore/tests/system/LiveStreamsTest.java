@@ -21,8 +21,8 @@ import toystore.protocol.codec.Json;
 import toystore.tests.http.EventReader;
 
 /** A client listens to all orders while its front end is killed and clients buy. */
-@Tag("slow")
 @Timeout(300)
+@Tag("long")
 class LiveStreamsTest {
   private static final int CLIENTS = 4;
   private static final int ORDERS_BETWEEN = 20;

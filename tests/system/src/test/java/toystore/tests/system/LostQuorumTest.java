@@ -9,12 +9,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Kills most or all nodes of one store at once. With one of three replicas, no purchase can be
  * decided, but no order is lost.
  */
+@Tag("slow")
 class LostQuorumTest {
   /** Without a quorum, a purchase waits until its deadline. */
   private static final String SETTINGS = "http: {request-deadline: 7s}\n";

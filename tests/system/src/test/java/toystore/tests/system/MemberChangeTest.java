@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas are added to a store and removed from it while clients buy. */
-@Tag("slow")
+@Tag("long")
 class MemberChangeTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
 
@@ -34,7 +34,6 @@ class MemberChangeTest {
   }
 
   @Test
-  @Tag("long")
   @DisplayName("With the engine Apache Ratis, clients do not notice the change either")
   void clientsDoNotNoticeTheChangeWithRatis() throws InterruptedException {
     changeMembers("ratis");
@@ -42,7 +41,6 @@ class MemberChangeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"builtin", "ratis"})
-  @Tag("long")
   @DisplayName("The catalog grows to three replicas while clients buy, and outlives its first one")
   void catalogGrows(String engine) throws InterruptedException {
     try (TestStore store = TestStore.startWithSettings(TestStore.engineSetting(engine), "Tux");

@@ -14,15 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.toyctl.chaos.faults.LoopDisk;
 
 /** Runs {@code toyctl demo broken}. */
-@Tag("slow")
+@Tag("long")
 class MissingPartDemoTest {
   private static ToyctlProcess.Outcome runWithout(String part) {
     return new ToyctlProcess("-o", "json").run("demo", "broken", "--without", part).succeeded();
   }
 
-  /** {@link DocumentedCommandsTest} runs the same commands in each build, from the lessons. */
+  /** {@link DocumentedCommandsTest} runs the same commands in CI, from the lessons. */
   @ParameterizedTest
-  @Tag("long")
   @CsvSource({
     "quorum, order \\d+ is lost",
     "duplicate-check, the same key was answered with order \\d+ and with order \\d+",
@@ -52,9 +51,8 @@ class MissingPartDemoTest {
         .allSatisfy(finding -> assertThat(finding.textValue()).matches(evidence));
   }
 
-  /** {@link FaultMatrixTest} injects the same faults, and others, in each build. */
+  /** {@link FaultMatrixTest} injects the same faults, and others, in CI. */
   @Test
-  @Tag("long")
   @DisplayName("A complete store keeps all promises under the same faults")
   void completeStoreKeepsAllPromises() {
     JsonNode report = runWithout("nothing").json();

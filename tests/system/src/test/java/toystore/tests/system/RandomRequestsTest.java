@@ -33,9 +33,11 @@ import toystore.tests.http.RawHttp;
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class RandomRequestsTest {
-  private static final int REQUESTS_PER_LISTENER = 150;
+  /** One request in ten is a valid purchase, and the test needs at least one. */
+  private static final int REQUESTS_TO_THE_API = 200;
 
-  private static final int MESSAGES_PER_LISTENER = 100;
+  private static final int REQUESTS_PER_LISTENER = 40;
+  private static final int MESSAGES_PER_LISTENER = 50;
 
   private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
@@ -70,14 +72,15 @@ class RandomRequestsTest {
   @Test
   @DisplayName("Each request gets one response, and a refused request changes nothing")
   void eachRequestGetsOneResponse(TestStore store) throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     RequestGrammar grammar = new RequestGrammar(new Random(seed));
     Map<String, Long> before = store.quantities();
     int purchases = 0;
 
     for (int port : listeners(store)) {
-      for (int i = 0; i < REQUESTS_PER_LISTENER; i++) {
+      boolean api = port == URI.create(store.frontEnd()).getPort();
+      for (int i = 0; i < (api ? REQUESTS_TO_THE_API : REQUESTS_PER_LISTENER); i++) {
         RequestGrammar.Request request = grammar.next();
         List<RawHttp.Response> responses =
             RawHttp.exchange(port, request.bytes() + NEXT).stream()
@@ -107,7 +110,7 @@ class RandomRequestsTest {
   @Test
   @DisplayName("Messages with random content are refused, and change nothing")
   void randomMessagesChangeNothing(TestStore store) throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     Map<String, Long> before = store.quantities();

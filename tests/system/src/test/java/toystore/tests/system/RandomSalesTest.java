@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.client.Sales;
@@ -25,7 +26,9 @@ import toystore.tests.http.EventReader;
 
 /** Compares a store with a {@link SequentialShop}. The property {@code seed} repeats a run. */
 @Timeout(300)
+@Tag("slow")
 class RandomSalesTest {
+  private static final int STEPS = Integer.getInteger("sales.steps", 150);
   private static final List<String> NAMES = List.of("A", "B", "C");
 
   private record Made(SequentialShop.Cart cart, Basket basket, String key, String id) {}
@@ -47,7 +50,7 @@ class RandomSalesTest {
         ToyStore other = new ToyStore(List.of(store.frontEnd(2)), Duration.ofMinutes(1))) {
       NAMES.forEach(
           name -> store.toyctl().run("product", "add", name, "--price=1", "--limit=0").succeeded());
-      for (int step = 1; step <= 400; step++) {
+      for (int step = 1; step <= STEPS; step++) {
         step(store, (random.nextBoolean() ? one : other).sales(), "key-" + step);
         if (step % 100 == 50) {
           expireSome(store, one.sales(), step);

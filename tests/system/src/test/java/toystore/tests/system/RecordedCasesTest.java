@@ -20,7 +20,8 @@ import toystore.toyctl.chaos.recorded.RecordedCase;
 
 /**
  * The test cases of the reference system, whose behaviour this store reproduces. {@link
- * RecordedExperimentTest} covers the 19th case, missed orders, and runs all cases on both engines.
+ * RecordedExperimentTest} covers the 19th case, missed orders, and {@link RatisStoreTest} the other
+ * engine.
  */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
@@ -34,6 +35,10 @@ class RecordedCasesTest {
   @DisplayName("The store behaves like the reference system")
   void behavesLikeTheReferenceSystem(RecordedCase recorded, TestStore store)
       throws IOException, InterruptedException {
+    run(recorded, store);
+  }
+
+  static void run(RecordedCase recorded, TestStore store) throws IOException, InterruptedException {
     try (ApiHttpClient http = new ApiHttpClient()) {
       recorded.run(new CaseClient(http, settings(store)));
     }

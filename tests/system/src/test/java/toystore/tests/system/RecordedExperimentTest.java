@@ -9,24 +9,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs {@code toyctl demo recorded}, which repeats a recorded experiment with the reference system,
  * with the same purchases and crashes, and its 19 test cases.
  */
+@Order(3)
 class RecordedExperimentTest {
   /** {@link DocumentedCommandsTest} does not run this command a second time. */
   static final List<String> COMMAND = List.of("demo", "recorded");
 
   @TempDir Path temp;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"builtin", "ratis"})
+  @Test
   @DisplayName("The repeated experiment gives the recorded order numbers, logs and quantities")
-  void recordedExperimentGivesTheRecordedResult(String engine) throws IOException {
+  void recordedExperimentGivesTheRecordedResult() throws IOException {
+    repeatOn("builtin");
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("With Apache Ratis, the repeated experiment gives the recorded result too")
+  void ratisGivesTheRecordedResult() throws IOException {
+    repeatOn("ratis");
+  }
+
+  private void repeatOn(String engine) throws IOException {
     Path settings =
         Files.writeString(temp.resolve("settings.yaml"), TestStore.engineSetting(engine), UTF_8);
 

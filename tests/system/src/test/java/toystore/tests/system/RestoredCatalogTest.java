@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replaces the catalog with an older copy or a backup (P3). */
-@Tag("slow")
+@Tag("long")
 class RestoredCatalogTest {
   @Test
   @DisplayName(

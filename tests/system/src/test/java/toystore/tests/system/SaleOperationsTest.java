@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,6 +37,7 @@ import toystore.toyctl.cluster.ParallelTasks;
 /** Takes checkouts through the tasks of an operator. */
 @Tag("slow")
 @Timeout(600)
+@Order(3)
 class SaleOperationsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -183,6 +185,7 @@ class SaleOperationsTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A key belongs to its token, and only the role sell learns who has bought")
   void rolesSeparateClients(@TempDir Path temp) throws Exception {
     int base = TestPorts.storeBase();

@@ -8,6 +8,7 @@ import com.google.googlejavaformat.java.Formatter;
 import com.google.googlejavaformat.java.ImportOrderer;
 import com.google.googlejavaformat.java.JavaFormatterOptions;
 import com.google.googlejavaformat.java.RemoveUnusedImports;
+import com.sun.source.tree.CompilationUnitTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Checks the layout, names and format of the source files. */
+@Order(2)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SourceConventionsTest {
   /** The visible entries of the repository's top-level directory. */
   private static final Set<String> TOP_LEVEL =
@@ -37,12 +43,39 @@ class SourceConventionsTest {
           "tests",
           "toyctl");
 
+  private final List<CompilationUnitTree> units = SourceTree.parse();
+
+  SourceConventionsTest() throws IOException {}
+
+  @Test
+  @DisplayName("The table of long tests in CONTRIBUTING.md names exactly the classes that have any")
+  void longTestsAreListed() throws IOException {
+    Set<String> tagged = new TreeSet<>();
+    for (Path file : SourceTree.files()) {
+      if (Files.readString(file, UTF_8).contains("@Tag(\"long\")")) {
+        tagged.add(String.valueOf(file.getFileName()).replace(".java", ""));
+      }
+    }
+    String section =
+        Files.readString(SourceTree.HOME.resolve("CONTRIBUTING.md"), UTF_8)
+            .split("### Long tests\n", 2)[1]
+            .split("\n#", 2)[0];
+
+    assertThat(
+            section
+                .lines()
+                .filter(line -> line.startsWith("|"))
+                .flatMap(row -> Pattern.compile("`(\\w+(?:Test|Suite))`").matcher(row).results())
+                .map(name -> name.group(1)))
+        .hasSameElementsAs(tagged);
+  }
+
   @Test
   @DisplayName("No two top-level classes share a simple name")
-  void topLevelClassNamesAreUnique() throws IOException {
+  void topLevelClassNamesAreUnique() {
     Set<String> seen = new TreeSet<>();
     Set<String> repeated = new TreeSet<>();
-    for (String name : SourceTree.topLevelClasses()) {
+    for (String name : SourceTree.topLevelClasses(units)) {
       if (!seen.add(name)) {
         repeated.add(name);
       }
@@ -52,8 +85,8 @@ class SourceConventionsTest {
 
   @Test
   @DisplayName("Every test method has a @DisplayName")
-  void testMethodsHaveDisplayNames() throws IOException {
-    List<SourceTree.TestMethod> methods = SourceTree.testMethods();
+  void testMethodsHaveDisplayNames() {
+    List<SourceTree.TestMethod> methods = SourceTree.testMethods(units);
 
     assertThat(methods).isNotEmpty();
     assertThat(methods.stream().filter(method -> !method.displayed()))

@@ -71,9 +71,9 @@ final class SourceTree {
   }
 
   /** The simple name of each top-level class. A name can occur several times. */
-  static List<String> topLevelClasses() throws IOException {
+  static List<String> topLevelClasses(List<CompilationUnitTree> units) {
     List<String> names = new ArrayList<>();
-    for (CompilationUnitTree unit : parse()) {
+    for (CompilationUnitTree unit : units) {
       for (Tree type : unit.getTypeDecls()) {
         if (type instanceof ClassTree declared) {
           names.add(declared.getSimpleName().toString());
@@ -92,9 +92,9 @@ final class SourceTree {
   record TestMethod(String file, String name, boolean displayed) {}
 
   /** All test methods of all modules. */
-  static List<TestMethod> testMethods() throws IOException {
+  static List<TestMethod> testMethods(List<CompilationUnitTree> units) {
     List<TestMethod> methods = new ArrayList<>();
-    for (CompilationUnitTree unit : parse()) {
+    for (CompilationUnitTree unit : units) {
       String file = relative(Path.of(unit.getSourceFile().toUri())).toString();
       new TreeScanner<@Nullable Void, @Nullable Void>() {
         @Override
@@ -115,7 +115,8 @@ final class SourceTree {
     return methods;
   }
 
-  private static List<CompilationUnitTree> parse() throws IOException {
+  /** The syntax trees of all Java files. */
+  static List<CompilationUnitTree> parse() throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, UTF_8)) {
       JavacTask task =

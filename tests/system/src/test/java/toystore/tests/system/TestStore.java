@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -394,12 +393,22 @@ final class TestStore implements AutoCloseable {
     verified.get("stock").forEach(stock -> assertThat(stock.get("exact").asBoolean()).isTrue());
   }
 
-  /** The status of one node. */
+  /**
+   * The status of one node. Asks again while its process runs but misses the short time limit of a
+   * probe, because such a status lacks most fields.
+   */
   JsonNode status(String node) {
-    return StreamSupport.stream(status().get("nodes").spliterator(), false)
-        .filter(n -> n.get("node").asText().equals(node))
-        .findFirst()
-        .orElseThrow();
+    return Awaitility.await("an answer of " + node)
+        .pollDelay(Duration.ZERO)
+        .until(
+            () ->
+                status()
+                    .get("nodes")
+                    .valueStream()
+                    .filter(each -> each.get("node").asText().equals(node))
+                    .findFirst()
+                    .orElseThrow(),
+            status -> !status.hasNonNull("pid") || status.hasNonNull("uptime_s"));
   }
 
   @Override

@@ -24,7 +24,7 @@ import toystore.client.StoreResult;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** Compares the answer of each view to "can people buy?" with a real purchase. */
-@Tag("slow")
+@Tag("long")
 class VerdictTest {
   /** A walk through all sets changes the first nodes most often. */
   private static final List<String> NODES =
@@ -84,7 +84,6 @@ class VerdictTest {
   }
 
   @Test
-  @Tag("long")
   @Timeout(1_200)
   @DisplayName("All views agree with a purchase for every set of dead nodes")
   void everySetOfDeadNodes() {
@@ -92,7 +91,6 @@ class VerdictTest {
   }
 
   @Test
-  @Tag("long")
   @Timeout(1_200)
   @DisplayName("All views agree with a purchase for every set of silent nodes")
   void everySetOfSilentNodes() {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(
     value = "toystore.toyctl.chaos.faults.PreloadedLibrary#isSupported",
     disabledReason = "needs Linux with gcc")
+@Tag("long")
 class WrongClockTest {
   private static final List<String> NODES =
       List.of("catalog", "order-1", "order-2", "order-3", "frontend");
@@ -118,7 +119,6 @@ class WrongClockTest {
 
   /** Restarts nodes for every combination of nodes and wrong times, so this test takes minutes. */
   @Test
-  @Tag("long")
   @DisplayName(
       "The store sells after nodes were restarted with wrong clocks, and with corrected clocks")
   void nodesThatStartWithWrongClocksSell() throws Exception {

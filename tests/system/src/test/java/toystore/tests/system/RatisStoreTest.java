@@ -1,0 +1,49 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import toystore.toyctl.chaos.recorded.RecordedCase;
+
+/** A store whose replicas use Apache Ratis. */
+@Order(4)
+class RatisStoreTest {
+  private static TestStore store;
+
+  @BeforeAll
+  static void start() {
+    store = TestStore.startOnEngine("ratis");
+  }
+
+  @AfterAll
+  static void stop() {
+    store.close();
+  }
+
+  @Test
+  @DisplayName("A purchase reaches all replicas, and the store has the documented metrics")
+  void purchaseIsReplicatedAndMeasured() throws IOException {
+    long number = store.buy("Lego", 2);
+
+    assertThat(store.get(store.frontEnd() + "/orders/" + number).json().get("data"))
+        .hasToString("{\"number\":" + number + ",\"name\":\"Lego\",\"quantity\":2}");
+    store.assertExact();
+    MetricsTest.assertDocumented(store);
+    MetricsTest.awaitMeasurementsOfTheLog(store);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("toystore.tests.system.RecordedCasesTest#cases")
+  @DisplayName("The store behaves like the reference system")
+  void behavesLikeTheReferenceSystem(RecordedCase recorded)
+      throws IOException, InterruptedException {
+    RecordedCasesTest.run(recorded, store);
+  }
+}
