@@ -45,6 +45,10 @@ public final class InstantLog implements ReplicatedLog {
     return state;
   }
 
+  Database database() {
+    return database;
+  }
+
   public OrderProposer proposer() {
     return new OrderProposer(state, this, new SimpleMeterRegistry());
   }

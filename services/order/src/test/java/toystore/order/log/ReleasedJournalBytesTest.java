@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.db.log.LogPosition;
-import toystore.db.storage.Database;
-import toystore.db.storage.WriteBehind;
-import toystore.order.OrderMain;
 import toystore.order.feed.FeedReader;
 import toystore.protocol.api.Basket;
 import toystore.protocol.backup.BackupManifest;
@@ -53,35 +47,23 @@ class ReleasedJournalBytesTest {
       List.of(new Basket.Line("Bär, \"🧸\"", 3), new Basket.Line("Tux", 1));
 
   private final Path directory;
-  private final Database database;
+  private final InstantLog replicated;
   private final OrderLog log;
   private final List<String> lines = new ArrayList<>();
-  private long index;
+
   private long timeMs = NOW;
   private long ids;
 
   ReleasedJournalBytesTest(@TempDir Path directory) {
     this.directory = directory;
-    database =
-        Database.open(
-            directory.resolve("orders"),
-            OrderTables.MIGRATIONS,
-            new Database.Sizes(1024, 2),
-            _ -> {});
-    log =
-        new OrderLog(
-            database,
-            new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
-            (_, _) -> {
-              throw new IOException("there is no other replica");
-            },
-            OrderMain::features);
+    replicated = new InstantLog(directory);
+    log = replicated.state();
   }
 
   @Test
   @DisplayName("Commands, records, tables, pages, the feed and a backup have the released bytes")
   void keepsReleasedBytes() throws Exception {
-    try (database;
+    try (replicated;
         InputStream in = requireNonNull(getClass().getResourceAsStream("released-journal.txt"))) {
       assertThat(run())
           .containsExactlyElementsOf(new String(in.readAllBytes(), UTF_8).lines().toList());
@@ -102,7 +84,7 @@ class ReleasedJournalBytesTest {
     new FeedReader(log, null)
         .next(100)
         .forEach(event -> lines.add("event " + new String(Json.toJson(event), UTF_8)));
-    lines.addAll(database.read(ReleasedJournalBytesTest::rows));
+    lines.addAll(replicated.database().read(ReleasedJournalBytesTest::rows));
 
     BackupManifest.Journal stated =
         JournalFile.write(directory, count, _ -> records, new SaleChain());
@@ -176,7 +158,7 @@ class ReleasedJournalBytesTest {
   private List<?> commit(OrderLogCommand command) {
     show("command", command.encode());
     assertThat(OrderLogCommand.decode(command.encode())).isEqualTo(command);
-    return (List<?>) log.apply(new LogPosition(1, ++index), command.encode());
+    return (List<?>) replicated.submit(command.encode()).join().result();
   }
 
   private void show(String what, byte[] bytes) {
