@@ -29,7 +29,7 @@ import toystore.order.checkout.SaleMaintenance;
 import toystore.order.checkout.SaleMetrics;
 import toystore.order.checkout.SaleRoutes;
 import toystore.order.checkout.SaleService;
-import toystore.order.feed.FeedRoutes;
+import toystore.order.feed.OrderFeedRoutes;
 import toystore.order.journal.Journal;
 import toystore.order.log.BatchDecider;
 import toystore.order.log.CatchUpReport;
@@ -159,7 +159,7 @@ public final class OrderMain {
     new OrderRoutes(replica, proposer, histories, timeout).addTo(routes);
     new PurchaseRoutes(replica, buying, proposer).addTo(routes);
     new SaleRoutes(replica, selling, upgrade, reads, timeout).addTo(routes);
-    new FeedRoutes(replica, reads, timeout).addTo(routes);
+    new OrderFeedRoutes(replica, reads, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
     reads.addTo(routes);

@@ -16,7 +16,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
 
 /** The endpoints of an order replica for the feed, and for the restores that can interrupt it. */
-public record FeedRoutes(Replica<OrderLog> replica, JournalReads reads, Duration timeout) {
+public record OrderFeedRoutes(Replica<OrderLog> replica, JournalReads reads, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .get(ApiPaths.EVENTS, reads.handler(this::events))
