@@ -6,6 +6,7 @@
   <description>Test code that several modules share: searches through the states of a protocol, simulated disks and threads, raw HTTP, and ports. The engines compile src/conformance with their own tests, because it needs db/storage, whose tests need this module.</description>
   <dependencies>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
   </dependencies>
 </project>

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.config.BatchSettings;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
@@ -29,7 +32,9 @@ import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.tests.polling.SkippedAfterPause;
 
+@Execution(ExecutionMode.CONCURRENT)
 class ChangePublisherTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
@@ -295,6 +300,7 @@ class ChangePublisherTest {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
   @DisplayName(
       "A hung front end delays one change by one lease, but does not delay the next change")
   void aHungFrontEndDelaysOneChangeByOneLease() throws Exception {

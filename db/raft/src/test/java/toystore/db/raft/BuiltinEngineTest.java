@@ -118,7 +118,7 @@ class BuiltinEngineTest {
     for (int size : new int[] {3, 5}) {
       Path files = directory.resolve("group-of-" + size);
       try (TestGroup group =
-          TestGroup.of(new BuiltinLogEngine(), files, size).withPatientLeader().startAll()) {
+          TestGroup.of(new BuiltinLogEngine(), files, size).steady().startAll()) {
         group.awaitLeader(size);
         group.submit(1);
         long committed = group.member(size).log().status().commitIndex();

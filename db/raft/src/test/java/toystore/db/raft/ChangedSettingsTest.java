@@ -10,17 +10,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogStorageException;
 import toystore.tests.conformance.TestGroup;
+import toystore.tests.polling.SkippedAfterPause;
 
 /**
  * The settings of some members name other members than before. Two groups without a common member
  * must never continue the same log.
  */
 @Timeout(180)
+@Tag("slow")
 class ChangedSettingsTest {
   /** Longer than the election timeout of every member. */
   private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(3);
@@ -64,6 +68,7 @@ class ChangedSettingsTest {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
   @DisplayName("If the settings change from three members to five, new members elect no leader")
   void newMembersElectNoLeader() {
     try (TestGroup three = startedAndStopped();

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import toystore.tests.conformance.TestGroup;
 
 /** Overlapping changes of the members. {@code MembershipSuite} has the tests for all engines. */
 @Timeout(180)
+@Tag("slow")
 class GroupMembershipTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
@@ -37,9 +39,7 @@ class GroupMembershipTest {
   @Test
   @DisplayName("A repeated removal succeeds only after the first one is committed")
   void repeatedRemovalIsCommitted() throws IOException {
-    try (TestGroup group =
-        TestGroup.withElectionTimeout(
-            new BuiltinLogEngine(), directory, 3, Duration.ofSeconds(4))) {
+    try (TestGroup group = TestGroup.of(new BuiltinLogEngine(), directory, 3).steady()) {
       group.startAll();
       TestGroup.Running leader = group.awaitLeader(3);
       group.submit(1);
@@ -68,7 +68,7 @@ class GroupMembershipTest {
   @Test
   @DisplayName("A removal waits for the end of an addition")
   void removalWaitsForAddition() {
-    try (TestGroup three = TestGroup.of(new BuiltinLogEngine(), directory, 3).startAll();
+    try (TestGroup three = TestGroup.of(new BuiltinLogEngine(), directory, 3).steady().startAll();
         TestGroup four = three.withSize(4);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       TestGroup.Running leader = three.awaitLeader(3);

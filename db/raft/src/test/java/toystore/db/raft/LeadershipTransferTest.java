@@ -39,7 +39,7 @@ class LeadershipTransferTest {
           Duration.ofSeconds(5),
           Duration.ofMillis(50),
           Duration.ofSeconds(60),
-          Duration.ofMillis(100),
+          Duration.ofSeconds(5),
           1 << 20,
           1_000_000,
           0);

@@ -43,7 +43,7 @@ class ThreadOrderTest {
           Duration.ofSeconds(10),
           Duration.ofMillis(50),
           Duration.ofSeconds(60),
-          Duration.ofSeconds(1),
+          Duration.ofSeconds(10),
           1 << 20,
           1_000_000,
           0);

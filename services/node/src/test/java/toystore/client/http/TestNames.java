@@ -8,7 +8,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** Name look-ups of the test JVM: the name server does not answer for the host {@link #SLOW}. */
+/**
+ * Name look-ups of the test JVM: the name server does not answer for the host {@link #SLOW}, and
+ * names in the domain {@code invalid} are unknown without a question to it.
+ */
 public final class TestNames extends InetAddressResolverProvider {
   static final String SLOW = "slow.example";
 
@@ -30,6 +33,9 @@ public final class TestNames extends InetAddressResolverProvider {
         if (host.equals(SLOW)) {
           SLOW_LOOK_UPS.incrementAndGet();
           awaitForever();
+        }
+        if (host.endsWith(".invalid")) {
+          throw new UnknownHostException(host);
         }
         return system.lookupByName(host, policy);
       }

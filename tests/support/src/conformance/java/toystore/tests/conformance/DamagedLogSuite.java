@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +99,7 @@ public abstract class DamagedLogSuite {
   void damagedLastEntryIsReportedAndHealed() throws IOException {
     try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
       group.submit(FIRST);
-      long last = group.submit(LAST).index();
+      long last = group.submitOnce(LAST).index();
       group.awaitAllHave(List.of(FIRST, LAST));
       group.stop(1);
       damage(group.raftDirectory(1), LAST);
@@ -119,6 +120,7 @@ public abstract class DamagedLogSuite {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("If only old entries are damaged, the log begins after them")
   void logBeginsAfterOldDamage() throws IOException {
     try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
@@ -151,6 +153,7 @@ public abstract class DamagedLogSuite {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A file that cannot be read now is not damage, and the next start succeeds")
   void unreadableFileIsNotDamage() throws IOException {
     try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
@@ -179,6 +182,7 @@ public abstract class DamagedLogSuite {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A file that the disk can no longer read is damaged, and can be healed")
   void lostSectorIsDamage() throws IOException {
     // Linux reports the same error for the first page of this file as for a lost sector.

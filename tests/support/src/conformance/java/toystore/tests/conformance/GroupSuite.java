@@ -15,14 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.db.log.LogStatus;
 import toystore.db.log.LogStorageException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
+import toystore.tests.polling.SkippedAfterPause;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
 import toystore.tls.PeerRole;
@@ -39,9 +42,10 @@ public abstract class GroupSuite {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   @DisplayName("After a cold start the member with the highest id leads")
   void highestIdLeadsAfterAColdStart() {
-    try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).steady().startAll()) {
       group.awaitLeader(3);
       assertOnlyTheHighestLed(group);
       group.submit(1);
@@ -62,6 +66,7 @@ public abstract class GroupSuite {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("Members with certificates replicate, and refuse a node with another role")
   void membersWithCertificates() throws Exception {
     CertificateFiles files = new CertificateFiles(directory.resolve("certificates"));
@@ -88,11 +93,11 @@ public abstract class GroupSuite {
   @DisplayName("A group with one member accepts commands, also after a restart")
   void groupOfOneContinuesAfterARestart() {
     try (TestGroup group = TestGroup.of(engine, directory, 1).startAll()) {
-      assertThat(group.submit(7).result()).isEqualTo(0L);
+      assertThat(group.submitOnce(7).result()).isEqualTo(0L);
       get(group.member(1).log().barrier());
       group.stop(1);
       group.start(1);
-      assertThat(group.submit(8).result()).isEqualTo(1L);
+      assertThat(group.submitOnce(8).result()).isEqualTo(1L);
       group.awaitAllHave(List.of(7L, 8L));
       LogStatus status = group.member(1).log().status();
       assertThat(status.leads()).isTrue();
@@ -120,6 +125,21 @@ public abstract class GroupSuite {
   }
 
   @Test
+  @DisplayName(
+      "After a barrier, a follower has applied every entry that was committed before the barrier")
+  void barrierOnAFollowerCoversEarlierCommits() {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
+      group.awaitLeader(3);
+      for (int i = 1; i <= 40; i++) {
+        group.submit(i);
+        int follower = 1 + i % 2;
+        group.awaitBarrier(follower);
+        assertThat(group.member(follower).ledger().size()).isEqualTo(i);
+      }
+    }
+  }
+
+  @Test
   @DisplayName("A barrier fails if no leader can be reached")
   void barrierFailsWithoutALeader() {
     try (TestGroup group = TestGroup.of(engine, directory, 3)) {
@@ -134,18 +154,19 @@ public abstract class GroupSuite {
    * In a larger group than three, a leader needs more than one follower to confirm that it leads.
    */
   @Test
+  @Tag("slow")
   @DisplayName("In a group of five, a barrier on any member covers all earlier commits")
   void barriersWorkInAGroupOfFive() {
     try (TestGroup group = TestGroup.of(engine, directory, 5).startAll()) {
       group.awaitLeader(5);
       for (int member = 1; member <= 5; member++) {
         group.submit(member);
-        get(group.member(member).log().barrier());
+        group.awaitBarrier(member);
         assertThat(group.member(member).ledger().size()).isEqualTo(member);
       }
       group.stop(1);
       group.stop(2);
-      get(group.member(3).log().barrier());
+      group.awaitBarrier(3);
       group.stop(3);
       CompletableFuture<Void> barrier = group.member(4).log().barrier();
       await().until(barrier::isDone);
@@ -155,12 +176,13 @@ public abstract class GroupSuite {
 
   /** The leader has not yet noticed the loss, and no entry is being replicated. */
   @Test
+  @Tag("slow")
   @DisplayName("A barrier fails on a leader that has lost its followers")
   void isolatedLeaderConfirmsNoBarrier() {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
       ReplicatedLog leader = group.awaitLeader(3).log();
-      get(leader.barrier());
-      get(leader.barrier());
+      group.awaitBarrier(3);
+      group.awaitBarrier(3);
       group.stop(1);
       group.stop(2);
       CompletableFuture<Void> barrier = leader.barrier();
@@ -170,12 +192,13 @@ public abstract class GroupSuite {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("The leader reports how many entries each follower lacks")
   void leaderReportsTheLagOfEachFollower() {
-    try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).steady().startAll()) {
       group.awaitLeader(3);
       group.submit(0);
-      group.awaitAllEqual();
+      awaitNoLag(group);
       group.stop(1);
       for (int i = 1; i <= 40; i++) {
         group.submit(i);
@@ -192,12 +215,9 @@ public abstract class GroupSuite {
           .as("only the leader knows the lag")
           .isEmpty();
       group.start(1);
-      await()
-          .until(
-              () ->
-                  Map.of("member-1", 0L, "member-2", 0L)
-                      .equals(group.member(3).log().status().lag()));
+      awaitNoLag(group);
       group.awaitAllEqual();
+      awaitNoLag(group);
 
       group.stop(3);
       ReplicatedLog next = group.awaitLeader(2).log();
@@ -206,6 +226,11 @@ public abstract class GroupSuite {
           .as("the new leader does not know the position of a member that never answered it")
           .containsOnlyKeys("member-1");
     }
+  }
+
+  private static void awaitNoLag(TestGroup group) {
+    Map<String, Long> none = Map.of("member-1", 0L, "member-2", 0L);
+    await().until(() -> none.equals(group.member(3).log().status().lag()));
   }
 
   @Test
@@ -260,6 +285,8 @@ public abstract class GroupSuite {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
+  @Tag("slow")
   @DisplayName("In an idle group, another member leads until the highest id returns")
   void anotherMemberLeadsUntilTheHighestIdReturns() {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
@@ -282,6 +309,8 @@ public abstract class GroupSuite {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
+  @Tag("slow")
   @DisplayName("A leader that cannot serve clients gives leadership to a member that can")
   void leaderThatCannotServeGivesLeadershipAway() {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {

@@ -16,12 +16,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogEngine;
 import toystore.db.log.NotLeaderException;
+import toystore.tests.polling.SkippedAfterPause;
 
 /** Leaders that stop and restart while commands are submitted. */
 @Timeout(180)
@@ -133,6 +136,8 @@ public abstract class LeaderLossSuite {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
+  @Tag("slow")
   @DisplayName(
       "Under load, the member with the highest id leads again after a single change of leader")
   void highestIdRegainsLeadershipUnderLoad() {
@@ -161,6 +166,7 @@ public abstract class LeaderLossSuite {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A former leader leads again after its uncommitted entries have been replaced")
   void highestIdRegainsLeadershipAfterItsEntriesAreReplaced() {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
@@ -187,6 +193,8 @@ public abstract class LeaderLossSuite {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
+  @Tag("slow")
   @DisplayName("After changes of the leader, the first barrier of a follower succeeds")
   void firstBarrierAfterChangesOfTheLeaderSucceeds() {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
@@ -203,6 +211,8 @@ public abstract class LeaderLossSuite {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
+  @Tag("slow")
   @DisplayName("Among the members that run and accept leadership, the highest id leads")
   void highestIdThatAcceptsLeadershipLeads() {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {

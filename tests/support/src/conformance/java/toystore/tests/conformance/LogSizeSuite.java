@@ -2,6 +2,7 @@ package toystore.tests.conformance;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
@@ -10,6 +11,7 @@ import toystore.tests.memory.SmallHeap;
 import toystore.tests.ports.TestPorts;
 
 /** Logs that do not fit into the heap. Each test runs a scenario of {@link LongLog}. */
+@Tag("long")
 public abstract class LogSizeSuite {
   private final LogEngine engine;
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import toystore.db.storage.Quarantine;
 
 /** Members that have lost their vote, their log, or their data. */
 @Timeout(180)
+@Tag("slow")
 public abstract class MemberRejoinSuite {
   private final LogEngine engine;
 
@@ -35,7 +37,7 @@ public abstract class MemberRejoinSuite {
   @Test
   @DisplayName("A member that lost all files rejoins, and cannot vote again in earlier terms")
   void memberWithoutFilesRejoinsWithoutAVote() throws IOException {
-    try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).steady().startAll()) {
       group.awaitLeader(3);
       group.submitMany(0, 50, 0);
       group.awaitAllEqual();
@@ -60,7 +62,7 @@ public abstract class MemberRejoinSuite {
   @Test
   @DisplayName("A member that lost only its log keeps its data")
   void memberWithoutLogKeepsItsData() throws IOException {
-    try (TestGroup group = TestGroup.of(engine, directory, 3).startAll()) {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).steady().startAll()) {
       group.awaitLeader(3);
       group.submitMany(0, 50, 0);
       group.awaitAllEqual();
@@ -105,7 +107,8 @@ public abstract class MemberRejoinSuite {
 
       group.start(3);
       group.awaitLeader(3);
-      var _ = rejoin(group, 1);
+      // An election lets an attempt fail.
+      await().ignoreException(IOException.class).until(() -> rejoin(group, 1) != null);
       group.start(1);
       group.awaitAllEqual();
       assertThat(group.member(1).ledger().ids()).containsExactly(1L, 2L);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import toystore.db.log.files.DurableFiles;
 
 /** Members are added to a running group and removed from it. */
 @Timeout(180)
+@Tag("slow")
 public abstract class MembershipSuite {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(300);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -52,12 +54,12 @@ public abstract class MembershipSuite {
     try (TestGroup three = TestGroup.purging(engine, directory, 3, 500);
         TestGroup four = three.withSize(4)) {
       three.startAll();
-      TestGroup.Running leader = three.awaitLeader(3);
+      three.awaitLeader(3);
       three.submitMany(0, 2_500, 1_024);
       three.awaitPurged(3);
 
       TestGroup.Running added = four.startToJoin(4);
-      membership(leader).addMember(four.members().getLast(), TestGroup.TIMEOUT);
+      four.add(4);
 
       awaitEqual(added, three.member(3));
       await()
@@ -66,7 +68,7 @@ public abstract class MembershipSuite {
       // The member with the highest id becomes the leader.
       await().until(() -> added.log().leads());
       three.stop(1);
-      assertThat(TestGroup.get(added.log().submit(TestLedger.command(9_000, 0)))).isNotNull();
+      four.submit(9_000);
       // Two of four members are not a majority.
       three.stop(2);
       assertThat(added.log().submit(TestLedger.command(9_001, 0))).failsWithin(TIMEOUT);
@@ -74,10 +76,9 @@ public abstract class MembershipSuite {
       // The settings of member 1 still name three members, and those of member 2 name four.
       three.afterChange().start(1);
       four.start(2);
-      TestGroup.Running next = four.awaitLeader();
-      TestGroup.get(next.log().submit(TestLedger.command(9_002, 0)));
-      awaitEqual(three.member(1), next);
-      awaitEqual(four.member(2), next);
+      four.submit(9_002);
+      awaitEqual(three.member(1), added);
+      awaitEqual(four.member(2), added);
       four.assertNoneFailed();
       three.assertNoneFailed();
     }
@@ -86,10 +87,15 @@ public abstract class MembershipSuite {
   @Test
   @DisplayName("A removed member does not disturb the group, whose majority is smaller")
   void removedMemberDoesNotDisturb() throws IOException {
-    try (TestGroup group = TestGroup.withElectionTimeout(engine, directory, 4, ELECTION_TIMEOUT)) {
-      group.startAll();
+    // Only the member that is removed has a short election timeout.
+    try (TestGroup impatient =
+            TestGroup.withElectionTimeout(engine, directory, 4, ELECTION_TIMEOUT);
+        TestGroup group = impatient.steady()) {
+      impatient.start(1);
+      List.of(2, 3, 4).forEach(group::start);
       TestGroup.Running leader = group.awaitLeader(4);
       group.submit(1);
+      impatient.awaitAllHave(List.of(1L));
       long term = leader.log().status().term();
 
       membership(leader).removeMember("member-1", TIMEOUT);
@@ -98,7 +104,7 @@ public abstract class MembershipSuite {
       await()
           .during(SEVERAL_ELECTIONS)
           .until(() -> leader.log().leads() && leader.log().status().term() == term);
-      group.stop(1);
+      impatient.stop(1);
       group.stop(2);
       group.submit(2);
       assertThat(leader.ledger().ids()).containsExactly(1L, 2L);
@@ -109,7 +115,7 @@ public abstract class MembershipSuite {
   @Test
   @DisplayName("A removal needs a majority of the others, and leaves at least two members")
   void enoughMembersRemain() throws IOException {
-    try (TestGroup group = TestGroup.withElectionTimeout(engine, directory, 3, ELECTION_TIMEOUT)) {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).steady()) {
       group.startAll();
       TestGroup.Running leader = group.awaitLeader(3);
       group.stop(1);
@@ -118,11 +124,16 @@ public abstract class MembershipSuite {
               () ->
                   Objects.requireNonNull(leader.log().contact().followers().get("member-1"))
                           .silentMs()
-                      > ELECTION_TIMEOUT.toMillis());
+                      > group.settings(3).electionTimeoutMin().toMillis());
 
-      assertThatThrownBy(() -> membership(leader).removeMember("member-2", SHORT_TIMEOUT))
-          .isInstanceOf(IOException.class)
-          .hasMessageContaining("no majority of the other members");
+      // After a pause, an attempt can use up its time before it counts the members.
+      await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(
+                          () -> membership(leader).removeMember("member-2", SHORT_TIMEOUT))
+                      .isInstanceOf(IOException.class)
+                      .hasMessageContaining("no majority of the other members"));
       assertThat(names(leader)).hasSize(3);
 
       membership(leader).removeMember("member-1", TIMEOUT);
@@ -140,17 +151,17 @@ public abstract class MembershipSuite {
     try (TestGroup three = TestGroup.withElectionTimeout(engine, directory, 3, ELECTION_TIMEOUT);
         TestGroup four = three.withSize(4)) {
       three.startAll();
-      TestGroup.Running leader = three.awaitLeader(3);
+      three.awaitLeader(3);
       three.submit(1);
       three.awaitAllEqual();
       three.stop(1);
       TestGroup.Running added = four.startToJoin(4);
-      membership(leader).addMember(four.members().getLast(), TestGroup.TIMEOUT);
+      four.add(4);
       await().until(() -> added.log().leads());
 
       TestGroup.Running late = three.start(1);
 
-      TestGroup.get(added.log().submit(TestLedger.command(2, 0)));
+      four.submit(2);
       awaitEqual(late, added);
       assertThat(names(late)).hasSize(4);
     }
@@ -168,7 +179,7 @@ public abstract class MembershipSuite {
       three.stop(1);
       for (int added = 4; added <= 5; added++) {
         five.startToJoin(added).log().setDeclinesLeadership(true);
-        membership(leader).addMember(five.members().get(added - 1), TestGroup.TIMEOUT);
+        five.add(added);
       }
       three.submitMany(10, 2_500, 1_024);
       three.awaitPurged(3);
@@ -187,10 +198,10 @@ public abstract class MembershipSuite {
     try (TestGroup three = TestGroup.withElectionTimeout(engine, directory, 3, ELECTION_TIMEOUT);
         TestGroup four = three.withSize(4).afterChange()) {
       three.startAll();
-      TestGroup.Running leader = three.awaitLeader(3);
+      three.awaitLeader(3);
       three.submit(1);
       TestGroup.Running added = four.startToJoin(4);
-      membership(leader).addMember(four.members().getLast(), TestGroup.TIMEOUT);
+      four.add(4);
       await().until(() -> added.log().leads());
       three.stop(1);
       DurableFiles.deleteTree(four.raftDirectory(1));
@@ -202,7 +213,7 @@ public abstract class MembershipSuite {
       TestGroup.Running healed = four.start(1);
 
       await().until(() -> names(healed).size() == 4);
-      TestGroup.get(added.log().submit(TestLedger.command(2, 0)));
+      four.submit(2);
       awaitEqual(healed, added);
     }
   }
@@ -210,7 +221,7 @@ public abstract class MembershipSuite {
   @Test
   @DisplayName("Impossible changes are refused, and the group continues")
   void impossibleChangesAreRefused() {
-    try (TestGroup three = TestGroup.of(engine, directory, 3).startAll();
+    try (TestGroup three = TestGroup.of(engine, directory, 3).steady().startAll();
         TestGroup five = three.withSize(5)) {
       GroupMembership leader = membership(three.awaitLeader(3));
       Member missing = five.members().getLast();

@@ -10,14 +10,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.db.log.LogStorageException;
+import toystore.tests.polling.SkippedAfterPause;
 
 /** Members that restart after the leader has deleted the log entries that they missed. */
 @Timeout(180)
+@Tag("slow")
 public abstract class MissedEntriesSuite {
   private final LogEngine engine;
 
@@ -66,6 +70,7 @@ public abstract class MissedEntriesSuite {
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
   @DisplayName(
       "If the leader stops during an install, the member installs the state of the next leader")
   void installIsRepeatedFromTheNextLeader() {

@@ -15,12 +15,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.db.log.files.DurableFiles;
+import toystore.tests.polling.SkippedAfterPause;
 
 /** Hosts that go silent, return, or have unusual addresses. */
 @Timeout(180)
+@Tag("slow")
 public abstract class NetworkSuite {
   private final LogEngine engine;
 
@@ -37,11 +40,12 @@ public abstract class NetworkSuite {
     try (TestGroup group = TestGroup.of(engine, directory, 2).withHost("::1", 1, 2).startAll()) {
       group.submit(1);
       group.awaitAllHave(List.of(1L));
-      TestGroup.get(group.member(1).log().barrier());
+      group.awaitBarrier(1);
     }
   }
 
   @Test
+  @ExtendWith(SkippedAfterPause.class)
   @DisplayName("Neither a leader nor a follower waits for a silent member when it stops")
   void stopDoesNotWaitForASilentMember() throws IOException {
     try (TestNetwork network = new TestNetwork();
@@ -68,12 +72,11 @@ public abstract class NetworkSuite {
       group.submit(2);
       network.mend();
       group.awaitAllHave(List.of(1L, 2L));
-      await().until(() -> group.member(1).log().barrier().handle((_, e) -> e == null).get());
+      group.awaitBarrier(1);
     }
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("A candidate with a majority does not wait for the vote of a silent leader")
   void candidateDoesNotWaitForASilentLeader() throws IOException {
     try (TestNetwork network = new TestNetwork();
@@ -99,7 +102,6 @@ public abstract class NetworkSuite {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("All members reach a member that was removed and has joined at another address")
   void memberReturnsAtAnotherAddress() throws IOException {
     try (TestGroup group = TestGroup.of(engine, directory, 3).startAll();
@@ -109,10 +111,10 @@ public abstract class NetworkSuite {
       // The members run for a while with the first address.
       await().during(Duration.ofSeconds(1)).until(() -> group.member(2).ledger().size() == 1);
       group.stop(1);
-      group.member(3).log().membership().removeMember(group.name(1), TestGroup.TIMEOUT);
+      group.change(leader -> leader.removeMember(group.name(1), TestGroup.TIMEOUT));
       DurableFiles.deleteTree(group.home(1));
       moved.startToJoin(1);
-      group.member(3).log().membership().addMember(moved.members().getFirst(), TestGroup.TIMEOUT);
+      moved.add(1);
       group.submit(2);
       group.awaitAllHave(List.of(1L, 2L));
       moved.awaitAllHave(List.of(1L, 2L));

@@ -34,7 +34,7 @@ public abstract class SteadyGroupSuite {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    group = TestGroup.of(engine, directory, 3).startAll();
+    group = TestGroup.of(engine, directory, 3).steady().startAll();
     group.awaitLeader(3);
   }
 
@@ -80,18 +80,5 @@ public abstract class SteadyGroupSuite {
     group.submit(6);
     group.awaitAllEqual();
     assertThat(group.member(3).ledger().size()).isEqualTo(before + 1);
-  }
-
-  @Test
-  @DisplayName(
-      "After a barrier, a follower has applied every entry that was committed before the barrier")
-  void barrierOnAFollowerCoversEarlierCommits() {
-    int before = group.member(3).ledger().size();
-    for (int i = 1; i <= 40; i++) {
-      group.submit(10_000 + i);
-      TestGroup.Running follower = group.member(1 + i % 2);
-      get(follower.log().barrier());
-      assertThat(follower.ledger().size()).isGreaterThanOrEqualTo(before + i);
-    }
   }
 }

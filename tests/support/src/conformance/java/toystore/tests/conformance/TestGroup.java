@@ -33,6 +33,8 @@ import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.CheckedLogFiles;
+import toystore.db.log.GroupMembership;
+import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogEngine;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogSettings;
@@ -60,6 +62,9 @@ public final class TestGroup implements AutoCloseable {
 
   /** Much longer than in production, so that a busy machine does not cause elections. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(800);
+
+  /** Heartbeats come after half of this time, so no pause of less than 3 s causes an election. */
+  private static final Duration STEADY_TIMEOUT = Duration.ofSeconds(6);
 
   private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(20);
 
@@ -98,7 +103,7 @@ public final class TestGroup implements AutoCloseable {
         directory,
         newMembers(1, size),
         snapshotEntries,
-        electionTimeout);
+        size == 1 ? STEADY_TIMEOUT : electionTimeout);
   }
 
   private TestGroup(
@@ -166,11 +171,22 @@ public final class TestGroup implements AutoCloseable {
 
   /**
    * Lets members that are started from now on keep leadership although their followers are silent
-   * for seconds. An election can then take as long, so this is for tests that need only the first.
+   * for seconds, or the process pauses. Heartbeats stay frequent, so this is for followers that
+   * follow a script and start no election.
    */
   public TestGroup withPatientLeader() {
     patient = true;
     return this;
+  }
+
+  /**
+   * The same group with timeouts that a pause of some seconds does not reach, for tests that need
+   * one leader in one term. The member with the highest id is elected at once, but the leader does
+   * not transfer leadership, and replacing it takes long. Like {@link #withSize}, the result knows
+   * only the members that it has started itself.
+   */
+  public TestGroup steady() {
+    return new TestGroup(engine, id, directory, members, snapshotEntries, STEADY_TIMEOUT);
   }
 
   /** The same group and files on another engine. All members must be stopped. */
@@ -178,7 +194,10 @@ public final class TestGroup implements AutoCloseable {
     return new TestGroup(other, id, directory, members, snapshotEntries, electionTimeout);
   }
 
-  /** A group whose members never delete log entries. No member is running yet. */
+  /**
+   * A group whose members never delete log entries. No member is running yet. A pause of a second
+   * can change its leader, unless it has only one member.
+   */
   public static TestGroup of(LogEngine engine, Path directory, int size) {
     return new TestGroup(engine, directory, size, NEVER, ELECTION_TIMEOUT);
   }
@@ -214,7 +233,7 @@ public final class TestGroup implements AutoCloseable {
 
   /** Polls at short intervals, because most conditions take a few milliseconds. */
   public static ConditionFactory await() {
-    return Awaitility.await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL);
+    return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL);
   }
 
   /**
@@ -348,14 +367,20 @@ public final class TestGroup implements AutoCloseable {
     }
   }
 
+  private boolean isSteady() {
+    return electionTimeout.compareTo(STEADY_TIMEOUT) >= 0;
+  }
+
   public LogSettings settings(int member) {
+    Duration spread = isSteady() ? Duration.ofMillis(100) : ELECTION_TIMEOUT;
+    Duration stepDownAfter = isSteady() ? electionTimeout : Duration.ofSeconds(1);
     int higher = members.size() - member;
     return new LogSettings(
         electionTimeout,
-        electionTimeout.plus(patient ? PATIENT_TIMEOUT : ELECTION_TIMEOUT),
+        electionTimeout.plus(patient ? PATIENT_TIMEOUT : spread),
         higher == 0 ? Duration.ofMillis(50) : electionTimeout.multipliedBy(1 + 2L * higher),
         Duration.ofMillis(600),
-        Duration.ofSeconds(1),
+        patient ? PATIENT_TIMEOUT : stepDownAfter,
         1 << 20,
         snapshotEntries,
         0,
@@ -422,13 +447,19 @@ public final class TestGroup implements AutoCloseable {
     return running.values().stream().filter(m -> m.log().leads()).findFirst().orElse(null);
   }
 
+  /** Waits for a leader, which can also be a member that was started with the earlier settings. */
   public Running awaitLeader() {
-    Running leader = currentLeader();
+    Running leader = anyLeader();
     if (leader == null) {
-      await().until(() -> currentLeader() != null);
+      await().until(() -> anyLeader() != null);
       return awaitLeader();
     }
     return leader;
+  }
+
+  private @Nullable Running anyLeader() {
+    Running leader = currentLeader();
+    return leader != null || previous == null ? leader : previous.anyLeader();
   }
 
   /** Waits until this member leads and all running members know that it leads. */
@@ -460,27 +491,71 @@ public final class TestGroup implements AutoCloseable {
 
   // Commands
 
-  /** Submits a command to the current leader. Fails if the outcome is indeterminate. */
-  public ReplicatedLog.Applied submit(long command) {
-    CompletableFuture<ReplicatedLog.Applied> answer = new CompletableFuture<>();
-    await()
-        .until(
-            () -> {
-              try {
-                answer.complete(
-                    awaitLeader()
-                        .log()
-                        .submit(TestLedger.command(command, 0))
-                        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-                return true;
-              } catch (ExecutionException e) {
-                if (e.getCause() instanceof NotLeaderException) {
-                  return false;
-                }
-                throw e;
-              }
-            });
-    return get(answer);
+  /** Has the current leader commit a command exactly once, also if the leader changes meanwhile. */
+  public void submit(long command) {
+    await().until(() -> commits(command));
+  }
+
+  /** Submits a command to the leader of a group whose leader stays, and returns the outcome. */
+  public ReplicatedLog.Applied submitOnce(long command) {
+    return get(awaitLeader().log().submit(TestLedger.command(command, 0)));
+  }
+
+  private boolean commits(long command) throws InterruptedException, TimeoutException {
+    try {
+      var _ =
+          awaitLeader()
+              .log()
+              .submit(TestLedger.command(command, 0))
+              .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      return true;
+    } catch (ExecutionException e) {
+      return switch (e.getCause()) {
+        case NotLeaderException _ -> false;
+        case IndeterminateException _ -> isCommitted(command);
+        case null, default -> throw new AssertionError(e);
+      };
+    }
+  }
+
+  /** A command that is not applied before a later entry is never committed. */
+  private boolean isCommitted(long command) {
+    Running leader = await().until(this::awaitLeader, next -> succeeded(next.log().commitNoOp()));
+    return leader.ledger().ids().contains(command);
+  }
+
+  /** Repeats a barrier until it succeeds, because a pause or an election lets it fail. */
+  public void awaitBarrier(int member) {
+    await().until(() -> succeeded(member(member).log().barrier()));
+  }
+
+  /** A change of the members of a group. */
+  public interface MemberChange {
+    void make(GroupMembership ofLeader) throws IOException;
+  }
+
+  /**
+   * Has the current leader change the members. If it loses leadership meanwhile, the next leader
+   * makes the change.
+   */
+  public void change(MemberChange change) throws IOException {
+    while (true) {
+      ReplicatedLog leader = awaitLeader().log();
+      long term = leader.status().term();
+      try {
+        change.make(leader.membership());
+        return;
+      } catch (IOException e) {
+        if (leader.leads() && leader.status().term() == term) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Has the current leader add a member that {@link #startToJoin} has started. */
+  public void add(int member) throws IOException {
+    change(leader -> leader.addMember(members.get(member - 1), TIMEOUT));
   }
 
   /**
@@ -523,6 +598,7 @@ public final class TestGroup implements AutoCloseable {
    * Fails if a member has failed.
    */
   public void awaitAllHave(List<Long> ids) {
+    announceCommits();
     await()
         .untilAsserted(
             () ->
@@ -537,7 +613,21 @@ public final class TestGroup implements AutoCloseable {
 
   /** Waits until all running members have the same commands as the leader. */
   public void awaitAllEqual() {
+    announceCommits();
+    // An entry whose outcome was unknown can still be committed.
+    await().until(() -> running.values().stream().allMatch(this::hasAsManyAsTheLeader));
     awaitAllHave(awaitLeader().ledger().ids());
+  }
+
+  /** The heartbeats of a steady group are rare, but the next entry also has the commit index. */
+  private void announceCommits() {
+    if (isSteady() && running.size() > 1) {
+      await().until(() -> succeeded(awaitLeader().log().commitNoOp()));
+    }
+  }
+
+  private boolean hasAsManyAsTheLeader(Running member) {
+    return member.ledger().size() == awaitLeader().ledger().size();
   }
 
   public void assertNoneFailed() {

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,14 @@ public final class TestNetwork implements AutoCloseable {
 
   /** The id of the silent member, or 0. */
   private int silent;
+
+  /** For each member, how long the connections that it opens carry no byte. */
+  private final Map<Integer, Duration> delays = new ConcurrentHashMap<>();
+
+  /** Lets each connection that this member opens from now on begin to work after a delay. */
+  public void delayConnectionsOf(int member, Duration delay) {
+    delays.put(member, delay);
+  }
 
   /** Drops all bytes from and to this member. */
   public synchronized void silence(int member) {
@@ -84,24 +93,28 @@ public final class TestNetwork implements AutoCloseable {
       sockets.add(callee);
       working.put(caller, link);
       working.put(callee, link);
-      Thread.startVirtualThread(() -> copy(caller, callee));
-      Thread.startVirtualThread(() -> copy(callee, caller));
+      Duration delay = delays.getOrDefault(link.from(), Duration.ZERO);
+      Thread.startVirtualThread(() -> copy(caller, callee, delay));
+      Thread.startVirtualThread(() -> copy(callee, caller, delay));
     } catch (IOException e) {
       caller.close();
       throw e;
     }
   }
 
-  private void copy(Socket from, Socket to) {
+  private void copy(Socket from, Socket to, Duration delay) {
     byte[] bytes = new byte[8_192];
     try (Closeable _ = () -> closeIfWorking(to)) {
       to.setTcpNoDelay(true);
+      Thread.sleep(delay);
       int count;
       while ((count = from.getInputStream().read(bytes)) > 0 && working.containsKey(to)) {
         to.getOutputStream().write(bytes, 0, count);
       }
     } catch (IOException _) {
       // One side has closed the connection.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
   }
 

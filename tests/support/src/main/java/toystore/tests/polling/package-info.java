@@ -1,4 +1,4 @@
-/** How long tests poll. */
+/** How long tests poll, and what a pause of their JVM means. */
 @NullMarked
 package toystore.tests.polling;
 

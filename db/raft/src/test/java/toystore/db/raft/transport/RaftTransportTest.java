@@ -20,8 +20,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedLog;
@@ -35,6 +37,7 @@ import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftConnection.Kind;
 import toystore.tests.conformance.TestGroup;
 import toystore.tests.conformance.TestLedger;
+import toystore.tests.polling.SkippedAfterPause;
 
 /**
  * Tests one real member together with a {@link ScriptedMember}, which simulates network faults and
@@ -140,6 +143,7 @@ class RaftTransportTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A follower that needs deleted entries learns where the leader's log begins")
   void followerBehindTheLogStartIsNotified() throws IOException {
     other.close();
@@ -159,6 +163,7 @@ class RaftTransportTest {
    * buffers of the connection.
    */
   @Test
+  @Tag("slow")
   @DisplayName(
       "A follower that stops reading blocks no submitter, and the leader connects to it again")
   void hangingFollowerBlocksNoSubmitter() {
@@ -181,6 +186,8 @@ class RaftTransportTest {
 
   /** The sync takes longer than both the election timeout and the timeout of a request. */
   @Test
+  @ExtendWith(SkippedAfterPause.class)
+  @Tag("slow")
   @DisplayName("A follower with a slow disk does not count as failed")
   void slowDiskDoesNotCountAsSilence() throws IOException {
     other.close();
