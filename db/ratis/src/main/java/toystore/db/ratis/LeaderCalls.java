@@ -88,7 +88,7 @@ final class LeaderCalls implements Closeable {
         .handle(
             (reply, e) -> {
               if (e != null) {
-                connections.reconnect(leader);
+                connections.reconnectUnlessConnecting(leader);
                 throw new CompletionException(new IOException(leader + " does not answer", e));
               }
               return requireSuccess(leader, reply).getLogIndex();
@@ -112,7 +112,7 @@ final class LeaderCalls implements Closeable {
                   new SetConfigurationRequest(
                       client, leader, group, CallId.getAndIncrement(), arguments)));
     } catch (IOException e) {
-      connections.reconnect(leader);
+      connections.reconnectUnlessConnecting(leader);
       throw e;
     } catch (CompletionException e) {
       throw new IOException(e.getCause());

@@ -81,6 +81,20 @@ final class PeerConnections implements AutoCloseable {
     }
   }
 
+  /**
+   * Replaces the connections, unless one is being established for less than {@link #MAX_SILENCE}.
+   * Otherwise a handshake that takes longer than a request may would never end.
+   */
+  synchronized void reconnectUnlessConnecting(RaftPeerId member) {
+    Long since = trustedSince.get(member);
+    boolean young = since != null && System.nanoTime() - since < MAX_SILENCE.toNanos();
+    if (!young
+        || channels(member).stream()
+            .noneMatch(c -> c.getState(false) == ConnectivityState.CONNECTING)) {
+      reconnect(member);
+    }
+  }
+
   /** Fails all pending requests to this member. The next request opens a new connection. */
   synchronized void reconnect(RaftPeerId member) {
     Object entry = entries.get(member);

@@ -2,6 +2,7 @@ package toystore.node.replica;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -17,6 +18,10 @@ final class CatchUpMonitor implements AutoCloseable {
   private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
   private final ReplicatedLog log;
+
+  /** Completes with the first barrier that succeeds, however long that barrier has taken. */
+  private final CompletableFuture<Boolean> passed = new CompletableFuture<>();
+
   private volatile boolean caughtUp;
   private volatile boolean closed;
 
@@ -53,7 +58,9 @@ final class CatchUpMonitor implements AutoCloseable {
 
   private boolean passesBarrier() throws InterruptedException {
     try {
-      log.barrier().get(BARRIER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      CompletableFuture<Void> barrier = log.barrier().thenRun(() -> passed.complete(true));
+      CompletableFuture.anyOf(passed, barrier)
+          .get(BARRIER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (ExecutionException e) {
       LOG.log(Level.DEBUG, "no leader confirms the commit index yet", e);
