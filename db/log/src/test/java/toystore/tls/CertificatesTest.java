@@ -28,10 +28,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real certificates and connections. All tests share one authority, which takes long to create. */
+@Tag("slow")
 class CertificatesTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final int TIMEOUT_MS = 30_000;

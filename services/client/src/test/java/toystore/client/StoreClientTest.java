@@ -11,13 +11,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.codec.Json;
 import toystore.tests.ports.TestPorts;
 
+@Execution(ExecutionMode.CONCURRENT)
 class StoreClientTest {
   private static final Duration SHORT = Duration.ofMillis(300);
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -167,6 +171,7 @@ class StoreClientTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("After the deadline, a purchase without an answer is undecided")
   void purchaseIsUndecidedAfterDeadline() throws Exception {
     StoreClient client = client(frontEnds.start(answer(503, UNAVAILABLE)));

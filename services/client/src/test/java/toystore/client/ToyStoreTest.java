@@ -20,8 +20,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.Basket;
@@ -30,6 +33,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;
 
+@Execution(ExecutionMode.CONCURRENT)
 class ToyStoreTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final String PLACED = "{\"data\":{\"order_number\":7}}";
@@ -143,6 +147,7 @@ class ToyStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"read", "purchase", "checkout"})
+  @Tag("slow")
   @DisplayName("If the last attempt gets no answer, the error still has the store's reason")
   void lostLastAttemptKeepsTheReason(String request) throws Exception {
     String refusing = frontEnds.start(answer(503, error(503)));
@@ -245,7 +250,7 @@ class ToyStoreTest {
                   purchase.completeExceptionally(e);
                 }
               });
-      Awaitility.await().atMost(LONG).until(() -> frontEnds.keys.size() > before);
+      Awaitility.await().until(() -> frontEnds.keys.size() > before);
       store.close();
 
       assertThat(purchase)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class CacheProtocolTest {
   }
 
   @ParameterizedTest
+  @Tag("long")
   @DisplayName("After any reader has seen a state, no reader sees an older one")
   @EnumSource
   void noReaderSeesAnOlderStateThanAnotherReader(Scenario scenario) {
@@ -110,6 +112,24 @@ class CacheProtocolTest {
         scenario, result.states(), (System.nanoTime() - begun) / 1_000_000);
     assertThat(result.violation()).isNull();
     assertThat(result.states()).isGreaterThan(scenario.minStates);
+  }
+
+  /** One flaw for each budget of {@link #budgetFor}. */
+  @ParameterizedTest
+  @Tag("slow")
+  @DisplayName("Without a flaw, the events that reveal the flaws lead to no older state")
+  @EnumSource(
+      names = {
+        "LEASE_IS_NOT_CHECKED",
+        "COUNTS_AS_UNCACHED_BEFORE_THE_INVALIDATION",
+        "NO_WAIT_AFTER_START",
+        "SESSIONS_BEGIN_WHILE_CLOSED",
+        "SESSION_ID_IS_ACCEPTED_AGAIN"
+      })
+  void noReaderSeesAnOlderStateInShortRuns(PlantedCacheFlaw revealed) {
+    CacheModel model = new CacheModel(budgetFor(revealed), PlantedCacheFlaw.NONE);
+
+    assertThat(BreadthFirstSearch.explore(model).violation()).isNull();
   }
 
   @Test
@@ -129,6 +149,7 @@ class CacheProtocolTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @DisplayName("The search finds each planted flaw")
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void theSearchFindsAPlantedFlaw(PlantedCacheFlaw flaw) {

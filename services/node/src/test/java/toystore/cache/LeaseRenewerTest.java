@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.config.CacheSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -28,6 +30,7 @@ import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 
+@Execution(ExecutionMode.CONCURRENT)
 class LeaseRenewerTest {
   private static final Duration LEASE = Duration.ofMillis(300);
   private static final Duration DRIFT = Duration.ofMillis(50);

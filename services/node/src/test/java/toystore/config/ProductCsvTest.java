@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,7 @@ class ProductCsvTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A file with more than 100,000 products is rejected")
   void tooManyProductsAreRejected() throws IOException {
     StringBuilder text = new StringBuilder("name,price,quantity\n");

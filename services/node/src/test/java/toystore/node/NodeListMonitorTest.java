@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.config.NodeChanges;
@@ -54,6 +55,7 @@ class NodeListMonitorTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A node reads the list of nodes again if it could not read the list before")
   void failedReadIsRepeated() throws IOException, InterruptedException {
     StoreConfig config = StoreConfig.load(null);

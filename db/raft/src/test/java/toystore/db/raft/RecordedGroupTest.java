@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import toystore.tests.simulation.ReplacingLoader;
 
 /** Checks the decisions of a {@link RecordedGroup} against the specification. */
 @Timeout(360)
+@Tag("slow")
 class RecordedGroupTest {
   /** The methods of the class Raft that change the state of a member. */
   private static final List<String> DECISIONS =

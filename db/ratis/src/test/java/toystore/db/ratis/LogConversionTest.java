@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class LogConversionTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A group keeps every entry when it moves to Ratis and back, even if one member lags")
   void groupMovesToRatisAndBack() throws IOException {
     List<Long> ids = new ArrayList<>();
@@ -93,6 +95,7 @@ class LogConversionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"builtin", "ratis"})
+  @Tag("slow")
   @DisplayName("A log whose first entries were deleted can be converted, and continues")
   void purgedLogIsConverted(String from) throws IOException {
     TestGroup group = TestGroup.purging(engine(from), directory, 1, 200);

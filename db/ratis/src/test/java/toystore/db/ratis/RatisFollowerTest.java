@@ -30,6 +30,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class RatisFollowerTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A vote, a new segment and a truncation are durable before the follower answers")
   void namesAreDurableBeforeTheAnswer() throws Exception {
     RequestVoteRequestProto vote =
@@ -97,9 +99,7 @@ class RatisFollowerTest {
     try (var timer =
         new SilentLeaderTimer(division, Duration.ofMillis(50), Duration.ofMillis(100))) {
       timer.start();
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(30))
-          .until(() -> division.getInfo().getLeaderId() == null);
+      Awaitility.await().until(() -> division.getInfo().getLeaderId() == null);
     }
   }
 
@@ -122,6 +122,7 @@ class RatisFollowerTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("The members are stored although Ratis ignores that its own write has failed")
   void failedWriteOfMembersIsRepeated() throws IOException {
     Files.createDirectories(current().resolve("raft-meta.conf.tmp/occupied"));
@@ -137,7 +138,6 @@ class RatisFollowerTest {
                 .build()));
 
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () ->
                 assertThat(((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration())

@@ -14,6 +14,7 @@ import java.util.Random;
 import org.h2.api.ErrorCode;
 import org.h2.mvstore.DataUtils;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ class DamageClassifierTest {
    * changed row.
    */
   @Test
+  @Tag("slow")
   @DisplayName("Damage is never reported as a failure of another kind")
   void damageIsNeverReportedAsAnotherFailure() throws IOException {
     long seed = System.nanoTime();

@@ -10,14 +10,15 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@Tag("slow")
 class FileGrowthTest {
   private static final int ROWS = 1_000;
   private static final int TRANSACTIONS = 1_500;
@@ -53,7 +54,6 @@ class FileGrowthTest {
       // By default H2 keeps dead chunks for 45 s, which is too long for a test.
       database.write(connection -> run(connection, "SET RETENTION_TIME 0")).join();
       await()
-          .atMost(Duration.ofSeconds(30))
           .until(
               () -> {
                 database.compact(16 << 20).join();

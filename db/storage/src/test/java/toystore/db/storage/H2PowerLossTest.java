@@ -10,6 +10,7 @@ import java.util.Random;
 import org.h2.store.fs.FilePath;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.tests.disk.SimulatedDisk;
@@ -19,6 +20,7 @@ import toystore.tests.disk.SimulatedDisk;
  * storage.power-losses} and {@code storage.seed} set the number of power losses and the seed.
  */
 @Timeout(600)
+@Tag("slow")
 class H2PowerLossTest {
   private static final int POWER_LOSSES = Integer.getInteger("storage.power-losses", 40);
   private static final int TABLES = 3;

@@ -170,7 +170,9 @@ class WriteBehindTest {
       try {
         for (int i = 0; i < 25; i++) {
           LogPosition before = writer.persisted();
-          await().until(() -> writer.persisted().compareTo(before) > 0);
+          await()
+              .pollInterval(Duration.ofMillis(5))
+              .until(() -> writer.persisted().compareTo(before) > 0);
           LogPosition atLeast = writer.persisted();
           Path copy = directory.resolve("copy-" + i + ".mv.db");
           Files.copy(directory.resolve("db.mv.db"), copy);

@@ -19,6 +19,8 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.client.cluster.ClusterState.Condition;
 import toystore.client.cluster.ClusterState.Health;
 import toystore.config.Role;
@@ -28,6 +30,7 @@ import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
 
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterStateTest {
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -183,9 +186,7 @@ class ClusterStateTest {
     hanging.set("order-3");
     statuses.put("order-2", status("order-2", null, 5));
     ClusterState electing =
-        Awaitility.await()
-            .atMost(LONG_LIMIT)
-            .until(reader::glance, state -> state.group(Role.ORDER).leader() == null);
+        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).leader() == null);
     assertThat(electing.verdict().sentence())
         .isEqualTo("Nobody can buy: the order replicas have no leader yet.");
     assertThat(node(electing, "order-3").late()).isTrue();
@@ -195,13 +196,11 @@ class ClusterStateTest {
     statuses.put("order-1", status("order-1", "order-2", 5));
     statuses.put("order-2", status("order-2", "order-2", 5));
     ClusterState elected =
-        Awaitility.await()
-            .atMost(LONG_LIMIT)
-            .until(reader::glance, state -> state.group(Role.ORDER).agreed());
+        Awaitility.await().until(reader::glance, state -> state.group(Role.ORDER).agreed());
     assertThat(elected.verdict().sentence()).isEqualTo("People can buy.");
 
     end.countDown();
-    Awaitility.await().atMost(LONG_LIMIT).until(() -> !node(reader.glance(), "order-3").late());
+    Awaitility.await().until(() -> !node(reader.glance(), "order-3").late());
   }
 
   @Test
@@ -225,7 +224,7 @@ class ClusterStateTest {
     for (int i = 0; i < 10; i++) {
       var _ = reader.glance();
     }
-    Awaitility.await().atMost(LONG_LIMIT).until(() -> asked.get() == 2);
+    Awaitility.await().until(() -> asked.get() == 2);
     end.countDown();
   }
 

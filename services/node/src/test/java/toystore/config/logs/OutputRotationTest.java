@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class OutputRotationTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A process continues its log in new files without losing a line")
   void noLineIsLost() throws IOException, InterruptedException {
     Path file = directory.resolve("order-1.log");
@@ -102,6 +104,7 @@ class OutputRotationTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A reader gets the right output while the log continues in new files")
   void readersAreNotDisturbed() throws IOException, InterruptedException {
     LogFileSettings settings = new LogFileSettings(80);

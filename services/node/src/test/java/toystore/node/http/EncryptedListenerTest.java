@@ -27,6 +27,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
@@ -48,6 +49,7 @@ import toystore.tls.TokenFile;
 import toystore.tls.TokenRole;
 
 /** The listener of a front end that has a certificate, with limits for each client. */
+@Tag("slow")
 class EncryptedListenerTest {
   private static final AtomicLong NANOS = new AtomicLong();
 
@@ -231,7 +233,6 @@ class EncryptedListenerTest {
       // The server also closes idle connections, so it may need more than one attempt to have too
       // many of them at a time.
       Awaitility.await()
-          .atMost(Duration.ofMillis(TIMEOUT_MS))
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(1))
           .until(
@@ -251,7 +252,6 @@ class EncryptedListenerTest {
   /** Sends a request until the limits for each client permit it, and returns the answer. */
   private static String answer(SSLContext context, String head) {
     return Awaitility.await()
-        .atMost(Duration.ofMillis(TIMEOUT_MS))
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(10))
         .until(
@@ -277,7 +277,6 @@ class EncryptedListenerTest {
     List<Socket> open = new ArrayList<>();
     try {
       Awaitility.await()
-          .atMost(Duration.ofMillis(TIMEOUT_MS))
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(
               () -> {
@@ -295,9 +294,7 @@ class EncryptedListenerTest {
                 return sending;
               });
 
-      Awaitility.await()
-          .atMost(Duration.ofMillis(TIMEOUT_MS))
-          .untilAsserted(() -> assertThat(running).hasValue(0));
+      Awaitility.await().untilAsserted(() -> assertThat(running).hasValue(0));
     } finally {
       for (Socket socket : open) {
         socket.close();
@@ -323,7 +320,6 @@ class EncryptedListenerTest {
     StoreAccess access = new StoreAccess(files.authority(), secret);
     try (ApiHttpClient http = new ApiHttpClient(access)) {
       Awaitility.await()
-          .atMost(Duration.ofMillis(TIMEOUT_MS))
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(
               () -> http.post(address + "/user", new byte[0], null, Duration.ofSeconds(10)).body(),

@@ -164,7 +164,13 @@ public class NodeServerTest {
   }
 
   private static String rawGet(String path) throws IOException {
-    return raw("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+    try (Socket socket = connect(CONFIG.httpPort(NODE))) {
+      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+      // After a refusal, the server would wait a second for further bytes.
+      socket.shutdownOutput();
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
   }
 
   private static void assertProblem(HttpResponse<String> response, int status) throws IOException {

@@ -2,6 +2,7 @@ package toystore.node.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helidon.http.HeaderValues;
@@ -17,7 +18,9 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -135,24 +138,30 @@ class SlowClientTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "\0toystore mess",
-        "\0toystore messages 1\n\0\0\0\2/",
-        "POST /long HT",
-        "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n",
-        "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{",
-        "POST /long HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{",
-        "GET /unread HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{",
-      })
+  @Test
   @DisplayName("The server closes the connection of a client that does not finish its request")
-  void closesConnectionWithoutWholeRequest(String beginning) throws IOException {
+  void closesConnectionWithoutWholeRequest() throws IOException {
+    List<String> beginnings =
+        List.of(
+            "",
+            "\0toystore mess",
+            "\0toystore messages 1\n\0\0\0\2/",
+            "POST /long HT",
+            "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n",
+            "POST /long HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{",
+            "POST /long HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{",
+            "GET /unread HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{");
     start(SHORT);
-    awaitEnd(send(port, beginning));
-    awaitEnd(send(config.observePort(config.node("frontend")), beginning));
-    Awaitility.await().atMost(DEADLINE).until(() -> running.get() == 0);
+    for (int listener : List.of(port, config.observePort(config.node("frontend")))) {
+      Map<String, Socket> open = new HashMap<>();
+      for (String beginning : beginnings) {
+        open.put(beginning, send(listener, beginning));
+      }
+      open.forEach(
+          (beginning, socket) ->
+              assertThatCode(() -> awaitEnd(socket)).as(beginning).doesNotThrowAnyException());
+    }
+    Awaitility.await().until(() -> running.get() == 0);
   }
 
   @ParameterizedTest
@@ -181,7 +190,7 @@ class SlowClientTest {
     start(SHORT);
     Socket socket = send(port, "GET /large HTTP/1.1\r\nHost: x\r\n\r\n");
     assertThat(socket.getInputStream().read()).isEqualTo('H');
-    Awaitility.await().atMost(DEADLINE).until(() -> running.get() == 0);
+    Awaitility.await().until(() -> running.get() == 0);
   }
 
   /** When the client sends a further byte, it notices that the connection is closed. */
@@ -194,7 +203,6 @@ class SlowClientTest {
     Socket socket =
         send(port, new String(MessageFrames.preamble(), ISO_8859_1) + message.repeat(64));
     Awaitility.await()
-        .atMost(DEADLINE)
         .untilAsserted(
             () ->
                 assertThatThrownBy(() -> socket.getOutputStream().write(0))
@@ -210,7 +218,6 @@ class SlowClientTest {
       send(port, head + "x".repeat(MemoryBudget.SHORT_BYTES));
     }
     Awaitility.await()
-        .atMost(DEADLINE)
         .ignoreExceptions()
         .untilAsserted(
             () ->
@@ -261,7 +268,6 @@ class SlowClientTest {
     // The server's wait for the next request can begin long after the client has its response. Only
     // the connections that arrive after that are younger.
     Awaitility.await()
-        .atMost(DEADLINE)
         .pollInSameThread()
         .until(
             () -> {

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -591,6 +592,7 @@ class ReplicaStartupTest {
 
   /** The heap dump of the last process shows that a single allocation was too large. */
   @ParameterizedTest
+  @Tag("slow")
   @DisplayName("A file is replaced only if its content made the last process run out of memory")
   @CsvSource({
     "2c0000000000000000, 56000000, starts after -1, replaced",

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -25,6 +26,7 @@ import toystore.tests.simulation.SimulationLoader;
  */
 @ResourceLock(Simulation.LOCK)
 @DisplayName("A batcher in many interleavings of its threads")
+@Tag("slow")
 class BatcherInterleavingTest {
   private static final int MAX_WORLDS = 1000;
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.client.http.SocketNodeCaller;
@@ -48,10 +49,7 @@ class AnnouncementServerTest {
             new Socket(InetAddress.getLoopbackAddress(), CONFIG.httpPort(CONFIG.node("order-2"))));
       }
 
-      await()
-          .atMost(Duration.ofSeconds(40))
-          .ignoreExceptions()
-          .until(() -> first.announceTo("order-2"));
+      await().ignoreExceptions().until(() -> first.announceTo("order-2"));
 
       await().until(() -> second.received().contains("order-1"));
     } finally {
@@ -67,10 +65,7 @@ class AnnouncementServerTest {
     try (SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
         AnnouncementServer first = start("order-1", caller)) {
       try (AnnouncementServer second = start("order-2", caller)) {
-        await()
-            .atMost(Duration.ofSeconds(40))
-            .ignoreExceptions()
-            .until(() -> second.announceTo("order-1"));
+        await().ignoreExceptions().until(() -> second.announceTo("order-1"));
         await().until(() -> first.received().contains("order-2"));
       }
 
@@ -87,16 +82,14 @@ class AnnouncementServerTest {
    * it would later find a group that has voted, and join it as if it had lost its files.
    */
   @Test
+  @Tag("slow")
   @DisplayName("A member gets its answer, even if the other member closes its server at once")
   void closingServerHasAnswered() throws Exception {
     try (SocketNodeCaller caller = new SocketNodeCaller(Duration.ofSeconds(5));
         AnnouncementServer first = start("order-1", caller)) {
       // The first exchange loads classes, which can take longer than an announcement may.
       try (AnnouncementServer _ = start("order-2", caller)) {
-        await()
-            .atMost(Duration.ofSeconds(40))
-            .ignoreExceptions()
-            .until(() -> first.announceTo("order-2"));
+        await().ignoreExceptions().until(() -> first.announceTo("order-2"));
       }
       for (int run = 0; run < RUNS; run++) {
         AnnouncementServer second = start("order-2", caller);

@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.db.log.LogGroup;
@@ -26,6 +28,7 @@ import toystore.db.log.Member;
 import toystore.db.log.MemberRejoin;
 
 @Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 class NewGroupCheckTest {
   private static final List<Member> MEMBERS = List.of(member(1), member(2), member(3));
   private static final Duration LONG = Duration.ofMinutes(10);

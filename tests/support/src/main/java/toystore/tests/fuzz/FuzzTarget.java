@@ -63,29 +63,16 @@ public interface FuzzTarget {
   /**
    * Reads valid inputs, and then random changes of them. Prints the seed of the random numbers.
    *
-   * @param time how long to continue
-   * @return the number of inputs that were read
+   * @param count the number of changed inputs
    */
-  default long readMutations(List<byte[]> valid, Duration time) {
-    return readMutations(valid, time, 0);
-  }
-
-  /**
-   * Like {@link #readMutations(List, Duration)}, but a busy machine continues until it has read
-   * more than this number of inputs.
-   */
-  default long readMutations(List<byte[]> valid, Duration time, long inputs) {
-    long seed = System.nanoTime();
+  default void readMutations(List<byte[]> valid, int count) {
+    long seed = Long.getLong("fuzz.seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
-    long end = System.nanoTime() + time.toNanos();
     valid.forEach(this::readWithinLimits);
-    long count = valid.size();
-    while (System.nanoTime() - end < 0 || count <= inputs) {
+    for (int i = 0; i < count; i++) {
       readWithinLimits(mutate(valid, random));
-      count++;
     }
-    return count;
   }
 
   private static byte[] mutate(List<byte[]> valid, Random random) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import toystore.db.raft.model.RaftSimulation.Mistake;
  */
 class ExhaustiveSearchTest {
   @Test
+  @Tag("slow")
   @DisplayName("Raft is safe in every state that three members can reach within small bounds")
   void everyStateIsSafe() {
     ExhaustiveSearch search = new ExhaustiveSearch(new Bounds(3, 2, 1), Mistake.NONE);
@@ -28,6 +30,7 @@ class ExhaustiveSearchTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A search that omits no state finds the same logs and commit indexes")
   void omittedStatesHaveNoOtherLogs() {
     Bounds bounds = new Bounds(2, 2, 1);

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks traces of {@link RaftSimulation} against the specification in {@code db/raft/spec}. */
+@Tag("slow")
 class RaftTraceTest {
   private static final int STEPS = 400;
 

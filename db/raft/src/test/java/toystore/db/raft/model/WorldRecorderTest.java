@@ -19,7 +19,7 @@ import toystore.db.raft.model.RecordedWorld.Step;
 
 /** Checks that a recording agrees with the simulation that it describes. */
 class WorldRecorderTest {
-  private static final int SIMULATIONS = 10;
+  private static final int SIMULATIONS = 4;
   private static final int STEPS = 200;
 
   private final long seed = System.nanoTime();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.tests.disk.SimulatedDisk;
 
@@ -15,6 +16,7 @@ import toystore.tests.disk.SimulatedDisk;
  */
 class PowerLossTest {
   private static final int POWER_LOSSES = Integer.getInteger("raft.power-losses", 3_000);
+  private static final int FEW_POWER_LOSSES = 200;
   private static final int STEPS = 100;
 
   private int powerLosses;
@@ -22,10 +24,21 @@ class PowerLossTest {
   @Test
   @DisplayName("After a power loss at any time, a member starts and has forgotten nothing")
   void memberStartsAfterAPowerLoss() throws IOException {
+    losePower(FEW_POWER_LOSSES);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("A member also forgets nothing in thousands of power losses")
+  void memberStartsAfterManyPowerLosses() throws IOException {
+    losePower(POWER_LOSSES);
+  }
+
+  private void losePower(int times) throws IOException {
     long seed = Long.getLong("raft.seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
-    while (powerLosses < POWER_LOSSES) {
+    while (powerLosses < times) {
       LogWorkload member = new LogWorkload(new SimulatedDisk(), random);
       for (int step = 0; step < STEPS; step++) {
         losePowerDuring(member, member.disk, random, member::step);

@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +34,7 @@ import toystore.tests.fuzz.FuzzTarget;
 
 /** A Raft directory with any content is either intact or damaged, and can always be replaced. */
 class RaftFilesFuzzTest {
-  private static final Duration TIME = Duration.ofSeconds(2);
+  private static final int MUTATIONS = 300;
   private static final int SEGMENT_BYTES = 1 << 10;
   private static final Member MEMBER = new Member("a", 1, "localhost", 1);
   private static final UUID GROUP = new UUID(1, 2);
@@ -198,21 +197,21 @@ class RaftFilesFuzzTest {
   @DisplayName("Each changed log is intact or damaged, and its intact entries can be used")
   void changedLogsAreIntactOrDamaged() throws IOException {
     FuzzTarget target = RaftFilesFuzzTest::readLog;
-    assertThat(target.readMutations(logs().toList(), TIME, 100)).isGreaterThan(100);
+    target.readMutations(logs().toList(), MUTATIONS);
   }
 
   @Test
   @DisplayName("Each changed vote is read or reported as damaged")
   void changedVotesAreReadOrReported() throws IOException {
     FuzzTarget target = RaftFilesFuzzTest::readVote;
-    assertThat(target.readMutations(votes().toList(), TIME, 100)).isGreaterThan(100);
+    target.readMutations(votes().toList(), MUTATIONS);
   }
 
   @Test
   @DisplayName("A file with any name is ignored or reported as damage")
   void anyFileNameIsIgnoredOrReported() {
     FuzzTarget target = RaftFilesFuzzTest::readName;
-    assertThat(target.readMutations(names().toList(), TIME, 100)).isGreaterThan(100);
+    target.readMutations(names().toList(), MUTATIONS);
   }
 
   @Test

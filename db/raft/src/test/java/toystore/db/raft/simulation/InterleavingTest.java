@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import toystore.tests.simulation.SimulationLoader;
 @Order(1)
 @ResourceLock(Simulation.LOCK)
 @DisplayName("Unchanged members whose threads switch at each access to shared data")
+@Tag("slow")
 class InterleavingTest {
   private static final List<String> PACKAGES =
       List.of("toystore.db.", "toystore.tests.conformance.");

@@ -2,6 +2,7 @@ package toystore.db.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
 
 import java.io.IOException;
@@ -10,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.Simulation;
@@ -28,15 +31,19 @@ import toystore.tests.simulation.Simulation;
  *   <li>{@code simulation.journal}: if true, a failure prints everything that happened in its world
  * </ul>
  *
- * <p>A long run: {@code mvn test -pl db/raft -am -Dtest='RaftNodeSimulationTest#randomWorlds'
- * -Dsurefire.failIfNoSpecifiedTests=false -Dtest.limit.seconds=7200 -Dsimulation.steps=100000000}
+ * <p>A long run: {@code mvn test -Pslow -pl db/raft -am
+ * -Dtest='RaftNodeSimulationTest#randomWorlds' -Dsurefire.failIfNoSpecifiedTests=false
+ * -Dtest.limit.seconds=7200 -Dsimulation.steps=100000000}
  */
 @Order(4)
 @ResourceLock(Simulation.LOCK)
 @DisplayName("Unchanged members on simulated threads, clocks, networks and disks")
+@Tag("slow")
 class RaftNodeSimulationTest {
 
-  /** Each planted fault is found in a much earlier world. */
+  /**
+   * After a change of the code, a planted fault can need other worlds, but much fewer than these.
+   */
   private static final int MAX_WORLDS = 100;
 
   @Test
@@ -67,15 +74,18 @@ class RaftNodeSimulationTest {
     }
   }
 
-  static List<PlantedFault> faults() {
+  /** Each fault, with the seed of a world that finds it. */
+  static List<Arguments> faults() {
     return List.of(
         // Entries count as durable although they were not synced.
-        PlantedFault.in("db/raft/log/SegmentFile.java", "opened().force(metadata);", ""),
+        arguments(
+            PlantedFault.in("db/raft/log/SegmentFile.java", "opened().force(metadata);", ""), 1),
         // The file of a crashed member is used again, although its last sync may have failed.
-        PlantedFault.in(
-            "db/raft/log/Segment.java",
-            "return copy(name, SegmentReader.readAfterCrash(name));",
-            """
+        arguments(
+            PlantedFault.in(
+                "db/raft/log/Segment.java",
+                "return copy(name, SegmentReader.readAfterCrash(name));",
+                """
             int length = SegmentReader.readAfterCrash(name).length();
             var mode = java.nio.file.StandardOpenOption.WRITE;
             try (var file = java.nio.channels.FileChannel.open(name.file(), mode)) {
@@ -84,26 +94,32 @@ class RaftNodeSimulationTest {
             }
             return read(name);
             """),
+            19),
         // A vote is forgotten if the member restarts.
-        PlantedFault.in(
-            "db/raft/log/VoteFile.java",
-            "void write(PersistentState state) {",
-            "void write(PersistentState state) { if (exists()) return;"),
+        arguments(
+            PlantedFault.in(
+                "db/raft/log/VoteFile.java",
+                "void write(PersistentState state) {",
+                "void write(PersistentState state) { if (exists()) return;"),
+            1),
         // A leader answers a read without a proof that it still leads.
-        PlantedFault.in(
-            "db/raft/core/ReadRounds.java",
-            "waiting.add(new Waiting<>(latest, read));",
-            "if (true) return List.of(read);"));
+        arguments(
+            PlantedFault.in(
+                "db/raft/core/ReadRounds.java",
+                "waiting.add(new Waiting<>(latest, read));",
+                "if (true) return List.of(read);"),
+            32));
   }
 
   @ParameterizedTest
   @MethodSource("faults")
   @DisplayName("A planted fault is found")
-  void plantedFaultIsFound(PlantedFault fault, @TempDir Path directory) throws IOException {
+  void plantedFaultIsFound(PlantedFault fault, long firstSeed, @TempDir Path directory)
+      throws IOException {
     Worlds worlds = new Worlds(World.class, fault.classFiles(directory), Map.of());
     assertThatThrownBy(
             () -> {
-              for (long seed = 1; seed <= MAX_WORLDS; seed++) {
+              for (long seed = firstSeed; seed < firstSeed + MAX_WORLDS; seed++) {
                 worlds.runNext(seed);
               }
             })

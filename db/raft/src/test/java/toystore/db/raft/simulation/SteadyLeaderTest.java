@@ -5,12 +5,14 @@ import static toystore.tests.simulation.ReplacingLoader.UNCHANGED;
 
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.db.raft.CountedWakeUps;
 import toystore.tests.simulation.Simulation;
 
 @ResourceLock(Simulation.LOCK)
+@Tag("slow")
 class SteadyLeaderTest {
   @Test
   @DisplayName("While a leader commits commands, no decision wakes the thread of an election timer")

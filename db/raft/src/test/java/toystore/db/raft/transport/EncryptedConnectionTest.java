@@ -18,6 +18,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import toystore.tls.PeerRole;
 import toystore.tls.ProcessCertificate;
 
 /** Connections between members that have certificates. */
+@Tag("slow")
 class EncryptedConnectionTest {
   private static final int TIMEOUT_MS = 30_000;
   private static final UUID GROUP_ID = new UUID(7, 8);

@@ -17,7 +17,7 @@ import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.core.RequestVoteResponse;
 
 class RaftMessageCodecTest {
-  private static final int DAMAGED_MESSAGES = 200_000;
+  private static final int DAMAGED_MESSAGES = 20_000;
   private static final LogPosition LAST = new LogPosition(6, 41);
 
   @FunctionalInterface

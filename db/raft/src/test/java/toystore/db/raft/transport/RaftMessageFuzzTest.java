@@ -6,7 +6,6 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -32,7 +31,7 @@ import toystore.tests.fuzz.FuzzTarget;
 
 /** Everything that arrives over a connection of another member is read or rejected. */
 class RaftMessageFuzzTest {
-  private static final Duration TIME = Duration.ofSeconds(2);
+  private static final int MUTATIONS = 3_000;
   private static final Member RECEIVER = new Member("a", 1, "localhost", 1);
   private static final Member SENDER = new Member("b", 2, "localhost", 2);
   private static final LogGroup GROUP =
@@ -161,14 +160,14 @@ class RaftMessageFuzzTest {
   @DisplayName("Each changed message decodes or is rejected")
   void changedMessagesDecodeOrAreRejected() {
     FuzzTarget target = RaftMessageFuzzTest::decode;
-    assertThat(target.readMutations(messages().toList(), TIME, 1_000)).isGreaterThan(1_000);
+    target.readMutations(messages().toList(), MUTATIONS);
   }
 
   @Test
   @DisplayName("Each changed greeting and frame is read, or ends the connection")
   void changedFramesAreReadOrEndTheConnection() throws IOException {
     FuzzTarget target = RaftMessageFuzzTest::receive;
-    assertThat(target.readMutations(connections().toList(), TIME, 1_000)).isGreaterThan(1_000);
+    target.readMutations(connections().toList(), MUTATIONS);
   }
 
   @EnabledIfEnvironmentVariable(named = "JAZZER_FUZZ", matches = ".+")

@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ class RefusedConnectionsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("Messages of strangers, and frames with random content, have no effect")
   void strangersHaveNoEffect() throws IOException {
     long term = leader.status().term();
@@ -207,6 +209,7 @@ class RefusedConnectionsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("Each member can open only a limited number of connections")
   void connectionsOfOneMemberAreLimited() throws IOException {
     long term = leader.status().term();
