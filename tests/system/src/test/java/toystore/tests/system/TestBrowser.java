@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
-import com.deque.html.axecore.results.Rule;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
@@ -30,6 +29,17 @@ final class TestBrowser implements AutoCloseable {
 
   /** Beside the stores of other tests, the browser can get as little as a tenth of a core. */
   private static final double TIMEOUT_MS = 120_000;
+
+  private static final String VIOLATIONS =
+      """
+      async () => {
+        const {violations} = await axe.run({
+          runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'],
+          resultTypes: ['violations'],
+        });
+        return violations.map(({help, nodes}) => `${help}: ${nodes.map(({html}) => html)}`).join('; ');
+      }
+      """;
 
   private final Playwright playwright;
   private final Browser browser;
@@ -122,21 +132,21 @@ final class TestBrowser implements AutoCloseable {
     errors.clear();
   }
 
-  /** Saves a picture of the whole page as a result of the build. */
+  /** Saves a picture of the whole page, if Maven runs with {@code -Dscreenshots}. */
   static void screenshot(Page page, String name) {
-    page.screenshot(
-        new Page.ScreenshotOptions().setPath(SCREENSHOTS.resolve(name + ".png")).setFullPage(true));
+    if (System.getProperty("screenshots") != null) {
+      page.screenshot(
+          new Page.ScreenshotOptions()
+              .setPath(SCREENSHOTS.resolve(name + ".png"))
+              .setFullPage(true));
+    }
   }
 
   /** Checks the rules of WCAG 2.2 AA that a program can check. */
   static void checkAccessibility(Page page) {
-    List<Rule> violations =
-        new AxeBuilder(page)
-            .withTags(List.of("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"))
-            .analyze()
-            .getViolations();
-
-    assertThat(violations.stream().map(rule -> rule.getHelp() + ": " + rule.getNodes())).isEmpty();
+    // AxeBuilder.analyze would open a second page, and describe every element that passes a rule.
+    page.evaluate(AxeBuilder.getAxeScript());
+    assertThat(page.evaluate(VIOLATIONS)).isEqualTo("");
   }
 
   @Override

@@ -2,21 +2,24 @@ package toystore.tests.system;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,7 +36,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WebPagesTest {
   private static final int MISSED = 25;
   private static final int TABS = 8;
-  private static final double MAX_NOTICE_MS = 3_500;
+  private static final int MAX_NOTICE_TICKS = 35;
+
+  /**
+   * Counts ticks of 100 ms until the page shows no connection. A browser drops the ticks that it
+   * misses, so the time in which the machine stalls does not count.
+   */
+  private static final String TICKS_UNTIL_DISCONNECTED =
+      """
+      () => new Promise((done) => {
+        let ticks = 0;
+        setInterval(() => {
+          if (document.querySelector('.connection[data-connected=false]') || ++ticks > 600) {
+            done(ticks);
+          }
+        }, 100);
+      })
+      """;
 
   /** Does what browsers do that block all data of sites. */
   private static final String BLOCKED_STORAGE =
@@ -140,7 +159,46 @@ class WebPagesTest {
       {"action":"add","name":"%s","price":1.10,"quantity":%d,"restock":"never","limit":4}]}
     """
             .formatted(name, quantity);
-    assertThat(store.post("/product-changes", body).status()).isEqualTo(200);
+    // A new store refuses limits until its journal has begun.
+    poll()
+        .until(
+            () -> store.post("/product-changes", body, "Idempotency-Key", name).status(),
+            status -> status == 200);
+  }
+
+  /** Only the thread of the test may use the browser. */
+  private static ConditionFactory poll() {
+    return Awaitility.await().pollInSameThread().pollDelay(Duration.ZERO);
+  }
+
+  /** The status lacks the process id of a node that answers late. */
+  private static long pid(String node) {
+    return poll().until(() -> store.status(node).path("pid"), JsonNode::isNumber).asLong();
+  }
+
+  /** The term of the order replicas, as the front end sees it. */
+  private static long term() {
+    return poll()
+        .until(
+            () ->
+                store
+                    .get(store.frontEnd() + "/cluster")
+                    .json()
+                    .at("/data/groups")
+                    .valueStream()
+                    .filter(group -> group.path("group").asText().equals("order"))
+                    .mapToLong(group -> group.path("term").asLong())
+                    .sum(),
+            term -> term > 0);
+  }
+
+  /** A stall can cause a further election, after which a surviving replica has led before. */
+  private static void assertKilledNodeLedBefore(Page page, long termAtKill) {
+    poll()
+        .untilAsserted(
+            () ->
+                assertThat(answer(page, "Leader before").textContent())
+                    .matches(term() > termAtKill + 1 ? "order-[123]" : TestStore.LEADER));
   }
 
   private static JsonNode checkoutsOf(Page page) {
@@ -334,14 +392,10 @@ class WebPagesTest {
     Page page = open("/");
     Locator connection = page.locator(".connection");
     assertThat(connection).hasText("Live");
-    long pid = store.status("frontend").get("pid").asLong();
+    long pid = pid("frontend");
     TestStore.signal(pid, "STOP");
     try {
-      assertThat(connection)
-          .hasAttribute(
-              "data-connected",
-              "false",
-              new LocatorAssertions.HasAttributeOptions().setTimeout(MAX_NOTICE_MS));
+      assertThat((int) page.evaluate(TICKS_UNTIL_DISCONNECTED)).isLessThan(MAX_NOTICE_TICKS);
     } finally {
       TestStore.signal(pid, "CONT");
     }
@@ -375,9 +429,13 @@ class WebPagesTest {
     Page page = open("/console");
     Locator leader = answer(page, "Leader now");
     Locator replica = page.locator("[data-node=" + TestStore.LEADER + "]");
+    long term = term();
     assertThat(leader).hasText(TestStore.LEADER);
+    // The console counts exactly only if it has seen the replica with all orders.
+    assertThat(page.getByLabel("Summary")).containsText("Each replica has all");
 
     store.kill(TestStore.LEADER);
+    assertThat(replica).containsText("its process has ended");
     assertThat(leader).hasText(Pattern.compile("order-[12]"));
     for (int i = 0; i < MISSED; i++) {
       store.buy("Whale", 1);
@@ -385,17 +443,16 @@ class WebPagesTest {
 
     Locator summary = page.getByLabel("Summary");
     assertThat(page.locator("h1")).hasText("People can buy");
-    assertThat(answer(page, "Leader before")).hasText(TestStore.LEADER);
+    assertKilledNodeLedBefore(page, term);
     assertThat(answer(page, "Missed orders"))
         .hasText(TestStore.LEADER + " has missed " + MISSED + " orders");
     assertThat(replica).containsText("no answer");
-    assertThat(replica).containsText("its process has ended");
     assertThat(replica.locator(".facts"))
         .hasText(Pattern.compile("log *up to entry \\d+ at its last answer"));
     assertThat(replica.locator("rect.missing").first()).isAttached();
     TestBrowser.screenshot(page, "console-leader-killed");
     TestBrowser.checkAccessibility(page);
-    checkPageOpenedAfterTheCrash();
+    checkPageOpenedAfterTheCrash(term);
 
     store.startNode(TestStore.LEADER);
     assertThat(summary).containsText(TestStore.LEADER + " had missed " + MISSED + " orders");
@@ -417,7 +474,7 @@ class WebPagesTest {
     assertThat(console.locator("h1")).hasText("People can buy");
     List<Locator> buttons = List.of(button(shop, "Buy Tux"), button(console, "Kill order-1"));
     List<Double> before = buttons.stream().map(button -> button.boundingBox().y).toList();
-    long pid = store.status("catalog").get("pid").asLong();
+    long pid = pid("catalog");
     TestStore.signal(pid, "STOP");
     try {
       assertThat(shop.locator(".verdict")).hasText("Nobody can buy now: catalog does not answer.");
@@ -425,7 +482,10 @@ class WebPagesTest {
       assertThat(console.locator("h1")).hasText("Nobody can buy");
       assertThat(console.locator(".health")).containsText("catalog does not answer");
       assertThat(console.locator("[data-node=frontend] .role")).hasText("waiting");
-      assertThat(buttons.stream().map(button -> button.boundingBox().y)).isEqualTo(before);
+      poll()
+          .until(
+              () -> buttons.stream().map(button -> button.boundingBox().y).toList(),
+              before::equals);
       TestBrowser.screenshot(shop, "store-nobody-can-buy");
       TestBrowser.screenshot(console, "console-nobody-can-buy");
     } finally {
@@ -435,14 +495,22 @@ class WebPagesTest {
   }
 
   /** The front end has watched the nodes before, so a new page also knows what happened. */
-  private static void checkPageOpenedAfterTheCrash() {
+  private static void checkPageOpenedAfterTheCrash(long term) {
     Page page = open("/console");
-    assertThat(answer(page, "Leader before")).hasText(TestStore.LEADER);
+    assertKilledNodeLedBefore(page, term);
     assertThat(answer(page, "Missed orders"))
         .hasText(Pattern.compile(TestStore.LEADER + " has missed up to " + MISSED + " orders"));
     assertThat(page.getByLabel("Rate and latency")).containsText("The lines begin at");
     TestBrowser.screenshot(page, "console-opened-after-crash");
     page.context().close();
+  }
+
+  @Test
+  @DisplayName("The check of accessibility refuses a page without a title")
+  void accessibilityCheckCanFail() {
+    Page empty = browser.open(siteAt("127.0.0.1"), TestBrowser.View.LIGHT);
+
+    assertThatThrownBy(() -> TestBrowser.checkAccessibility(empty)).hasMessageContaining("title");
   }
 
   @ParameterizedTest
