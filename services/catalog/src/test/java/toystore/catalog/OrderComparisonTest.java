@@ -28,6 +28,7 @@ import toystore.cache.CacheSessions;
 import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
+import toystore.catalog.state.EmptyCatalogFile;
 import toystore.catalog.state.NoOtherCatalogs;
 import toystore.config.BatchSettings;
 import toystore.config.ProductCsv;
@@ -176,7 +177,7 @@ class OrderComparisonTest {
   void start() throws Exception {
     Database file =
         Database.open(
-            directory.resolve("catalog"),
+            EmptyCatalogFile.TEMPLATE.at(directory.resolve("catalog")),
             CatalogTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             e -> {

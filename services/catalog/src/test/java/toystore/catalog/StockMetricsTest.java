@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
+import toystore.catalog.state.EmptyCatalogFile;
 import toystore.catalog.state.NoOtherCatalogs;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
@@ -38,7 +39,7 @@ class StockMetricsTest {
     SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     try (Database database =
         Database.open(
-            directory.resolve("catalog"),
+            EmptyCatalogFile.TEMPLATE.at(directory.resolve("catalog")),
             CatalogTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             e -> {

@@ -65,7 +65,7 @@ class CatalogStateTest {
     Open(Path file, OtherCatalogs otherCatalogs) {
       database =
           Database.open(
-              file,
+              EmptyCatalogFile.TEMPLATE.at(file),
               CatalogTables.MIGRATIONS,
               new Database.Sizes(1024, 2),
               e -> {

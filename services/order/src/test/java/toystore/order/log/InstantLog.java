@@ -27,7 +27,7 @@ public final class InstantLog implements ReplicatedLog {
   public InstantLog(Path directory) {
     database =
         Database.open(
-            directory.resolve("orders"),
+            EmptyOrderFile.TEMPLATE.at(directory.resolve("orders")),
             OrderTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             _ -> {});

@@ -57,7 +57,10 @@ class JournalReplicaTest {
     Stream.ofNullable(databases.get(name)).forEach(Database::close);
     Database database =
         Database.open(
-            directory.resolve(name), OrderTables.MIGRATIONS, new Database.Sizes(1024, 2), _ -> {});
+            EmptyOrderFile.TEMPLATE.at(directory.resolve(name)),
+            OrderTables.MIGRATIONS,
+            new Database.Sizes(1024, 2),
+            _ -> {});
     databases.put(name, database);
     return new OrderLog(
         database,

@@ -31,7 +31,7 @@ class LogTermsTest {
     close();
     Database opened =
         Database.open(
-            directory.resolve(file),
+            EmptyOrderFile.TEMPLATE.at(directory.resolve(file)),
             OrderTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             e -> {

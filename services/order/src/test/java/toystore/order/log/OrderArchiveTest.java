@@ -61,7 +61,12 @@ class OrderArchiveTest {
 
     Copy(String name, MissedStateFetcher.Source<OrderPage.Key, OrderPage> source) {
       this.name = name;
-      database = Database.open(directory.resolve(name), OrderTables.MIGRATIONS, SIZES, fatal::add);
+      database =
+          Database.open(
+              EmptyOrderFile.TEMPLATE.at(directory.resolve(name)),
+              OrderTables.MIGRATIONS,
+              SIZES,
+              fatal::add);
       copies.add(this);
       log =
           new OrderLog(

@@ -74,7 +74,7 @@ class OrderBackupTest {
   private void restore(Consumer<OrderLog> test) throws IOException {
     Database database =
         Database.open(
-            directory.resolve("orders"),
+            EmptyOrderFile.TEMPLATE.at(directory.resolve("orders")),
             OrderTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             failure -> {});

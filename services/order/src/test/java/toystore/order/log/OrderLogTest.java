@@ -77,7 +77,11 @@ class OrderLogTest {
       List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
       fatal = failures;
       database =
-          Database.open(file, OrderTables.MIGRATIONS, new Database.Sizes(1024, 4), failures::add);
+          Database.open(
+              EmptyOrderFile.TEMPLATE.at(file),
+              OrderTables.MIGRATIONS,
+              new Database.Sizes(1024, 4),
+              failures::add);
       try {
         log =
             new OrderLog(

@@ -35,6 +35,7 @@ import toystore.db.raft.BuiltinLogEngine;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.order.OrderMain;
+import toystore.order.log.EmptyOrderFile;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.OrderProposer;
@@ -151,7 +152,7 @@ class PurchaseServiceTest {
   void start() throws IOException {
     Database file =
         Database.open(
-            directory.resolve("orders"),
+            EmptyOrderFile.TEMPLATE.at(directory.resolve("orders")),
             OrderTables.MIGRATIONS,
             new Database.Sizes(1024, 4),
             e -> events.fatal("the file cannot be written", e));

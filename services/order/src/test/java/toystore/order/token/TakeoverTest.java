@@ -18,6 +18,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.order.OrderMain;
+import toystore.order.log.EmptyOrderFile;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.OrderNumbering;
@@ -56,7 +57,11 @@ class TakeoverTest {
   }
 
   private static Database open(Path file) {
-    return Database.open(file, OrderTables.MIGRATIONS, new Database.Sizes(1024, 2), _ -> {});
+    return Database.open(
+        EmptyOrderFile.TEMPLATE.at(file),
+        OrderTables.MIGRATIONS,
+        new Database.Sizes(1024, 2),
+        _ -> {});
   }
 
   private static OrderLog logIn(Database database) {
