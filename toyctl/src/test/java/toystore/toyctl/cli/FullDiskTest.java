@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 
 /** Runs commands on a store whose data directory is on a full disk. */
+@Tag("slow")
 class FullDiskTest {
   @TempDir private Path directory = Path.of("");
 

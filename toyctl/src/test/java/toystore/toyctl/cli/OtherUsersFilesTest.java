@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.RunFile;
 
 /** Runs commands on files and processes that the user has no permission to use. */
+@Tag("slow")
 class OtherUsersFilesTest {
   private static @org.jspecify.annotations.Nullable UnprivilegedToyctl toyctl;
 

@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.toyctl.cluster.process.Distribution;
+import toystore.toyctl.cluster.process.TestDistribution;
 
 /** Keeps what macOS is known to lack out of the scripts in {@code bin}. */
 class PortableScriptsTest {
@@ -68,6 +72,24 @@ class PortableScriptsTest {
                       .filteredOn(PortableScriptsTest::failsOnMacOs)
                       .isEmpty());
     }
+  }
+
+  @Test
+  @DisplayName("If the java on PATH only starts another one, as on macOS, the caches still fit")
+  void javaThatStartsAnotherOneIsFollowed(@TempDir Path home) throws Exception {
+    TestDistribution.create(home);
+    Path programs = Files.createDirectories(home.resolve("usr/bin"));
+    Path java = programs.resolve("java");
+    Files.writeString(
+        java, "#!/bin/sh\nexec '%s/bin/java' \"$@\"\n".formatted(System.getProperty("java.home")));
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    ProcessBuilder script =
+        new ProcessBuilder(home.resolve("bin/toyctl").toString(), "cache-stamp", "lib");
+    script.environment().remove("JAVA_HOME");
+    script.environment().put("PATH", programs + ":" + System.getenv("PATH"));
+
+    assertThat(script.redirectErrorStream(true).start().getInputStream())
+        .hasContent(new Distribution(home, "", Map.of()).aotCaches().stamp());
   }
 
   @ParameterizedTest

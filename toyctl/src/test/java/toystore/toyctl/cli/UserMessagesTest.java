@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,18 +35,32 @@ class UserMessagesTest {
   private static final String JAVA_WORDS =
       "Exception|[a-z]+\\.[a-z]+\\.[A-Z]|\\b(int|long|double|enum|Unmatched argument|Path)\\b";
 
+  private static final StringWriter OUT = new StringWriter();
+  private static final StringWriter ERR = new StringWriter();
+
+  /** Setting up all commands takes long, so the tests with hundreds of calls share them. */
+  private static final CommandLine TOYCTL =
+      ToyctlMain.commandLine(
+          new Invocation(
+              new PrintWriter(OUT),
+              new PrintWriter(ERR),
+              CliHarness::fakeNodes,
+              List.of(),
+              new Interruption()),
+          name -> true);
+
   @TempDir private Path directory = Path.of("");
+
+  private static CliHarness.Result runShared(List<String> line) {
+    OUT.getBuffer().setLength(0);
+    ERR.getBuffer().setLength(0);
+    int exitCode = TOYCTL.execute(line.toArray(String[]::new));
+    return new CliHarness.Result(exitCode, OUT.toString(), ERR.toString());
+  }
 
   /** All commands without subcommands, such as {@code order list}. */
   private static Stream<CommandLine> commands() {
-    Invocation invocation =
-        new Invocation(
-            new PrintWriter(Writer.nullWriter()),
-            new PrintWriter(Writer.nullWriter()),
-            CliHarness::fakeNodes,
-            List.of(),
-            new Interruption());
-    return leaves(ToyctlMain.commandLine(invocation, name -> true));
+    return leaves(TOYCTL);
   }
 
   private static Stream<CommandLine> leaves(CommandLine command) {
@@ -97,7 +111,7 @@ class UserMessagesTest {
   @DisplayName("A wrong value of any argument is a usage error in plain words")
   @MethodSource("wrongValues")
   void wrongValueIsExplainedInPlainWords(List<String> line) {
-    CliHarness.Result result = CliHarness.plain(line.toArray(String[]::new));
+    CliHarness.Result result = runShared(line);
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("1x").contains("\n  try: toyctl ");
@@ -174,7 +188,7 @@ class UserMessagesTest {
     for (String name : names) {
       List<String> words = new ArrayList<>(List.of(name.split(" ", -1)));
       words.addFirst("help");
-      CliHarness.Result help = CliHarness.plain(words.toArray(String[]::new));
+      CliHarness.Result help = runShared(words);
       words.removeFirst();
       words.add("--help");
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ class MonitoringTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("Both programs are started once, and stopped")
   void startsAndStops() throws Exception {
     install("prometheus", PROMETHEUS_PORT);
@@ -119,6 +121,7 @@ class MonitoringTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName(
       "A packaged Grafana starts without its wrapper, downloads nothing and writes only data")
   void packagedGrafanaStarts() throws Exception {

@@ -8,12 +8,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.message.LoggedOrder;
 import toystore.tests.memory.SmallHeap;
 
 class OrderLogCheckTest {
   @Test
+  @Tag("slow")
   @DisplayName("A repeated id is found among more orders than the heap has room for")
   void manyOrdersNeedLittleMemory() throws Exception {
     SmallHeap.run(24, MillionOrders.class);
