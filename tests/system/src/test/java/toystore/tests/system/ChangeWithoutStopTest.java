@@ -39,7 +39,7 @@ class ChangeWithoutStopTest {
 
   @BeforeAll
   static void buildThePreviousVersion() throws IOException, InterruptedException {
-    PreviousRelease.build();
+    PreviousRelease.WITHOUT_JOURNAL.build();
   }
 
   @ParameterizedTest
@@ -64,7 +64,8 @@ class ChangeWithoutStopTest {
       "--port-base=" + base,
       "--timeout=30"
     };
-    ToyctlProcess previous = new ToyctlProcess(options).ofCheckout(PreviousRelease.HOME);
+    ToyctlProcess previous =
+        new ToyctlProcess(options).ofCheckout(PreviousRelease.WITHOUT_JOURNAL.home());
     ToyctlProcess present = new ToyctlProcess(options).ofCheckout(SourceTree.HOME);
     previous.run("certs", "init").succeeded();
     try (ToyStore client =

@@ -45,10 +45,18 @@ class DeployedStoreTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("A store of the last release on three hosts sells during its upgrade")
+  @DisplayName("A store of the last release on three hosts sells baskets during its upgrade")
   void sellsDuringTheUpgrade() throws Exception {
-    PreviousRelease.build();
+    PreviousRelease.LAST.build();
     OwnNetwork.run(Upgrade.class, "ratis", temp);
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("A store without a journal sells during its upgrade, and keeps its tokens and keys")
+  void sellsDuringTheUpgradeToTheJournal() throws Exception {
+    PreviousRelease.WITHOUT_JOURNAL.build();
+    OwnNetwork.run(UpgradeToTheJournal.class, "ratis", temp);
   }
 
   @ParameterizedTest
@@ -137,10 +145,47 @@ class DeployedStoreTest {
     }
   }
 
+  /** The leaders are on the third host, so they first serve new nodes, and then become new. */
   static final class Upgrade implements OwnNetwork.Scenario {
     @Override
     public void run(DeployedStore store) throws Exception {
-      Path previous = PreviousRelease.HOME.resolve("bin/toyctl");
+      Path previous = PreviousRelease.LAST.toyctl();
+      store.configure(previous);
+      String secret =
+          store.on(1, previous, "token", "create", "shop", "--role=sell").succeeded().out().strip();
+      String leaked = store.createToken(1, previous, "leaked");
+      store.start(previous);
+      try (ToyStore client = store.client(secret, 1, 2);
+          ToyStore atThirdHost = store.client(secret, 3);
+          Buyers buyers = new Buyers(shop(client, true), TUX, 4, PAUSE)) {
+        store.finishStep(buyers, "first purchases");
+        long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
+        for (int host = 1; host <= 3; host++) {
+          Basket basket = BASKET.forCustomer("buyer " + host);
+          String reserved = client.sales().create(basket, "cart " + host).id();
+          store.on(host, "restart", "--rolling").succeeded();
+          store.finishStep(buyers, "upgrade of host " + host);
+          assertThat(client.buy("Tux", 3, "before the upgrade").orderNumber()).isEqualTo(first);
+          assertThat(client.sales().create(basket, "cart " + host).id()).isEqualTo(reserved);
+          assertThat(atThirdHost.sales().confirm(reserved, false).state())
+              .isEqualTo(Checkout.State.CONFIRMED);
+          assertThat(client.sales().cancel(first, 1, true, null, "refund " + host).remaining())
+              .isEqualTo(3 - host);
+          if (host == 1) {
+            store.on(1, "token", "revoke", "leaked").succeeded();
+            awaitRefusal(store, leaked, 3);
+          }
+          awaitRefusal(store, leaked, host);
+        }
+        store.verify(3, buyers.finish().size() + 4);
+      }
+    }
+  }
+
+  static final class UpgradeToTheJournal implements OwnNetwork.Scenario {
+    @Override
+    public void run(DeployedStore store) throws Exception {
+      Path previous = PreviousRelease.WITHOUT_JOURNAL.toyctl();
       store.configure(previous);
       String secret = store.createToken(1, previous, "shop");
       String leaked = store.createToken(1, previous, "leaked");

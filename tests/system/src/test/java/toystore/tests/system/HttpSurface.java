@@ -26,6 +26,8 @@ final class HttpSurface {
   private static final Set<String> FIXED_LABELS =
       Set.of("outcome", "result", "route", "stage", "step");
 
+  private static final String FEED = "/streams/events";
+
   private static final Set<String> PROSE = Set.of("description", "summary");
 
   /**
@@ -41,7 +43,10 @@ final class HttpSurface {
           "schemas NodeStatus properties peers items properties lag",
           "schemas ProductChange properties quantity");
 
-  /** The target of each request to the front end. A request with a body has the method POST. */
+  /**
+   * The target of each request to the front end. A request with a body has the method POST. ID
+   * stands for the newest checkout.
+   */
   private static final String REQUESTS =
       """
       /orders {"name":"Tux","quantity":1}
@@ -55,6 +60,27 @@ final class HttpSurface {
       /orders/0
       /orders/0/origin
       /orders/x
+      /orders {"name":"Seat","quantity":1}
+      /orders {"name":"Seat","quantity":1,"customer":"ada"}
+      /orders {"name":"Seat","quantity":401,"customer":"ada"}
+      /checkouts {"lines":[{"name":"Tux","quantity":1000000}]}
+      /checkouts {"lines":[{"name":"Tux","quantity":1}],"expected_total":1}
+      /checkouts {"lines":[{"name":"Tux","quantity":1}],"customer":"ada","reference":"cart-9"}
+      /checkouts/ID/extend {"expires_in":900}
+      /checkouts/ID
+      /checkouts?state=reserved
+      /checkouts/ID/release {}
+      /checkouts/ID/confirm {}
+      /checkouts {"lines":[{"name":"Tux","quantity":1}]}
+      /checkouts/ID/confirm {"if_expired":"retry"}
+      /orders/0/cancellations {"quantity":1,"restock":true,"reason":"ill"}
+      /orders/0/cancellations {"quantity":9,"restock":false}
+      /orders/0/cancellations
+      /orders/3?view=full
+      /products/Seat?view=full
+      /product-changes?view=full
+      /events
+      /restores
       /cluster
       /console
       /
@@ -119,12 +145,16 @@ final class HttpSurface {
   /** The statuses and fields of real responses, also of those that the document leaves open. */
   static Set<String> responses(TestStore store) throws IOException, InterruptedException {
     Set<String> facts = new TreeSet<>();
+    String checkout = "";
     for (String request : REQUESTS.lines().toList()) {
       String[] parts = request.split(" ", 2);
-      if (parts.length == 1) {
-        addResponse("GET " + request, store.get(store.frontEnd() + request), facts);
-      } else {
-        addResponse("POST " + parts[0], store.post(parts[0], parts[1]), facts);
+      String path = parts[0].replace("ID", checkout);
+      boolean reads = parts.length == 1;
+      TestStore.Answer answer =
+          reads ? store.get(store.frontEnd() + path) : store.post(path, parts[1]);
+      addResponse((reads ? "GET " : "POST ") + parts[0], answer, facts);
+      if (path.equals("/checkouts")) {
+        checkout = answer.json().at("/data/id").asText(checkout);
       }
     }
     for (JsonNode node : store.status().at("/cluster/nodes")) {
@@ -133,6 +163,7 @@ final class HttpSurface {
       addResponse(role + " /health", store.get(observeUrl(node) + "/health"), facts);
     }
     addEvents(store, "/streams/orders?after=-1", Set.of("order"), facts);
+    addEvents(store, FEED, Set.of("checkout.reserved", "order.placed", "order.cancelled"), facts);
     addEvents(
         store, "/streams", Set.of("products", "history", "cluster", "changes", "orders"), facts);
     return facts;
@@ -160,7 +191,8 @@ final class HttpSurface {
         if (field[0].equals("event")) {
           event = field[1];
         } else if (field[0].equals("id")) {
-          facts.add("GET " + path + " id = " + field[1]);
+          // The ids of the feed differ from store to store. StoredDataTest compares them.
+          facts.add("GET " + path + (path.equals(FEED) ? " id" : " id = " + field[1]));
         } else if (field[0].equals("data") && missing.remove(event)) {
           JsonFacts.fields("event " + event + " $", Json.mapper().readTree(field[1]), facts);
         }

@@ -148,7 +148,7 @@ class MetricsTest {
   }
 
   @Test
-  @DisplayName("Every metric of cff5f384 is there; StoredDataTest checks later releases")
+  @DisplayName("Every metric of cff5f384 is there; EarlyStoredDataTest checks later releases")
   void releasedMetricsRemain(TestStore store) throws IOException {
     List<String> released =
         Files.readAllLines(ReleaseFiles.DIRECTORY.resolve("metrics-cff5f384.txt"));

@@ -8,37 +8,56 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A checkout of the last release, built from the history of the project. */
-final class PreviousRelease {
+/** Checkouts of the releases from which a rolling upgrade starts, built from git's history. */
+enum PreviousRelease {
   /** After each release, replace this commit by the released one. */
-  private static final String COMMIT = "c94a95a439c5";
+  LAST("ad13d0459cb8", "toyctl"),
 
-  static final Path HOME = SourceTree.HOME.resolve("tests/system/target/previous-" + COMMIT);
+  /** Its upgrade begins the journal, and moves the tokens from files to the order log. */
+  WITHOUT_JOURNAL("c94a95a439c5", "toyctl/cli");
 
-  private PreviousRelease() {}
+  /** Only the jars: no tests, checks, manual pages or start-up caches. */
+  private static final String BUILD =
+      """
+      git archive "$1" | tar -x -C "$0" && cd "$0" &&
+      MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC $MAVEN_OPTS" \
+      mvn -B -q -T 2 -Dquick -P-lint -Denforcer.skip -Dexec.skip -pl "$2" -am package
+      """;
 
-  /** Builds the release without start-up caches, which cost a test more time than they save. */
-  static synchronized void build() throws IOException, InterruptedException {
-    Path built = HOME.resolve("built");
+  private final String commit;
+  private final String module;
+
+  PreviousRelease(String commit, String module) {
+    this.commit = commit;
+    this.module = module;
+  }
+
+  Path home() {
+    return SourceTree.HOME.resolve("tests/system/target/previous-" + commit);
+  }
+
+  Path toyctl() {
+    return home().resolve("bin/toyctl");
+  }
+
+  /** Builds the release unless an earlier run has. Skips the test if git lacks the commit. */
+  synchronized void build() throws IOException, InterruptedException {
+    Path built = home().resolve("built");
     if (Files.exists(built)) {
       return;
     }
     assumeTrue(
-        shell("git cat-file -e " + COMMIT).waitFor() == 0,
-        "this clone lacks the history of the project");
-    Files.createDirectories(HOME);
-    Process build =
-        shell(
-            "git archive "
-                + COMMIT
-                + " | tar -x -C \"$0\" && cd \"$0\" && mvn -B -q -Dquick -pl toyctl/cli -am package");
+        shell("git cat-file -e \"$1\"").waitFor() == 0,
+        "the upgrade needs git and the project's history, to build the release " + commit);
+    Files.createDirectories(home());
+    Process build = shell(BUILD);
     String output = new String(build.getInputStream().readAllBytes(), UTF_8);
     assertThat(build.waitFor()).as("the build of the release: %s", output).isZero();
     Files.createFile(built);
   }
 
-  private static Process shell(String script) throws IOException {
-    return new ProcessBuilder("sh", "-c", script, HOME.toString())
+  private Process shell(String script) throws IOException {
+    return new ProcessBuilder("sh", "-c", script, home().toString(), commit, module)
         .directory(SourceTree.HOME.toFile())
         .redirectErrorStream(true)
         .start();

@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
  * <p>To record a release, run this command on its commit, and commit the changed files:
  *
  * <pre>
- * mvn verify -Drelease.record=COMMIT -Dtest='StoredDataTest,Released*Test' \
+ * mvn verify -Plong -Drelease.record=VERSION -Dtest='*StoredDataTest,Released*Test' \
  *     -Dsurefire.failIfNoSpecifiedTests=false
  * </pre>
  */

@@ -36,7 +36,7 @@ class ReleasedSurfaceTest {
       buy Tux 0
       """;
 
-  /** Commands that leave a healthy store with orders. */
+  /** Commands that leave a healthy store with orders. ID stands for the newest checkout. */
   private static final String OPENING =
       """
       up
@@ -48,6 +48,25 @@ class ReleasedSurfaceTest {
       product restock Owl 5
       product retire Owl
       product import TEMP/products.csv
+      product add Seat --price=64 --quantity=500 --restock=never --limit=2
+      product set Seat --limit=400
+      product adjust Seat -1 --reason=torn
+      product count Seat 5 --if-version=1
+      buy Seat 1 --customer=ada
+      checkout create Seat 401 --customer=ada
+      checkout create Seat 1 --customer=ada --reference=cart-9
+      checkout extend ID 900
+      checkout get ID
+      checkout list --state=reserved
+      checkout release ID
+      checkout confirm ID
+      checkout create Seat 2 --customer=ada --reference=cart-9 --key=paid
+      checkout confirm ID --if-expired=retry
+      order cancel 1 1 --restock --reason=ill
+      order cancel 1 9 --no-restock
+      feed
+      product history --full
+      order export --full
       product get Tux
       product list
       product export
@@ -67,6 +86,8 @@ class ReleasedSurfaceTest {
       status
       top
       order why 0
+      order why 1
+      order why 3
       """;
 
   private static final String CLOSING =
@@ -98,6 +119,7 @@ class ReleasedSurfaceTest {
       demo broken: chaos.missing.MissingPartReport
       demo crash: chaos.CrashDemoReport
       demo recorded: chaos.recorded.RecordedReport
+      demo sale: chaos.SaleReport
       evaluate: chaos.evaluation.EvaluationReport
       heal, restart, start: cli.StartCommand$Nodes
       load: chaos.load.LoadReport
@@ -162,14 +184,18 @@ class ReleasedSurfaceTest {
   /** Runs commands with {@code -o json}. Describes their exit codes, output and errors. */
   private static Set<String> run(TestStore store, String commands) throws IOException {
     Set<String> facts = new TreeSet<>();
+    String checkout = "";
     for (String command : commands.lines().toList()) {
       ToyctlProcess.Outcome outcome =
           store
               .toyctl()
               .run(
-                  Stream.of((command + " -o json").split(" "))
+                  Stream.of((command.replace("ID", checkout) + " -o json").split(" "))
                       .map(word -> word.replace("TEMP", store.directory().toString()))
                       .toArray(String[]::new));
+      if (command.startsWith("checkout create") && outcome.exitCode() == 0) {
+        checkout = outcome.json().required("id").asText();
+      }
       // The exit code of doctor depends on the machine.
       if (!command.equals("doctor")) {
         facts.add(command + " exits with " + outcome.exitCode());

@@ -2,113 +2,306 @@ package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import toystore.tests.system.Transcript.Request;
 
 /**
  * Writes the stores that {@link StoredDataTest} opens; {@link ReleaseFiles} has the command.
  *
- * <p>A store has three catalog replicas, orders with and without keys, every kind of product
- * change, an archive and a backup. One replica of each group stops in order. The others accept more
- * orders and changes, and are killed before they write these to H2. Beside the data lie the answers
- * that the store gave at the backup and before the kill.
+ * <p>A store has certificates and three catalog replicas, and was once restored. It then runs the
+ * same sale twice, with every kind of request. The first sale reaches H2, an archive and a backup.
+ * One replica of each group stops in order before the second sale, and the others are killed after
+ * it; only a leader has then written it to H2. Beside the data lie a backup of the killed store,
+ * and {@linkplain Transcript transcripts} of the answers before the kill and after a restore of the
+ * first backup.
+ *
+ * <p>A recording has no certificate and no private key. Its transcripts have the secrets of tokens,
+ * which open only this recorded store.
  */
 final class StoredDataRecorder {
+  /** The files of a store name this directory, so it must say nothing about the machine. */
+  static final Path CERTIFICATES = Path.of("/tmp/toystore-recorded-certificates");
+
+  static final String AT_KILL = "at-kill.jsonl";
+  static final String BACKUP_AT_KILL = "backup-at-kill";
+  static final String AFTER_RESTORE = "after-restore.jsonl";
+
+  /** The names of the two sales. The keys and products of a sale begin with its name. */
+  static final String WRITTEN = "written";
+
+  static final String UNWRITTEN = "unwritten";
   static final int ARCHIVED_ORDERS = 4;
-
-  /** The number of orders that have reached H2. The backup has the same orders. */
-  static final int WRITTEN_ORDERS = 8;
-
-  static final int ORDERS = 12;
-  static final String WRITTEN_PRODUCT = "Bär, groß";
-  static final String UNWRITTEN_PRODUCT = "Owl";
 
   /** Files that describe processes, and thereby the machine. */
   private static final Pattern OMITTED =
-      Pattern.compile("^data/(logs|run)|lock$|\\.trace\\.db$|\\.yaml$");
+      Pattern.compile(
+          "^earlier|^data/(logs|run|settings-file)|lock$|\\.trace\\.db$|^(data/)?[^/]*\\.yaml$");
 
-  private StoredDataRecorder() {}
+  private static final Pattern NOTHING = Pattern.compile("(?!)");
+  private static final Pattern SET_BY_RESTORE = Pattern.compile("\\.(version|time_ms) ");
 
-  static void record(String engine) throws IOException {
+  private final TestStore store;
+  private final Transcript transcript;
+  private final String operator;
+
+  /** The requests whose answers a transcript has. A repetition changes only versions. */
+  private final List<Request> requests = new ArrayList<>();
+
+  private StoredDataRecorder(TestStore store, Transcript transcript, String operator) {
+    this.store = store;
+    this.transcript = transcript;
+    this.operator = operator;
+  }
+
+  /** The settings of a recorded store. */
+  static String settings(String engine, Path certificates) {
+    return TestStore.engineSetting(engine)
+        + "catalog: {replicas: 3}\nsecurity: {certificates: '%s'}\n".formatted(certificates);
+  }
+
+  /** Records a store with a copy of these certificates. */
+  static void record(String engine, Path certificates) throws IOException {
+    Files.createDirectory(CERTIFICATES);
     try (TestStore store = TestStore.prepare()) {
-      ToyctlInTest toyctl = store.toyctl();
-      up(store, TestStore.engineSetting(engine) + "catalog: {replicas: 3}");
-      sell(store, 0, WRITTEN_ORDERS, WRITTEN_PRODUCT, "Whale");
-      store.assertExact();
-      toyctl.run("archive", "create", "--keep=" + (WRITTEN_ORDERS - ARCHIVED_ORDERS)).succeeded();
-      toyctl.run("backup", "create").succeeded();
-      Files.write(store.directory().resolve("at-backup.txt"), answers(store));
-      store.down();
-
-      up(store, "storage: {flush-interval: 1h}");
-      toyctl.run("stop", "order-1", "catalog").succeeded();
-      sell(store, WRITTEN_ORDERS, ORDERS, UNWRITTEN_PRODUCT, "Fox");
-      Files.write(store.directory().resolve("at-kill.txt"), answers(store));
-      toyctl
-          .run("stop", "--kill", "order-3", "catalog-3", "order-2", "catalog-2", "frontend")
-          .succeeded();
-
-      Path zip = ReleaseFiles.newFile("store-" + engine + "-*.zip");
-      ZipFiles.add(zip, store.directory(), OMITTED.asPredicate().negate());
+      for (Path file : list(certificates)) {
+        Files.copy(file, CERTIFICATES.resolve(file.getFileName()));
+      }
+      Path settings = store.directory().resolve("settings.yaml");
+      Files.writeString(settings, settings(engine, CERTIFICATES));
+      // The order log takes this token over from the file.
+      String operator =
+          secret(store, "create", "operator", "--role=operate", "--config=" + settings);
+      try (Transcript transcript = new Transcript(store, CERTIFICATES)) {
+        new StoredDataRecorder(store, transcript, operator).fillAndPack(engine, settings);
+      }
+    } finally {
+      for (Path file : list(CERTIFICATES)) {
+        Files.delete(file);
+      }
+      Files.delete(CERTIFICATES);
     }
   }
 
-  private static void up(TestStore store, String settings) throws IOException {
-    Path file = Files.writeString(store.directory().resolve("settings.yaml"), settings);
-    store.toyctl().run("up", "--config=" + file, "--skip-cache", "--wait-timeout=180").succeeded();
+  private static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+
+  private void fillAndPack(String engine, Path settings) throws IOException {
+    Path directory = store.directory();
+    up(settings);
+    reserve(operator, "abandoned", "{'lines':[{'name':'Tux','quantity':1}],'expires_in':86400}");
+    String earlier = "--dir=" + directory.resolve("earlier");
+    run("backup", "create", earlier);
+    restore(earlier);
+
+    sell(WRITTEN, "Whale");
+    long orders = transcript.data(Request.get(operator, "/orders?limit=1000")).size();
+    store.assertExact();
+    run("archive", "create", "--keep=" + (orders - ARCHIVED_ORDERS));
+    run("backup", "create");
+    List<Request> atBackup = List.copyOf(requests);
+    store.down();
+
+    up(Files.writeString(settings, Files.readString(settings) + "storage: {flush-interval: 1h}"));
+    run("stop", "order-1", "catalog");
+    sell(UNWRITTEN, "Fox");
+    transcript.write(directory.resolve(AT_KILL), withReads(requests), NOTHING);
+    run("stop", "--kill", "order-3", "catalog-3", "order-2", "catalog-2", "frontend");
+    run("backup", "create", "--stopped", "--dir=" + directory.resolve(BACKUP_AT_KILL));
+    Path zip = ReleaseFiles.newFile("sale-" + engine + "-*.zip");
+    ZipFiles.add(zip, directory, OMITTED.asPredicate().negate());
+
+    // A backup has the same format on both engines.
+    if (engine.equals("builtin")) {
+      restore("--dir=" + directory.resolve("data-backups"));
+      store.assertExact();
+      transcript.write(directory.resolve(AFTER_RESTORE), withReads(atBackup), SET_BY_RESTORE);
+      ZipFiles.add(zip, directory, AFTER_RESTORE::equals);
+    }
+  }
+
+  private void run(String... command) {
+    store.toyctl().run(command).succeeded();
+  }
+
+  private void up(Path settings) {
+    run("up", "--config=" + settings, "--skip-cache");
     store.awaitHealthy();
   }
 
-  /** Places the orders from {@code first} to before {@code end}, and changes two products. */
-  private static void sell(TestStore store, int first, int end, String added, String retired) {
-    addProduct(store, added);
-    assertThat(buyWithKey(store, first).status()).isEqualTo(200);
-    store.buy(added, 2);
-    store.buy(retired, 3);
-    change(store, "retire-" + first, "{\"action\":\"retire\",\"name\":\"" + retired + "\"}");
-    for (int number = first + 3; number < end; number++) {
-      assertThat(buyWithKey(store, number).status()).isEqualTo(200);
+  private void restore(String backups) {
+    run("down", "--wipe", "--yes");
+    run("backup", "restore", backups);
+    run("up", "--skip-cache");
+    store.awaitHealthy();
+  }
+
+  private static String secret(TestStore store, String... arguments) {
+    String[] command =
+        Stream.of(List.of("token"), List.of(arguments), List.of("-o", "json"))
+            .flatMap(List::stream)
+            .toArray(String[]::new);
+    return store.toyctl().run(command).succeeded().json().required("secret").asText();
+  }
+
+  private void sell(String sale, String retired) {
+    String shop = changeTokens(sale);
+    String ticket = sale + " Bär, groß";
+    changeProducts(sale, ticket, retired);
+    buy(sale, shop, ticket);
+    checkOut(sale, shop, ticket);
+    cancel(sale, shop, ticket);
+  }
+
+  /** Returns the secret of a token with the role {@code sell}. */
+  private String changeTokens(String sale) {
+    String overlapping = secret(store, "create", sale, "--role=sell");
+    String shop = secret(store, "replace", sale, "--overlap=36500d");
+    String buyer = secret(store, "create", sale + "-buyer", "--role=buy");
+    String reader = secret(store, "create", sale + "-reader", "--role=read");
+    String revoked = secret(store, "create", sale + "-revoked", "--role=buy");
+    run("token", "revoke", sale + "-revoked");
+    expect(200, Request.get(overlapping, "/checkouts?reference=none"));
+    expect(403, Request.get(buyer, "/events"));
+    expect(403, Request.post(reader, "/orders", sale, "{'name':'Tux','quantity':1}"));
+    expect(401, Request.get(revoked, "/products"));
+    // The shop uses the same key for another order.
+    post(buyer, "/orders", sale + "-order", "{'name':'Tux','quantity':1}");
+    return shop;
+  }
+
+  private void changeProducts(String sale, String ticket, String retired) {
+    post(
+        operator,
+        "/product-changes",
+        sale + "-products",
+        """
+        {'changes':[
+        {'action':'add','name':'%1$s','price':12.5,'quantity':40,'restock':'never','limit':9},
+        {'action':'price','name':'%1$s','price':13.75},
+        {'action':'restock','name':'%1$s','quantity':5},
+        {'action':'set','name':'%1$s','limit':4},
+        {'action':'adjust','name':'%1$s','quantity':-2,'reason':'torn'},
+        {'action':'retire','name':'%2$s'}]}
+        """
+            .formatted(ticket, retired));
+    expect(410, Request.get(operator, "/products/" + retired));
+    JsonNode lego = transcript.data(Request.get(operator, "/products/Lego?view=full"));
+    post(
+        operator,
+        "/product-changes",
+        sale + "-count",
+        "{'changes':[{'action':'count','name':'Lego','quantity':%d,'if_version':%s}]}"
+            .formatted(lego.get("quantity").asInt() - 1, lego.get("version")));
+  }
+
+  private void buy(String sale, String shop, String ticket) {
+    post(shop, "/orders", sale + "-order", "{'name':'Tux','quantity':2}");
+    expect(422, Request.post(shop, "/orders", sale + "-order", "{'name':'Tux','quantity':3}"));
+    transcript.data(Request.post(shop, "/orders", null, "{'name':'Tux','quantity':3}"));
+    post(shop, "/orders", sale + "-customer", purchase(ticket, 2, "Zoë"));
+  }
+
+  private static String purchase(String name, int quantity, String customer) {
+    return "{'name':'%s','quantity':%d,'customer':'%s'}".formatted(name, quantity, customer);
+  }
+
+  /** Leaves a checkout in each state. Its key, customer and reference name that state. */
+  private void checkOut(String sale, String shop, String ticket) {
+    String basket =
+        "{'lines':[{'name':'%s','quantity':2},{'name':'Tux','quantity':1}],".formatted(ticket)
+            + "'customer':'%1$s','reference':'cart-%1$s','expires_in':%2$d}";
+    List<String> paths = new ArrayList<>();
+    for (String state : List.of("expired", "closed", "late")) {
+      paths.add(reserve(shop, sale + "-" + state, basket.formatted(state, 1)));
+    }
+    for (String path : paths) {
+      Awaitility.await("the expiry of " + path)
+          .until(
+              () -> transcript.data(Request.get(shop, path)).get("state").asText(),
+              "expired"::equals);
+    }
+    String retry = "{'if_expired':'retry'}";
+    assertThat(transcript.send(Request.post(shop, paths.get(1) + "/confirm", null, "{}")).status())
+        .isEqualTo(409);
+    expect(409, Request.post(shop, paths.get(1) + "/confirm", null, retry));
+    post(shop, paths.get(2) + "/confirm", null, retry);
+
+    reserve(shop, sale + "-reserved", basket.formatted("reserved", 86_400));
+    String extended = reserve(shop, sale + "-extended", basket.formatted("extended", 3_600));
+    post(shop, extended + "/extend", sale + "-longer", "{'expires_in':80000}");
+    post(shop, extended + "/extend", sale + "-no-longer", "{'expires_in':1}");
+    String confirmed = reserve(shop, sale + "-confirmed", basket.formatted("confirmed", 3_600));
+    post(shop, confirmed + "/confirm", null, "{}");
+    expect(409, Request.post(shop, confirmed + "/release", null, "{}"));
+    String released = reserve(shop, sale + "-released", basket.formatted("released", 3_600));
+    post(shop, released + "/release", null, "{}");
+    reserve(
+        shop,
+        sale + "-at-once",
+        "{'lines':[{'name':'Tux','quantity':1}],'expected_total':15.99,'confirm':true}");
+
+    // Each refusal tells how many units the customer has.
+    for (String customer : List.of("Zoë", "late", "reserved", "confirmed", "released")) {
+      expect(409, Request.post(shop, "/orders", sale + "-over", purchase(ticket, 5, customer)));
     }
   }
 
-  /** Sends the purchase of the order with this number. */
-  static TestStore.Answer buyWithKey(TestStore store, int number) {
-    return store.post(
-        "/orders", TestStore.purchase("Tux", number + 1), "Idempotency-Key", "order-" + number);
+  /** The last cancellation returns units, so the catalog has followed all of the sale. */
+  private void cancel(String sale, String shop, String ticket) {
+    JsonNode order = post(shop, "/orders", sale + "-cancelled", purchase(ticket, 4, "bob"));
+    String path = "/orders/" + order.get("order_number") + "/cancellations";
+    post(shop, path, sale + "-write-off", "{'quantity':1,'restock':false}");
+    post(shop, path, sale + "-return", "{'quantity':2,'restock':true,'reason':'ill'}");
+    expect(409, Request.post(shop, path, sale + "-too-many", "{'quantity':2,'restock':true}"));
+    expect(409, Request.post(shop, "/orders", sale + "-over", purchase(ticket, 4, "bob")));
+    expect(200, Request.get(shop, path));
   }
 
-  /** Adds and changes a product. A repetition succeeds only if the store recognises the key. */
-  static void addProduct(TestStore store, String name) {
-    change(
-        store,
-        "add-" + name.hashCode(),
-        """
-        {"action":"add","name":"%1$s","price":12.5,"quantity":20},
-        {"action":"price","name":"%1$s","price":13.75},
-        {"action":"restock","name":"%1$s","quantity":5}
-        """
-            .formatted(name));
+  /** Creates a checkout, and returns its path. */
+  private String reserve(String secret, String key, String basket) {
+    String path = "/checkouts/" + post(secret, "/checkouts", key, basket).get("id").asText();
+    requests.add(Request.get(secret, path));
+    return path;
   }
 
-  private static void change(TestStore store, String key, String changes) {
-    String body = "{\"user\":\"ada\",\"changes\":[" + changes + "]}";
-    TestStore.Answer answer = store.post("/product-changes", body, "Idempotency-Key", key);
-    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
+  private JsonNode post(String secret, String path, @Nullable String key, String body) {
+    requests.add(Request.post(secret, path, key, body));
+    return transcript.data(requests.getLast());
   }
 
-  /** The products, their changes, the orders that are not archived, and the running hash. */
-  static Set<String> answers(TestStore store) {
-    Set<String> facts = new TreeSet<>();
-    for (String path :
-        List.of("/products", "/product-changes", "/orders?after=" + (ARCHIVED_ORDERS - 1))) {
-      JsonFacts.values(path, store.get(store.frontEnd() + path).json().required("data"), facts);
-    }
-    facts.add("hash = " + store.get(store.orderReplica(3) + "/status").json().required("hash"));
-    return facts;
+  /** A new token may need a moment to reach the front end. */
+  private void expect(int status, Request request) {
+    Awaitility.await(request.toString())
+        .until(() -> transcript.send(request).status(), answered -> answered == status);
+    requests.add(request);
+  }
+
+  /** The lists come last, so they show if a repeated request has had an effect. */
+  private List<Request> withReads(List<Request> repeated) {
+    Stream<String> paths =
+        Stream.of(
+            "/orders/0",
+            "/orders?view=full&limit=1000",
+            "/products?view=full",
+            "/product-changes?view=full",
+            "/checkouts?state=reserved",
+            "/checkouts?customer=late",
+            "/checkouts?reference=cart-closed",
+            "/events?limit=1000",
+            "/restores");
+    return Stream.concat(repeated.stream(), paths.map(path -> Request.get(operator, path)))
+        .toList();
   }
 }

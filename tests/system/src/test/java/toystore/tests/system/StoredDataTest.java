@@ -1,190 +1,185 @@
 package toystore.tests.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.tests.system.StoredDataRecorder.ARCHIVED_ORDERS;
+import static toystore.tests.system.StoredDataRecorder.UNWRITTEN;
+import static toystore.tests.system.StoredDataRecorder.WRITTEN;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import toystore.protocol.codec.Json;
+import toystore.tests.system.Transcript.Request;
 
-/**
- * The file {@code stored-1.0.zip} contains a data directory that a previous version has written.
- * The store of that version had accepted 15 orders and restocked one product. {@code order-1} was
- * killed before the last two orders, and the catalog was killed after the last order.
- *
- * <p>{@link StoredDataRecorder} describes the stores of later releases.
- */
-@Order(4)
+/** Opens the stores that {@link StoredDataRecorder} has written with each release. */
+@Tag("slow")
 class StoredDataTest {
-  private static final String ARCHIVE = "stored-1.0.zip";
-  private static final int ORDERS = 15;
+  @TempDir private static Path shared = Path.of("");
 
-  @Test
-  @DisplayName(
-      "A store starts with the data of the previous version, passes toyctl verify, and sells")
-  void dataOfThePreviousVersionOpens() throws IOException {
-    try (TestStore store = TestStore.prepare()) {
-      ZipFiles.unpack(ReleaseFiles.DIRECTORY.resolveSibling(ARCHIVE), store.data());
-      adoptPorts(store);
-
-      store.toyctl().run("up").succeeded();
-
-      JsonNode verified = store.verify().succeeded().json();
-      assertThat(verified.get("replicas"))
-          .hasSize(3)
-          .allSatisfy(
-              replica -> {
-                assertThat(replica.get("orders").asLong()).isEqualTo(ORDERS);
-                assertThat(replica.get("result").asText()).isEqualTo("equal");
-              });
-      assertThat(store.get(store.frontEnd() + "/orders/11").json().get("data").toString())
-          .isEqualTo("{\"number\":11,\"name\":\"Fox\",\"quantity\":97}");
-      assertThat(store.quantities())
-          .containsEntry("Tux", 84L)
-          .containsEntry("Whale", 90L)
-          .containsEntry("Fox", 99L)
-          .containsEntry("Lego", 93L);
-      var replayed =
-          store.post("/orders", TestStore.purchase("Lego", 7), "Idempotency-Key", "stored-lego");
-      assertThat(replayed.header("Idempotent-Replayed")).isEqualTo("true");
-      assertThat(replayed.json().at("/data/order_number").asLong()).isEqualTo(13);
-      assertThat(store.buy("Tux", 1)).isEqualTo(ORDERS);
-      store.verify().succeeded();
-      assertThat(setAside(store.data())).isEmpty();
-    }
+  private static Path certificates() {
+    return shared.resolve("certificates");
   }
 
+  /** Recorded certificates would expire, so all stores get these new ones. */
   @BeforeAll
-  static void recordIfRequested() throws IOException {
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  static void issueCertificatesAndRecordIfRequested() throws IOException {
+    Path settings = shared.resolve("settings.yaml");
+    Files.writeString(settings, StoredDataRecorder.settings("builtin", certificates()));
+    new ToyctlInTest(List.of("--data=" + shared.resolve("data"), "--config=" + settings))
+        .run("certs", "init")
+        .succeeded();
     if (ReleaseFiles.isRecording()) {
-      StoredDataRecorder.record("builtin");
-      StoredDataRecorder.record("ratis");
+      StoredDataRecorder.record("builtin", certificates());
+      StoredDataRecorder.record("ratis", certificates());
     }
   }
 
   static List<Path> stores() throws IOException {
-    return ReleaseFiles.matching("store-*.zip");
+    return ReleaseFiles.matching("sale-*.zip");
   }
 
-  /** A backup has the same format on both engines. */
   static List<Path> backups() throws IOException {
-    return ReleaseFiles.matching("store-builtin-*.zip");
+    return ReleaseFiles.matching("sale-builtin-*.zip");
   }
 
   @ParameterizedTest
   @MethodSource("stores")
-  @DisplayName(
-      "A killed store of a release has all its data and metrics, and its archive continues")
+  @DisplayName("A killed store of a release has all its data and keys, and its sale continues")
   void killedStoreOpens(Path zip, @TempDir Path copy) throws IOException {
     // H2 keeps the files that this JVM reads locked, so the check uses a copy.
     ZipFiles.unpack(zip, copy);
-    assertLastChangesAreOnlyInTheLog(copy.resolve("data"));
-    try (TestStore store = TestStore.prepare()) {
+    assertStoppedReplicasLackTheSecondSale(copy);
+    try (TestStore store = TestStore.prepare();
+        Transcript transcript = new Transcript(store, certificates())) {
       ZipFiles.unpack(zip, store.directory());
-      adoptPorts(store);
-      ToyctlInTest toyctl = store.toyctl();
+      RecordedStore.adoptPorts(store);
+      Path cluster = store.data().resolve("cluster.json");
+      Files.writeString(cluster, withNewCertificates(cluster));
 
-      toyctl.run("up", "--skip-cache", "--wait-timeout=180").succeeded();
+      List<Request> requests = open(store, transcript, StoredDataRecorder.AT_KILL);
 
-      assertContinues(store, "at-kill.txt", StoredDataRecorder.ORDERS);
-      // Unlike a backup, a data directory also has the keys of product changes.
-      StoredDataRecorder.addProduct(store, StoredDataRecorder.WRITTEN_PRODUCT);
-      assertThat(store.get(store.frontEnd() + "/orders/0").status()).isEqualTo(410);
-      assertThat(checkArchive(store)).isEqualTo(StoredDataRecorder.ARCHIVED_ORDERS);
-      toyctl.run("backup", "create").succeeded();
-      toyctl.run("archive", "create", "--keep=1").succeeded();
-      assertThat(checkArchive(store)).isGreaterThan(StoredDataRecorder.ARCHIVED_ORDERS);
-      // The metrics are checked here, because these stores run on both engines.
-      ReleaseFiles.awaitKept("metrics.txt", () -> HttpSurface.metrics(store));
+      Path released = backup(copy, StoredDataRecorder.BACKUP_AT_KILL);
+      assertBackupBeginsWith(store, released);
+      long next = manifest(released).at("/orders/count").asLong();
+      for (String sale : List.of(WRITTEN, UNWRITTEN)) {
+        for (String state : List.of("reserved", "extended", "expired")) {
+          JsonNode paid = confirm(transcript, withKey(requests, sale + "-" + state)).json();
+          assertThat(paid.findValuesAsText("order_number"))
+              .as("%s", paid)
+              .containsExactly("" + next, "" + (next + 1));
+          next += 2;
+        }
+      }
+      assertSells(store, transcript, requests, next);
+      assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
+      store.toyctl().run("archive", "create", "--keep=1").succeeded();
+      assertThat(RecordedStore.checkArchive(store)).isEqualTo(next);
     }
   }
 
   @ParameterizedTest
   @MethodSource("backups")
-  @DisplayName("The backup of a release becomes a store that has all its data, and sells")
+  @DisplayName("The backup of a release becomes the store that the release made of it, and sells")
   void backupIsRestored(Path zip) throws IOException {
-    try (TestStore store = TestStore.prepare()) {
+    try (TestStore store = TestStore.prepare();
+        Transcript transcript = new Transcript(store, certificates())) {
       ZipFiles.unpack(zip, store.directory());
       Files.move(store.data(), store.data().resolveSibling("lost"));
+      Path released = backup(store.directory(), "data-backups");
+      Path settings = store.directory().resolve("settings.yaml");
+      Files.writeString(settings, withNewCertificates(released.resolve("settings.yaml")));
 
-      store.toyctl().run("backup", "restore").succeeded();
-      store.toyctl().run("up").succeeded();
+      store.toyctl().run("backup", "restore", "--config=" + settings).succeeded();
+      List<Request> requests = open(store, transcript, StoredDataRecorder.AFTER_RESTORE);
 
-      assertContinues(store, "at-backup.txt", StoredDataRecorder.WRITTEN_ORDERS);
-      assertThat(store.get(store.frontEnd() + "/restores").json().findValuesAsText("first_order"))
-          .containsExactly("" + StoredDataRecorder.WRITTEN_ORDERS);
+      assertBackupBeginsWith(store, released);
+      for (String state : List.of("reserved", "extended", "expired")) {
+        JsonNode refused = confirm(transcript, withKey(requests, WRITTEN + "-" + state)).json();
+        assertThat(refused.at("/error/reason").asText()).as("%s", refused).isEqualTo("expired");
+      }
+      assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
     }
   }
 
-  private static void assertLastChangesAreOnlyInTheLog(Path data) {
-    for (String node : TestStore.ORDER_NODES) {
-      assertThat(DatabaseFiles.rows(data, node, "orders", "SELECT MAX(number) + 1 FROM orders"))
-          .as(node)
-          .containsExactly(Integer.toString(StoredDataRecorder.WRITTEN_ORDERS));
-    }
-    // The leader, catalog-3, wrote its changes when the recorder listed them.
-    for (String node : List.of("catalog", "catalog-2")) {
-      assertThat(DatabaseFiles.rows(data, node, "catalog", "SELECT name FROM product_changes"))
-          .as(node)
-          .contains(StoredDataRecorder.WRITTEN_PRODUCT)
-          .doesNotContain(StoredDataRecorder.UNWRITTEN_PRODUCT);
-    }
+  private static String withNewCertificates(Path file) throws IOException {
+    return Files.readString(file)
+        .replace(StoredDataRecorder.CERTIFICATES.toString(), certificates().toString());
   }
 
-  /** Fails unless the store answers as the release did, recognises the old keys, and sells. */
-  private static void assertContinues(TestStore store, String answers, int orders)
+  private static Path backup(Path directory, String backups) throws IOException {
+    return RecordedStore.newestBackup(directory.resolve(backups));
+  }
+
+  private static JsonNode manifest(Path backup) throws IOException {
+    return Json.mapper().readTree(backup.resolve("manifest.json").toFile());
+  }
+
+  /** These replicas must apply the release's entries of the second sale with today's code. */
+  private static void assertStoppedReplicasLackTheSecondSale(Path directory) throws IOException {
+    Path data = directory.resolve("data");
+    assertThat(DatabaseFiles.rows(data, "order-1", "orders", "SELECT COUNT(*) FROM journal"))
+        .containsExactly(manifest(backup(directory, "data-backups")).at("/journal/count").asText());
+    assertThat(DatabaseFiles.rows(data, "catalog", "catalog", "SELECT name FROM product_changes"))
+        .anyMatch(name -> name.startsWith(WRITTEN))
+        .noneMatch(name -> name.startsWith(UNWRITTEN));
+  }
+
+  /** Starts the store, and fails unless it answers as the release did. Returns the requests. */
+  private static List<Request> open(TestStore store, Transcript transcript, String answers)
       throws IOException {
-    List<String> released = Files.readAllLines(store.directory().resolve(answers));
+    store.toyctl().run("up", "--skip-cache").succeeded();
     store.awaitHealthy();
     store.assertExact();
-    assertThat(StoredDataRecorder.answers(store)).containsAll(released);
+    return transcript.assertSameAnswers(store.directory().resolve(answers));
+  }
 
-    for (int number : List.of(0, StoredDataRecorder.ARCHIVED_ORDERS, orders - 1)) {
-      TestStore.Answer repeated = StoredDataRecorder.buyWithKey(store, number);
-      assertThat(repeated.header("Idempotent-Replayed")).as("%s", repeated).isEqualTo("true");
-      assertThat(repeated.json().at("/data/order_number").asLong(-1)).isEqualTo(number);
+  /** A backup has every field of the orders and of the journal, with their running hashes. */
+  private static void assertBackupBeginsWith(TestStore store, Path released) throws IOException {
+    store.toyctl().run("backup", "create", "--dir=" + store.directory().resolve("new")).succeeded();
+    Path today = backup(store.directory(), "new");
+    assertThat(manifest(today).at("/orders/hash")).isEqualTo(manifest(released).at("/orders/hash"));
+    assertThat(journal(today)).startsWith(journal(released).toArray(String[]::new));
+  }
+
+  private static List<String> journal(Path backup) throws IOException {
+    try (InputStream in =
+        new GZIPInputStream(Files.newInputStream(backup.resolve("journal.jsonl.gz")))) {
+      return new String(in.readAllBytes(), UTF_8).lines().toList();
     }
-    assertThat(store.product("Whale").status()).as("a retired product").isEqualTo(410);
+  }
 
-    assertThat(store.get(store.frontEnd() + "/events?limit=1000").json().findValues("number"))
-        .as("the orders in the feed")
-        .isNotEmpty()
-        .isEqualTo(store.get(store.frontEnd() + "/orders?limit=1000").json().findValues("number"));
-    assertThat(store.buy("Tux", 1)).isEqualTo(orders);
-    store.toyctl().run("order", "cancel", "" + (orders - 1), "1", "--restock").succeeded();
+  private static Request withKey(List<Request> requests, String key) {
+    return requests.stream().filter(request -> key.equals(request.key())).findFirst().orElseThrow();
+  }
+
+  /** Pays for the checkout that a request has created, even if it is late. */
+  private static TestStore.Answer confirm(Transcript transcript, Request creation) {
+    String path = "/checkouts/" + transcript.data(creation).get("id").asText() + "/confirm";
+    return transcript.send(Request.post(creation.secret(), path, null, "{'if_expired':'retry'}"));
+  }
+
+  private static void assertSells(
+      TestStore store, Transcript transcript, List<Request> requests, long next)
+      throws IOException {
+    Request old = withKey(requests, WRITTEN + "-at-once");
+    JsonNode bought = transcript.data(new Request(old.secret(), old.path(), "new", old.body()));
+    assertThat(bought.findValuesAsText("order_number")).containsExactly("" + next);
+    store.toyctl().run("order", "cancel", "" + (next - 1), "1", "--restock").succeeded();
     store.assertExact();
-    assertThat(setAside(store.data())).isEmpty();
-  }
-
-  private static long checkArchive(TestStore store) {
-    return store
-        .toyctl()
-        .run("archive", "check", "-o", "json")
-        .succeeded()
-        .json()
-        .get("archived")
-        .asLong();
-  }
-
-  /** Only the port base changes, because the original ports might be in use. */
-  private static void adoptPorts(TestStore store) throws IOException {
-    Path cluster = store.data().resolve("cluster.json");
-    Files.writeString(
-        cluster,
-        Files.readString(cluster).replaceFirst("(?<=\"port.base\":)\\d+", "" + store.portBase()));
-  }
-
-  private static List<Path> setAside(Path directory) throws IOException {
-    try (var files = Files.walk(directory)) {
-      return files.filter(file -> file.toString().contains(".quarantine-")).toList();
-    }
+    assertThat(RecordedStore.setAside(store)).isEmpty();
   }
 }

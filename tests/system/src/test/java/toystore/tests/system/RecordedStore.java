@@ -1,0 +1,44 @@
+package toystore.tests.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Steps that the tests of all recorded stores share. */
+final class RecordedStore {
+  private RecordedStore() {}
+
+  /** Changes the recorded port base, because the original ports might be in use. */
+  static void adoptPorts(TestStore store) throws IOException {
+    Path cluster = store.data().resolve("cluster.json");
+    Files.writeString(
+        cluster,
+        Files.readString(cluster).replaceFirst("(?<=\"port.base\":)\\d+", "" + store.portBase()));
+  }
+
+  /** Checks the archive, and returns the number of its orders. */
+  static long checkArchive(TestStore store) {
+    return store
+        .toyctl()
+        .run("archive", "check", "-o", "json")
+        .succeeded()
+        .json()
+        .get("archived")
+        .asLong();
+  }
+
+  /** The files that nodes have found damaged. */
+  static List<Path> setAside(TestStore store) throws IOException {
+    try (var files = Files.walk(store.data())) {
+      return files.filter(file -> file.toString().contains(".quarantine-")).toList();
+    }
+  }
+
+  /** The backup with the highest name in a directory of backups. */
+  static Path newestBackup(Path backups) throws IOException {
+    try (var entries = Files.list(backups)) {
+      return entries.filter(Files::isDirectory).max(Path::compareTo).orElseThrow();
+    }
+  }
+}
