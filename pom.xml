@@ -37,9 +37,9 @@
     <hikari.version>7.1.0</hikari.version>
     <jackson.version>2.21.8</jackson.version>
     <caffeine.version>3.2.4</caffeine.version>
-    <micrometer.version>1.15.12</micrometer.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <!-- The version on which this version of Micrometer depends. -->
-    <prometheus-client.version>1.3.10</prometheus-client.version>
+    <prometheus-client.version>1.10.0</prometheus-client.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -47,7 +47,8 @@
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <preact.version>10.28.0</preact.version>
+    <!-- CVE-2026-22028 affects 10.26.5 to 10.28.1. Take a later version when it resolves as a WebJar. -->
+    <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <pico.version>2.1.1</pico.version>
 
