@@ -76,7 +76,9 @@
               <executable>java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>src/test/java/toystore/tests/system/SkippedTests.java</argument>
+                <argument>-cp</argument>
+                <argument>${maven.multiModuleProjectDirectory}/tests/support/target/classes</argument>
+                <argument>toystore.tests.skips.SkipSummary</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${maven.build.timestamp}</argument>
                 <argument>${train.skip}</argument>
