@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.CommandSurface;
@@ -25,15 +26,20 @@ class ReleasedSurfaceTest {
       simulate --seed=1 --steps=20 --report=TEMP/simulation.html
       service install --user=root --directory=TEMP
       service uninstall --directory=TEMP
+      status
+      buy Tux 1
+      buy Tux 0
+      """;
+
+  /** Commands that need no running store, but start keytool for each certificate. */
+  private static final String WITH_CERTIFICATES =
+      """
       certs init --config=TEMP/tls.yaml
       certs issue ada --role=operator --config=TEMP/tls.yaml
       certs renew ada --config=TEMP/tls.yaml
       token create shop --role=buy --config=TEMP/tls.yaml
       token list --config=TEMP/tls.yaml
       token revoke shop --config=TEMP/tls.yaml
-      status
-      buy Tux 1
-      buy Tux 0
       """;
 
   /** Commands that leave a healthy store with orders. ID stands for the newest checkout. */
@@ -90,7 +96,8 @@ class ReleasedSurfaceTest {
       order why 3
       """;
 
-  private static final String CLOSING =
+  /** Commands that copy the data, or wait for nodes. */
+  private static final String MAINTENANCE =
       """
       leader transfer order-3
       backup create
@@ -157,28 +164,51 @@ class ReleasedSurfaceTest {
   @Test
   @DisplayName("Without a running store, commands have the released exit codes and JSON fields")
   void outputWithoutNodesIsKept() throws IOException {
-    try (TestStore store = TestStore.prepare()) {
-      Path temp = store.directory();
-      Files.writeString(
-          temp.resolve("tls.yaml"), "security: {certificates: '" + temp.resolve("tls") + "'}");
+    try (TestStore store = prepare()) {
       ReleaseFiles.assertKept("json-without-nodes.txt", run(store, WITHOUT_NODES));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("The commands for certificates and tokens have the released exit codes and fields")
+  void outputOfCertificatesIsKept() throws IOException {
+    try (TestStore store = prepare()) {
+      ReleaseFiles.assertKept("json-certificates.txt", run(store, WITH_CERTIFICATES));
     }
   }
 
   @Test
   @DisplayName("A running store has the released routes, bodies, exit codes and JSON fields")
   void runningStoreIsKept() throws IOException {
-    try (TestStore store = TestStore.prepare()) {
-      Files.writeString(
-          store.directory().resolve("products.csv"), "name,price,quantity\nYak,1,5\n");
-      Set<String> facts = run(store, OPENING);
+    try (TestStore store = prepare()) {
+      ReleaseFiles.assertKept("json-with-nodes.txt", run(store, OPENING));
       store.awaitHealthy();
       ReleaseFiles.assertKept("openapi.txt", HttpSurface.document(store));
       ReleaseFiles.awaitKept("json-state.txt", () -> run(store, OBSERVING));
       ReleaseFiles.awaitKept("responses.txt", () -> HttpSurface.responses(store));
-      facts.addAll(run(store, CLOSING));
-      ReleaseFiles.assertKept("json-with-nodes.txt", facts);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("Backups, archives, stops and starts have the released exit codes and JSON fields")
+  void outputOfMaintenanceIsKept() throws IOException {
+    try (TestStore store = prepare()) {
+      var _ = run(store, OPENING);
+      store.awaitHealthy();
+      ReleaseFiles.assertKept("json-maintenance.txt", run(store, MAINTENANCE));
+    }
+  }
+
+  /** A store that does not run yet, with the files that the commands name. */
+  private static TestStore prepare() throws IOException {
+    TestStore store = TestStore.prepare();
+    Path temp = store.directory();
+    Files.writeString(
+        temp.resolve("tls.yaml"), "security: {certificates: '" + temp.resolve("tls") + "'}");
+    Files.writeString(temp.resolve("products.csv"), "name,price,quantity\nYak,1,5\n");
+    return store;
   }
 
   /** Runs commands with {@code -o json}. Describes their exit codes, output and errors. */
