@@ -35,6 +35,7 @@ import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.CatalogTables;
+import toystore.catalog.state.EmptyCatalogFile;
 import toystore.catalog.state.NoOtherCatalogs;
 import toystore.config.BatchSettings;
 import toystore.config.ProductCsv;
@@ -223,7 +224,7 @@ class CatalogServiceTest {
   private void start(String name, List<ProductCsv.Item> products) throws Exception {
     Database file =
         Database.open(
-            directory.resolve(name + "-catalog"),
+            EmptyCatalogFile.TEMPLATE.at(directory.resolve(name + "-catalog")),
             CatalogTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             e -> fatal.add("the file cannot be written: " + e));

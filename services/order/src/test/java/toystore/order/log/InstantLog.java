@@ -69,7 +69,7 @@ public final class InstantLog implements ReplicatedLog {
     }
 
     commands.add(OrderLogCommand.decode(command));
-    long index = state.applied().index() + 1;
+    long index = Math.max(0, state.applied().index()) + 1;
     return CompletableFuture.completedFuture(
         new Applied(index, state.apply(new LogPosition(1, index), command)));
   }
