@@ -291,7 +291,7 @@ class OrderComparisonTest {
 
   /** A file that an older version wrote does not record which orders its stock accounts for. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("After an upgrade, the catalog compares only the newest orders with its stock")
   void looksAtTheNewestOrdersAfterAnUpgrade() throws Exception {
     for (int sold = 0; sold < MANY; sold += BATCH) {

@@ -21,7 +21,7 @@ import toystore.tests.simulation.ReplacingLoader;
 
 /** Checks the decisions of a {@link RecordedGroup} against the specification. */
 @Timeout(360)
-@Tag("slow")
+@Tag("long")
 class RecordedGroupTest {
   /** The methods of the class Raft that change the state of a member. */
   private static final List<String> DECISIONS =

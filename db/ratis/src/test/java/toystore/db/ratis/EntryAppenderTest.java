@@ -29,7 +29,7 @@ import toystore.tests.polling.SkippedAfterPause;
 
 /** How a leader of Ratis recovers from failures while it sends entries to a follower. */
 @Timeout(180)
-@Tag("slow")
+@Tag("long")
 class EntryAppenderTest {
   /** The places at which Ratis runs the code of a test. */
   private static final String SEND = GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST;

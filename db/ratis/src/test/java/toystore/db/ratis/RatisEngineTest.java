@@ -1,6 +1,7 @@
 package toystore.db.ratis;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import toystore.tests.conformance.DamagedLogSuite;
@@ -48,6 +49,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("long")
   class Network extends NetworkSuite {
     Network() {
       super(new RatisLogEngine());
@@ -56,6 +58,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("long")
   class MissedEntries extends MissedEntriesSuite {
     MissedEntries() {
       super(new RatisLogEngine());
@@ -72,6 +75,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("long")
   class Membership extends MembershipSuite {
     Membership() {
       super(new RatisLogEngine());
@@ -80,6 +84,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("long")
   class MemberRejoin extends MemberRejoinSuite {
     MemberRejoin() {
       super(new RatisLogEngine());

@@ -16,7 +16,7 @@ import toystore.tls.PeerRole;
 
 class RatisTransportTest {
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("Members encrypt their connections although no native library can be loaded")
   void encryptionNeedsNoNativeLibrary(@TempDir Path directory) throws Exception {
     SmallHeap.run(128, WithoutNativeLibraries.class, directory);

@@ -168,7 +168,7 @@ class JournalReplicaTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("The same holds if the journal alone needs several pages")
   void longInterruptedCatchUpConverges() {
     interruptCatchUps(100, 200);

@@ -710,7 +710,7 @@ class OrderLogTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("100,000 missed orders, and only those, are installed")
   void installs100000MissedOrders() throws IOException {
     int missed = 100_000;

@@ -37,7 +37,7 @@ class PurchaseProtocolTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("No sequence of messages violates an invariant, with two units in stock")
   void noOrderOfMessagesViolatesAnInvariantWithTwoUnits() {
     assertNoViolation(2);

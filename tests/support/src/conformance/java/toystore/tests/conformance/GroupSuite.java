@@ -66,7 +66,7 @@ public abstract class GroupSuite {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("Members with certificates replicate, and refuse a node with another role")
   void membersWithCertificates() throws Exception {
     CertificateFiles files = new CertificateFiles(directory.resolve("certificates"));

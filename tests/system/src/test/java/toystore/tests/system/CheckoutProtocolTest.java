@@ -67,7 +67,7 @@ class CheckoutProtocolTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("The search finds each fault that is planted in the production rules")
   void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
       throws Exception {

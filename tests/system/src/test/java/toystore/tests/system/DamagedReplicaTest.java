@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.ExitCode;
  * Damages or deletes the files of a replica, or fills its disk (P1, P4). All cases use one store
  * with a supervisor. The other two replicas serve clients all the time.
  */
-@Tag("slow")
+@Tag("long")
 class DamagedReplicaTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String NODE = "order-2";
@@ -81,7 +81,6 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
   @DisplayName("A replica that might have forgotten its vote is healed with one command")
   void healsReplicaThatMayHaveForgottenItsVote() throws IOException {
     Path raft = home().resolve("raft");
@@ -111,7 +110,6 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
   @DisplayName("A replica is not healed while another replica is down")
   void doesNotHealWhileAnotherReplicaIsDown() throws IOException {
     store().kill(NODE);
@@ -158,7 +156,6 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
   @DisplayName("The supervisor restarts a node that was killed, but not a node that was stopped")
   void restartsKilledButNotStoppedNodes() {
     long pid = store().status("order-1").get("pid").asLong();
@@ -178,7 +175,6 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
   @DisplayName(
       "A replica on a full disk halts, reports the reason, and recovers when the disk has space")
   void haltsOnFullDiskAndRecovers() throws IOException {

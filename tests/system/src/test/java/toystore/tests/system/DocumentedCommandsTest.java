@@ -68,8 +68,6 @@ class DocumentedCommandsTest {
       Map.of(
           "--duration \\S+",
           "--duration 1s",
-          "demo sale",
-          "demo sale --buyers 100",
           "--times \\d+",
           "--times 1",
           "toyctl (demo crash|chaos|check)\\b",
@@ -81,9 +79,16 @@ class DocumentedCommandsTest {
           "toyctl bench(?!.*--rate)(.*)",
           "toyctl bench$1 --rate 100 --duration 1s --warm-up 0s");
 
-  /** {@link RecordedExperimentTest} runs this command and checks its whole output. */
-  private static final String RUN_BY_ANOTHER_TEST =
-      TOYCTL + String.join(" ", RecordedExperimentTest.COMMAND);
+  /**
+   * Costly commands whose whole output {@link RecordedExperimentTest}, {@link SaleDemoTest} and
+   * {@link MissingPartDemoTest} check.
+   */
+  private static final List<String> RUN_BY_OTHER_TESTS =
+      List.of(
+          TOYCTL + String.join(" ", RecordedExperimentTest.COMMAND),
+          TOYCTL + "demo sale --report sale.html",
+          TOYCTL + "demo broken --without quorum",
+          TOYCTL + "demo broken --without lease");
 
   private static Stream<Path> documents() {
     try {
@@ -162,7 +167,7 @@ class DocumentedCommandsTest {
       for (Block block : Block.of(document)) {
         if (block.isRun()) {
           for (Command command : block.commands()) {
-            if (!command.line().equals(RUN_BY_ANOTHER_TEST)) {
+            if (!RUN_BY_OTHER_TESTS.contains(command.line())) {
               check(
                   new Command(
                       command.line().replace(":12503", ":" + (store.portBase() + 3)),

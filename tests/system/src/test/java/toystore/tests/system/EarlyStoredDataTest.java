@@ -13,8 +13,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Opens the data of the releases without a journal. {@link StoredDataTest} opens that of later
@@ -79,10 +77,20 @@ class EarlyStoredDataTest {
     return ReleaseFiles.DIRECTORY.resolve("store-" + engine + "-c94a95a4.zip");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"builtin", "ratis"})
+  @Test
   @DisplayName("A killed store of c94a95a4 has all its data and metrics, and its archive continues")
-  void killedStoreOpens(String engine, @TempDir Path copy) throws IOException {
+  void killedStoreOpens(@TempDir Path copy) throws IOException {
+    assertKilledStoreOpens("builtin", copy);
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("A killed store of c94a95a4 on Apache Ratis has all its data too")
+  void killedRatisStoreOpens(@TempDir Path copy) throws IOException {
+    assertKilledStoreOpens("ratis", copy);
+  }
+
+  private void assertKilledStoreOpens(String engine, Path copy) throws IOException {
     // H2 keeps the files that this JVM reads locked, so the check uses a copy.
     ZipFiles.unpack(zip(engine), copy);
     assertLastChangesAreOnlyInTheLog(copy.resolve("data"));

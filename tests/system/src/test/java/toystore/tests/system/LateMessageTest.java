@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.Sales;
@@ -49,10 +48,20 @@ class LateMessageTest {
           new Write(
               "/checkouts", "{\"lines\":[{\"name\":\"Seat\",\"quantity\":1}],\"confirm\":true}"));
 
-  @ParameterizedTest
-  @ValueSource(strings = {"builtin", "ratis"})
+  @Test
   @DisplayName("A purchase or checkout that got status 409 never becomes an order")
-  void refusalIsFinal(String engine) throws Exception {
+  void refusalIsFinal() throws Exception {
+    assertRefusalIsFinal("builtin");
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("With Apache Ratis, a request that got status 409 never becomes an order either")
+  void refusalIsFinalWithRatis() throws Exception {
+    assertRefusalIsFinal("ratis");
+  }
+
+  private void assertRefusalIsFinal(String engine) throws Exception {
     // With this deadline, only their term can stop the late messages.
     Map<String, String> settings =
         Map.of(

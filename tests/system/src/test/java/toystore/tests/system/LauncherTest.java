@@ -80,6 +80,7 @@ class LauncherTest {
   }
 
   @ParameterizedTest
+  @Tag("long")
   @DisplayName(
       "Environment variables for locale, shell and Java do not change what toyctl reads and prints")
   @MethodSource("environments")
@@ -227,6 +228,7 @@ class LauncherTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A copied checkout uses its start-up caches, or toyctl says that it cannot use them")
   void startUpCachesOfACopyAreUsed() throws Exception {
     Path home = copy("copy");
@@ -249,6 +251,7 @@ class LauncherTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("If only the owner of the files can make the start-up caches usable, toyctl says so")
   void ownerOfACopyIsNeededForItsCaches() throws Exception {
     assumeTrue(System.getProperty("user.name").equals("root"), "only root can change the owner");

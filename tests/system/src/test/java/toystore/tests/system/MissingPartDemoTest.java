@@ -20,7 +20,7 @@ class MissingPartDemoTest {
     return new ToyctlProcess("-o", "json").run("demo", "broken", "--without", part).succeeded();
   }
 
-  /** {@link DocumentedCommandsTest} runs the same commands in CI, from the lessons. */
+  /** {@link DocumentedCommandsTest} runs one of these commands in CI, from the lessons. */
   @ParameterizedTest
   @CsvSource({
     "quorum, order \\d+ is lost",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("long")
 class ProductImportTest {
   private static ToyctlProcess.Outcome run(TestStore store, String command) {
     return store.toyctl().run(command.split(" ", -1)).succeeded();

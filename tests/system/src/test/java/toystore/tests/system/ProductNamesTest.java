@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import toystore.client.StoreClient;
 
 /** Every product name that the catalog accepts works in the public API, the metrics and toyctl. */
-@Tag("slow")
+@Tag("long")
 class ProductNamesTest {
   private static final List<String> NAMES =
       List.of(

@@ -30,7 +30,7 @@ import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cluster.process.DetachedProcess;
 
 /** Runs the manual's configuration of nginx before two front ends with certificates. */
-@Tag("slow")
+@Tag("long")
 class ReverseProxyTest {
   private static final Pattern CONFIGURATION = Pattern.compile("(?s)```nginx\n(.*?)```");
   private static final Duration LIMIT = Duration.ofMinutes(2);

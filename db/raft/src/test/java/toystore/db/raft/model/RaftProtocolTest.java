@@ -64,7 +64,7 @@ class RaftProtocolTest {
   /** The seeds are fixed, so that only a change of the code can make this test miss a mistake. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("The simulation detects planted mistakes")
   void simulationDetectsPlantedMistakes(RaftSimulation.Mistake mistake) {
     for (int i = 0; i < 20 * SIMULATIONS; i++) {

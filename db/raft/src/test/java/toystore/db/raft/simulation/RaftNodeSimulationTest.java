@@ -56,6 +56,7 @@ class RaftNodeSimulationTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("The same seed repeats the same run to the letter")
   void sameSeedSameRun() {
     Worlds first = new Worlds(World.class, UNCHANGED, Map.of());
