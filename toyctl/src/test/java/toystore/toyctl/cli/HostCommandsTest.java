@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +117,7 @@ class HostCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("up, start and stop concern only the nodes of the host")
   void commandsConcernOneHost() throws IOException {
     String portBase = Integer.toString(TestPorts.storeBase());

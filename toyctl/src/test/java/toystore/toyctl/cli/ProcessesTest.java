@@ -20,11 +20,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.cluster.StatusClient;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
@@ -83,6 +85,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("up can add front ends and remembers them, but cannot remove front ends")
   void addedFrontEndsAreRemembered() {
     CliHarness.Result up = cli.run("up", "--frontends", "2", "-o", "json");
@@ -124,6 +127,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A store remembers its number of catalog replicas, and refuses to change it")
   void numberOfCatalogReplicasIsRemembered() throws IOException {
     String three = config("catalog:\n  replicas: 3\n").toString();
@@ -208,10 +212,10 @@ class ProcessesTest {
             cli.runWithoutPauses("start", node, "--wait-timeout", "1", "--config", starting)
                 .exitCode())
         .isEqualTo(ExitCode.TIMED_OUT);
-    await()
-        .until(
-            () ->
-                "starting".equals(states(cli.runWithoutPauses("status", "-o", "json")).get(node)));
+    // The state "starting" would not do: status also shows it before the process listens.
+    StatusClient client = new StatusClient(cli.config());
+    Duration limit = Duration.ofMinutes(1);
+    await().until(() -> client.anyStatus(cli.config().node(node), limit).isPresent());
 
     CliHarness.Result late = cli.runWithoutPauses("start", node, "--wait-timeout", "2");
 
@@ -302,6 +306,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A rolling restart stops at a node that does not come back; the others continue")
   void rollingRestartStopsAtABrokenNode() throws IOException {
     cli.succeeds("start", "order-1", "order-2", "order-3");
