@@ -95,7 +95,7 @@ class AccessTokensTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("All front ends follow the log's tokens, whatever the files say")
   void frontEndsFollowTheLog() throws Exception {
     Path file = temp.resolve("certificates/tokens");

@@ -170,7 +170,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   @DisplayName("With the built-in engine, the last host keeps all that it has acknowledged too")
   void builtinKeepsEverything() throws IOException, InterruptedException {
     keepEverything("builtin");

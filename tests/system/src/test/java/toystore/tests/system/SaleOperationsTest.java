@@ -35,7 +35,7 @@ import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Takes checkouts through the tasks of an operator. */
-@Tag("slow")
+@Tag("long")
 @Timeout(600)
 @Order(3)
 class SaleOperationsTest {
@@ -185,7 +185,6 @@ class SaleOperationsTest {
   }
 
   @Test
-  @Tag("long")
   @DisplayName("A key belongs to its token, and only the role sell learns who has bought")
   void rolesSeparateClients(@TempDir Path temp) throws Exception {
     int base = TestPorts.storeBase();
