@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.disk.FileNameLocale;
 
 class SavedSettingsTest {
   @TempDir private Path directory = Path.of("");
@@ -36,6 +37,7 @@ class SavedSettingsTest {
       })
   @DisplayName("Saved settings are read back as they were")
   void roundTrip(String text) throws IOException {
+    FileNameLocale.assumeCanEncode(text);
     StoreConfig config = load(text);
 
     assertThat(load(SavedSettings.text(config, config.sharedValues()))).isEqualTo(config);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.disk.FileNameLocale;
 
 class DatabasePathTest {
   @TempDir private Path temp = Path.of("");
@@ -42,6 +43,7 @@ class DatabasePathTest {
         "a'b"
       })
   void fileIsAtItsPath(String name) throws IOException {
+    FileNameLocale.assumeCanEncode(name);
     Path directory = Files.createDirectory(temp.resolve(name));
     Path file = directory.resolve("data");
     for (int opened = 1; opened <= 2; opened++) {
