@@ -75,6 +75,8 @@
     <!-- For tests that compute for long: a young generation in which most objects die, and a second
          compiler that compiles only the hottest methods. -->
     <computing.jvm>-XX:+UseSerialGC -Xmn192m -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000</computing.jvm>
+    <!-- A JVM that does not verify its classes starts with a fifth less CPU time. -->
+    <unverified.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified.jvm>
     <test.limit.seconds>1200</test.limit.seconds>
     <!-- Tags of tests; see the profiles with these names. -->
     <excluded.tests>slow,long</excluded.tests>
@@ -213,6 +215,8 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms400m</arg>
+            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+            <arg>-J-XX:-BytecodeVerificationRemote</arg>
             <arg>-Werror</arg>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
           </compilerArgs>
@@ -222,7 +226,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.6</version>
         <configuration>
-          <argLine>${test.jvm} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <argLine>${test.jvm} ${unverified.jvm} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <excludedGroups>${excluded.tests}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>

@@ -32,7 +32,7 @@ import toystore.protocol.api.Checkout;
 class DeployedStoreTest {
   private static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
   private static final List<String> TUX = List.of("Tux");
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration PAUSE = Duration.ofMillis(400);
 
   @TempDir private Path temp = Path.of("");
 
@@ -47,6 +47,14 @@ class DeployedStoreTest {
   @Tag("slow")
   @DisplayName("A store of the last release on three hosts sells baskets during its upgrade")
   void sellsDuringTheUpgrade() throws Exception {
+    PreviousRelease.LAST.build();
+    OwnNetwork.run(Upgrade.class, "builtin", temp);
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("A store of the last release on Ratis sells baskets during its upgrade too")
+  void sellsDuringTheUpgradeOnRatis() throws Exception {
     PreviousRelease.LAST.build();
     OwnNetwork.run(Upgrade.class, "ratis", temp);
   }
