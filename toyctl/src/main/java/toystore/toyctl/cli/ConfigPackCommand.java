@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,6 +41,11 @@ import toystore.toyctl.cluster.process.NodePorts;
       "There, 'tar -xf FILE -C /' puts them at the same paths as here."
     })
 final class ConfigPackCommand implements Callable<Integer> {
+  /** The files in config/ that the distribution brings. The user's own ones may have secrets. */
+  private static final Pattern SHIPPED =
+      Pattern.compile(
+          "toystore[.]yaml|catalog[.]csv|logging.*[.]properties|prometheus-rules.*|profiles/.*");
+
   private final CommandContext context;
 
   @Parameters(
@@ -78,7 +85,7 @@ final class ConfigPackCommand implements Callable<Integer> {
         new CertsCommand.Issuer(context, new CertsCommand.Validity()).requireAuthority();
     StoreConfig config = replaced == null ? issuer.config : withSuccessors(issuer, replaced);
     List<String> chosen = chosenHosts(config);
-    List<Path> common = certificatesOnly ? List.of() : commonFiles(issuer);
+    Map<Path, Boolean> common = certificatesOnly ? Map.of() : commonFiles(issuer);
     List<Packed> packed = new ArrayList<>();
     TextTable table = new TextTable("HOST", "NODES", "FILE");
     for (String host : chosen) {
@@ -87,7 +94,9 @@ final class ConfigPackCommand implements Callable<Integer> {
       table.row(host, String.join(", ", one.nodes()), one.file());
     }
     context.output().data(packed, table::render);
-    context.output().hint("tar -xf FILE -C /   # on its host; then delete it, since it has keys");
+    context
+        .output()
+        .hint("(umask 022; tar -xf FILE -C /)   # on its host; then delete it, since it has keys");
     return ExitCode.OK;
   }
 
@@ -139,19 +148,32 @@ final class ConfigPackCommand implements Callable<Integer> {
     return chosen;
   }
 
-  private List<Path> commonFiles(CertsCommand.Issuer issuer) throws IOException {
-    List<Path> files = new ArrayList<>(List.of(settingsFile(issuer.config)));
-    files.addAll(recordedFiles());
-    if (Files.exists(issuer.files.tokens())) {
-      files.add(issuer.files.tokens());
-    }
+  /** The files that all hosts get. The value says whether everybody may read the file. */
+  private Map<Path, Boolean> commonFiles(CertsCommand.Issuer issuer) throws IOException {
+    Map<Path, Boolean> files = new HashMap<>();
+    Path config = context.distribution().home().resolve("config");
     for (Path part : context.distribution().parts()) {
       try (Stream<Path> all = Files.walk(part, FileVisitOption.FOLLOW_LINKS)) {
         // A user may keep keys, their temporary files, or the archives of other hosts in config/.
         all.filter(Files::isRegularFile)
             .filter(file -> !file.getFileName().toString().matches("[.].*|.*[.](pem|tar).*"))
-            .forEach(files::add);
+            .forEach(
+                file ->
+                    files.put(
+                        file.toAbsolutePath().normalize(),
+                        !part.equals(config)
+                            || SHIPPED.matcher(part.relativize(file).toString()).matches()));
       }
+    }
+    // A service becomes the owner of the directories of the data and of the certificates.
+    Path settings = settingsFile(issuer.config).toAbsolutePath().normalize();
+    files.put(
+        settings,
+        Stream.of(context.dataDirectory(), issuer.files.directory())
+            .noneMatch(owned -> settings.startsWith(owned.toAbsolutePath().normalize())));
+    recordedFiles().forEach(file -> files.put(file, false));
+    if (Files.exists(issuer.files.tokens())) {
+      files.put(issuer.files.tokens(), false);
     }
     return files;
   }
@@ -183,16 +205,20 @@ final class ConfigPackCommand implements Callable<Integer> {
   }
 
   private Packed pack(
-      CertsCommand.Issuer issuer, StoreConfig config, String host, List<Path> common)
+      CertsCommand.Issuer issuer, StoreConfig config, String host, Map<Path, Boolean> common)
       throws IOException, InterruptedException {
     CertificateFiles files = issuer.files;
     List<String> nodes =
         config.nodes().stream().filter(node -> node.host().equals(host)).map(Node::name).toList();
     // tar and scp take a name with a colon for a file on another host.
     Path target = directory.resolve("toystore-" + host.replace(':', '-') + ".tar");
-    try (HostArchive archive = new HostArchive(target)) {
-      for (Path file : common) {
-        archive.add(file);
+    try (HostArchive archive = new HostArchive(target, context.distribution().home())) {
+      for (Path file : common.keySet()) {
+        if (Boolean.TRUE.equals(common.get(file))) {
+          archive.addForEverybody(file);
+        } else {
+          archive.add(file);
+        }
       }
       archive.add(files.authority());
       long lastExpiryMs = System.currentTimeMillis();

@@ -233,7 +233,7 @@ class CertificateCommandsTest {
     }
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(archive)))
         .isEqualTo("rw-------");
-    Path operator = Path.of(directory + "/root" + files.of("operator"));
+    Path operator = unpacked(files.of("operator"));
     assertThat(PemFile.readWithKey(operator).key())
         .isNotEqualTo(PemFile.read(files.of("operator")).key());
     Files.write(files.of("operator"), Files.readAllBytes(operator));
@@ -241,10 +241,65 @@ class CertificateCommandsTest {
     assertFrontEndAnswers();
   }
 
+  @Test
+  @DisplayName("Whatever the umasks of both hosts, a service can read the programs, but no secret")
+  void archiveIgnoresTheUmasks() throws Exception {
+    Path home = directory.resolve("home");
+    Path jar = Files.createFile(Files.createDirectory(home.resolve("lib")).resolve("a.jar"));
+    Path launcher = Files.createFile(Files.createDirectory(home.resolve("bin")).resolve("toyctl"));
+    Path shipped = Files.createFile(home.resolve("config/logging.properties"));
+    Path own = Files.createFile(home.resolve("config/alertmanager.yml"));
+    for (Path file : List.of(jar, shipped, own, settings)) {
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    }
+    Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+    System.setProperty(CliHarness.HOME, home.toString());
+    try {
+      run(ExitCode.OK, "config pack 127.0.0.2 --directory " + directory);
+    } finally {
+      System.clearProperty(CliHarness.HOME);
+    }
+    // On the other host, lib is a link to another disk, and the directory above is private.
+    Path disk = Files.createDirectory(directory.resolve("disk"));
+    Files.createDirectories(unpacked(home));
+    Files.setPosixFilePermissions(unpacked(home), PosixFilePermissions.fromString("rwx------"));
+    Files.setPosixFilePermissions(
+        unpacked(directory), PosixFilePermissions.fromString("rwx--x---"));
+    Files.createSymbolicLink(unpacked(home.resolve("lib")), disk);
+
+    var _ = unpack(directory.resolve("toystore-127.0.0.2.tar"));
+
+    assertThat(List.of(home, home.resolve("bin"), home.resolve("config"), launcher))
+        .extracting(this::unpackedMode)
+        .containsOnly("rwxr-xr-x");
+    assertThat(List.of(jar, shipped, settings))
+        .extracting(this::unpackedMode)
+        .containsOnly("rw-r--r--");
+    assertThat(List.of(own, files.of("order-1"), files.of("operator")))
+        .extracting(this::unpackedMode)
+        .containsOnly("rw-------");
+    assertThat(unpackedMode(files.directory())).isEqualTo("rwx------");
+    assertThat(unpackedMode(directory)).isEqualTo("rwx--x---");
+    assertThat(disk.resolve("a.jar")).hasSameBinaryContentAs(jar);
+    assertThat(Files.getLastModifiedTime(disk.resolve("a.jar")).toMillis() / 1_000)
+        .as("the start-up caches check this time")
+        .isEqualTo(Files.getLastModifiedTime(jar).toMillis() / 1_000);
+  }
+
+  private Path unpacked(Path path) {
+    return Path.of(directory + "/root" + path);
+  }
+
+  private String unpackedMode(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(unpacked(path)));
+  }
+
+  /** Unpacks with the strictest umask. For root, the option -p is the default. */
   private List<String> unpack(Path archive) throws Exception {
     Path root = Files.createDirectories(directory.resolve("root"));
+    String command = "umask 077 && tar -xpf \"$0\" -C \"$1\"";
     assertThat(
-            new ProcessBuilder("tar", "-xf", archive.toString(), "-C", root.toString())
+            new ProcessBuilder("sh", "-c", command, archive.toString(), root.toString())
                 .start()
                 .waitFor())
         .isZero();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -210,6 +211,28 @@ class HostCommandsTest {
     Files.delete(enabled.resolve("toystore.service"));
     assertThat(service("uninstall", options).exitCode()).isZero();
     assertThat(unit).doesNotExist();
+  }
+
+  @Test
+  @DisplayName("service install names what a strict umask keeps from the user of the service")
+  void closedPathsAreNamed() throws IOException {
+    Path closed = Files.createDirectory(directory.toRealPath().resolve("closed"));
+    Path settings = Files.writeString(closed.resolveSibling("store.yaml"), "");
+    Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwxr-x---"));
+    Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-r-----"));
+    String[] options = {
+      "--directory=" + directory, "--data=" + closed.resolve("data"), "--config=" + settings
+    };
+
+    assertThat(service("install", options, "--user=daemon").err())
+        .contains("the user daemon", closed + " ", settings.toString())
+        .doesNotContain(closed.resolve("data").toString());
+    assertThat(service("install", options, "--user=root").err()).doesNotContain("the user");
+
+    Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwx--x--x"));
+    Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-r--r--"));
+    assertThat(service("install", options, "--user=daemon").err())
+        .doesNotContain(closed.toString(), settings.toString());
   }
 
   private static CliHarness.Result service(String command, String[] options, String... more) {

@@ -87,6 +87,8 @@ class ContainerImageTest {
     assertThat(forDocker.get("Config").asText()).isEqualTo(blob(manifest.get("config")));
     assertThat(forDocker.at("/Layers/0").asText()).isEqualTo(blob(manifest.at("/layers/0")));
     assertThat(forDocker.at("/RepoTags/0").asText()).startsWith("toystore:");
+    assertThat(json("index.json").at("/manifests/0/annotations/io.containerd.image.name").asText())
+        .isEqualTo("docker.io/library/" + forDocker.at("/RepoTags/0").asText());
     var _ = run("sh", "-c", "mkdir root && tar -xf " + blob(manifest.at("/layers/0")) + " -C root");
 
     String printed =

@@ -9,9 +9,11 @@ import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
@@ -92,6 +94,7 @@ public final class ServiceCommand {
         owned.add(config.security().certificateDirectory().toRealPath());
       }
       unit.warnOfOtherStore(context);
+      warnOfClosedPaths(owned, settings == null ? RememberedSettings.file(data) : settings);
       Files.writeString(
           unit.file(),
           new SystemdUnit(
@@ -106,6 +109,31 @@ public final class ServiceCommand {
       context.output().outcome(new UnitFile(unit.file().toString()), () -> "wrote " + unit.file());
       context.output().hint("systemctl daemon-reload && systemctl enable --now toystore");
       return ExitCode.OK;
+    }
+
+    /** Otherwise only the journal of systemd would tell, after the store has been stopped. */
+    private void warnOfClosedPaths(List<Path> owned, @Nullable Path settings) throws IOException {
+      ClosedPaths closed = new ClosedPaths(user);
+      for (Path directory : owned) {
+        closed.reach(directory);
+      }
+      for (Path part : context.distribution().parts()) {
+        closed.read(part);
+      }
+      closed.read(Path.of(System.getProperty("java.home"), "bin", "java"));
+      if (settings != null && owned.stream().noneMatch(settings.toRealPath()::startsWith)) {
+        closed.read(settings);
+      }
+      if (!closed.list().isEmpty()) {
+        context
+            .output()
+            .warn(
+                "the permissions of "
+                    + closed.list()
+                    + " keep the user "
+                    + user
+                    + " from files of the service; move these files, or allow it with chmod o+rX");
+      }
     }
 
     private void requireUser() throws IOException {

@@ -1,0 +1,54 @@
+package toystore.toyctl.cli.hosts;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import toystore.toyctl.cluster.ShellWord;
+
+/**
+ * Collects the files and directories whose permissions keep a user from the given paths. It knows
+ * no access lists, and of the user's groups only the one with the same name.
+ */
+final class ClosedPaths {
+  private final String user;
+  private final Set<Path> closed = new TreeSet<>();
+
+  ClosedPaths(String user) {
+    this.user = user;
+  }
+
+  /** The user must read this file or list this directory, if it exists. */
+  void read(Path path) throws IOException {
+    if (Files.exists(path)) {
+      reach(path);
+      require(path.toRealPath(), Files.isDirectory(path) ? "r.x" : "r..");
+    }
+  }
+
+  /** The user must enter all directories above this path. */
+  void reach(Path path) throws IOException {
+    for (Path above = path.toRealPath().getParent(); above != null; above = above.getParent()) {
+      require(above, "..x");
+    }
+  }
+
+  private void require(Path path, String pattern) throws IOException {
+    PosixFileAttributes file = Files.readAttributes(path, PosixFileAttributes.class);
+    int from =
+        user.equals(file.owner().getName()) ? 0 : user.equals(file.group().getName()) ? 3 : 6;
+    String granted = PosixFilePermissions.toString(file.permissions()).substring(from, from + 3);
+    if (!user.equals("root") && !granted.matches(pattern)) {
+      closed.add(path);
+    }
+  }
+
+  /** The closed paths with blanks between them; empty if there is none. */
+  String list() {
+    return closed.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
+  }
+}
