@@ -94,6 +94,14 @@ tests:
         values: '3x60'
       - series: 'toystore_purchases_total{outcome="placed"}'
         values: '0+5x60'
+      - series: 'toystore_checkout_requests_total{step="confirm", outcome="refused"}'
+        values: '0+5x60'
+      - series: 'toystore_http_responses_total{role="frontend", method="POST", route="/checkouts", status="4xx"}'
+        values: '0+5x60'
+      - series: 'toystore_http_responses_total{role="frontend", method="POST", route="/product-changes", status="5xx"}'
+        values: '0+5x60'
+      - series: 'toystore_http_responses_total{role="frontend", method="GET", route="/orders", status="5xx"}'
+        values: '0+5x60'
     alert_rule_test:
       - eval_time: 1m
         alertname: PurchasesUnavailable
@@ -110,7 +118,37 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               help: "toyctl status"
-              summary: "1 purchases failed with status 503 in the last minute"
+              summary: "1 purchases or steps of checkouts failed in the last minute"
+  - name: PurchasesUnavailable fires for a confirm
+    interval: 2s
+    input_series:
+      - series: 'toystore_purchases_total{outcome="unavailable"}'
+        values: '0x60'
+      - series: 'toystore_checkout_requests_total{step="confirm", outcome="unavailable"}'
+        values: '0x20 1x40'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: PurchasesUnavailable
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              help: "toyctl status"
+              summary: "1 purchases or steps of checkouts failed in the last minute"
+  - name: PurchasesUnavailable fires for a token that could not be checked
+    interval: 2s
+    input_series:
+      - series: 'toystore_purchases_total{outcome="unavailable"}'
+        values: '0x60'
+      - series: 'toystore_http_responses_total{role="frontend", method="POST", route="/checkouts/{id}/confirm", status="5xx"}'
+        values: '0x20 1x40'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: PurchasesUnavailable
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              help: "toyctl status"
+              summary: "1 purchases or steps of checkouts failed in the last minute"
   - name: SlowPurchases does not fire
     interval: 2s
     input_series:
@@ -141,6 +179,35 @@ tests:
             exp_annotations:
               help: "The panel 'Where the time goes' shows the slow stage"
               summary: "1 of 100 purchases takes longer than 1.99s"
+  - name: SlowPurchases fires for few slow confirms among many fast requests
+    interval: 2s
+    input_series:
+      - series: 'toystore_purchase_seconds_bucket{le="1.0"}'
+        values: '0+1000x300'
+      - series: 'toystore_purchase_seconds_bucket{le="2.0"}'
+        values: '0+1000x300'
+      - series: 'toystore_purchase_seconds_bucket{le="+Inf"}'
+        values: '0+1000x300'
+      - series: 'toystore_checkout_seconds_bucket{step="create", le="1.0"}'
+        values: '0+1000x300'
+      - series: 'toystore_checkout_seconds_bucket{step="create", le="2.0"}'
+        values: '0+1000x300'
+      - series: 'toystore_checkout_seconds_bucket{step="create", le="+Inf"}'
+        values: '0+1000x300'
+      - series: 'toystore_checkout_seconds_bucket{step="confirm", le="1.0"}'
+        values: '0x300'
+      - series: 'toystore_checkout_seconds_bucket{step="confirm", le="2.0"}'
+        values: '0+1x300'
+      - series: 'toystore_checkout_seconds_bucket{step="confirm", le="+Inf"}'
+        values: '0+1x300'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SlowPurchases
+        exp_alerts:
+          - exp_labels: {severity: warning, step: confirm}
+            exp_annotations:
+              help: "The panel 'Where the time goes' shows the slow stage"
+              summary: "1 of 100 confirm requests takes longer than 1.99s"
   - name: SlowFailover does not fire
     interval: 2s
     input_series:

@@ -35,19 +35,30 @@ groups:
           summary: "Nobody can buy"
           help: "The first line of toyctl status says why"
 
+      # Only the first part sees requests whose token could not be checked, and only the second part
+      # sees those whose client has reset its connection.
       - alert: PurchasesUnavailable
-        expr: sum(increase(toystore_purchases_total{outcome="unavailable"}[1m])) > 0
+        expr: >-
+          sum(increase(toystore_http_responses_total{role="frontend", method="POST",
+          route=~"/orders.*|/checkouts.*", status="5xx"}[1m])) > 0
+          or sum(increase(toystore_purchases_total{outcome="unavailable"}[1m])
+          or increase(toystore_checkout_requests_total{outcome="unavailable"}[1m])) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value | printf `%.0f` }} purchases failed with status 503 in the last minute"
+          summary: "{{ $value | printf `%.0f` }} purchases or steps of checkouts failed in the last minute"
           help: "toyctl status"
 
+      # Each step of a checkout counts by itself, so that many fast requests hide no slow confirms.
       - alert: SlowPurchases
-        expr: histogram_quantile(0.99, sum by (le) (rate(toystore_purchase_seconds_bucket[1m]))) > 1
+        expr: >-
+          histogram_quantile(0.99, sum by (le, step) (rate(toystore_purchase_seconds_bucket[1m])
+          or rate(toystore_checkout_seconds_bucket[1m]))) > 1
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "1 of 100 purchases takes longer than {{ $value | humanizeDuration }}"
+          summary: >-
+            1 of 100 {{ with $labels.step }}{{ . }} requests{{ else }}purchases{{ end }}
+            takes longer than {{ $value | humanizeDuration }}
           help: "The panel 'Where the time goes' shows the slow stage"
 
       - alert: SlowFailover

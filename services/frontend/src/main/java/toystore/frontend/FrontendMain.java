@@ -12,6 +12,7 @@ import toystore.config.CacheSettings;
 import toystore.config.Role;
 import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
+import toystore.frontend.checkout.CheckoutMetrics;
 import toystore.frontend.checkout.CheckoutQueries;
 import toystore.frontend.checkout.CheckoutRoutes;
 import toystore.frontend.checkout.JournalPurchases;
@@ -91,6 +92,7 @@ public final class FrontendMain {
                 node.metrics()));
     PurchaseReadiness readiness = node.onStop("readiness", new PurchaseReadiness(catalog, orders));
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
+    CheckoutMetrics steps = new CheckoutMetrics(node.metrics());
     ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller);
     OrderReader orderReader = new OrderReader(caller, node::config, nodes::isSilent);
     RestoreReader restores = new RestoreReader(orderReader);
@@ -124,8 +126,10 @@ public final class FrontendMain {
                 new ProductChangesRoute(catalog, config.http()),
                 streams,
                 cache)
-            .routes(
-                new ReadMetrics(node.metrics()), new CrossOriginReads(config.http().corsOrigins()));
+            .routes(new ReadMetrics(node.metrics()), steps);
+    if (!config.http().corsOrigins().isEmpty()) {
+      all.filterFirst(new CrossOriginReads(config.http().corsOrigins()));
+    }
     if (tokens != null) {
       all.accept(tokens);
       node.onStop(
@@ -138,7 +142,8 @@ public final class FrontendMain {
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
     }
-    node.serve(all, () -> status(node, readiness, orders, cache, requests));
+    node.serve(
+        all, () -> status(node, readiness, orders, cache, steps.addedTo(requests.successful())));
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", streams);
     if (cache != null) {
@@ -170,7 +175,7 @@ public final class FrontendMain {
       PurchaseReadiness readiness,
       LeaderClient orders,
       @Nullable ProductCache cache,
-      PurchaseMetrics requests) {
+      NodeDetails.Purchases purchases) {
     return NodeStatus.withoutLog(
             node.name(),
             "frontend",
@@ -189,6 +194,6 @@ public final class FrontendMain {
                 null,
                 cache == null ? null : cache.describe(node.config().cache().size()),
                 null,
-                requests.successful()));
+                purchases));
   }
 }

@@ -9,10 +9,10 @@ import io.helidon.webserver.http.Handler;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ProductCache;
+import toystore.frontend.checkout.CheckoutMetrics;
 import toystore.frontend.checkout.CheckoutQueries;
 import toystore.frontend.checkout.CheckoutRoutes;
 import toystore.frontend.feed.FeedRoutes;
-import toystore.frontend.http.CrossOriginReads;
 import toystore.frontend.http.ReadMetrics;
 import toystore.frontend.page.PageFiles;
 import toystore.frontend.page.PageRoutes;
@@ -20,6 +20,7 @@ import toystore.frontend.product.ProductChangesRoute;
 import toystore.frontend.product.ProductQueries;
 import toystore.frontend.purchase.OrderQueries;
 import toystore.frontend.stream.EventStreams;
+import toystore.frontend.stream.ReopenedStreams;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -42,34 +43,32 @@ record FrontendRoutes(
     @Nullable ProductCache cache) {
 
   /** Helidon tries the routes in this order, so the frequent ones come first. */
-  NodeRoutes routes(ReadMetrics reads, CrossOriginReads otherSites) {
+  NodeRoutes routes(ReadMetrics reads, CheckoutMetrics steps) {
     PageRoutes pages = new PageRoutes();
     return new NodeRoutes()
+        .answerErrorsWith(new ReopenedStreams())
         .post(BUY, ApiPaths.ORDERS, purchase)
-        .get(
-            READ,
-            ApiPaths.PRODUCTS + "/{name}",
-            otherSites.allow(reads.measured("product", products::product)))
+        .get(READ, ApiPaths.PRODUCTS + "/{name}", reads.measured("product", products::product))
         .get(READ, ApiPaths.ORDERS + "/{number}", reads.measured("order", orders::order))
-        .get(
-            READ,
-            ApiPaths.PRODUCTS,
-            otherSites.allow(reads.measured("products", products::products)))
+        .get(READ, ApiPaths.PRODUCTS, reads.measured("products", products::products))
         .get(READ, ApiPaths.ORDERS, reads.measured("orders", orders::orders))
-        .post(BUY, ApiPaths.CHECKOUTS, sales::create)
-        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", sales::confirm)
-        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/release", sales::release)
-        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/extend", sales::extend)
+        .post(BUY, ApiPaths.CHECKOUTS, steps.buying("create", sales::create))
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", steps.buying("confirm", sales::confirm))
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/release", steps.measured("release", sales::release))
+        .post(BUY, ApiPaths.CHECKOUTS + "/{id}/extend", steps.measured("extend", sales::extend))
         .get(BUY, ApiPaths.CHECKOUTS + "/{id}", checkouts::checkout)
         .get(SELL, ApiPaths.CHECKOUTS, checkouts::checkouts)
-        .post(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, sales::cancel)
+        .post(
+            SELL,
+            ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS,
+            steps.measured("cancel", sales::cancel))
         .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, checkouts::cancellations)
         .get(SELL, ApiPaths.EVENTS, feed::page)
         .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, feed.stream(streams))
         .get(READ, ApiPaths.RESTORES, orders::restores)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)
-        .get(READ, ApiPaths.STREAMS + "/products", otherSites.allow(streams::products))
+        .get(READ, ApiPaths.STREAMS + "/products", streams::products)
         .get(READ, ApiPaths.STREAMS + "/cluster", streams::cluster)
         .get(READ, ApiPaths.STREAMS, streams::topics)
         .get(READ, PageFiles.STORE, pages::store)

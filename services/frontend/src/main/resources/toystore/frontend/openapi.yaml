@@ -57,6 +57,7 @@ paths:
           description: A page of products. If it has fewer products than `limit`, it is the last page.
           headers:
             ETag: {$ref: "#/components/headers/ContentTag"}
+            Link: {$ref: "#/components/headers/NextPage"}
             X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
           content:
             application/json:
@@ -264,7 +265,7 @@ paths:
           in: header
           description: |
             A text that no other purchase has, for example a random UUID. Requests with the same key
-            and the same body are the same purchase.
+            and the same body are the same purchase. Keys are compared as sent, quotes included.
           schema: {type: string, minLength: 1, maxLength: 255, pattern: "^[ -~]*$"}
           example: 8c2f7a4e-6d0b-4f6f-9a53-0d1f6f1f2a77
       requestBody:
@@ -983,7 +984,8 @@ components:
       in: header
       description: |
         A key belongs to one client and one path. The store remembers it for ever, but only after a
-        success. A repeat with the same body changes nothing, and returns the current state.
+        success. A repeat with the same body changes nothing, and returns the current state. Keys
+        are compared as sent, quotes included.
       schema: {type: string, minLength: 1, maxLength: 255, pattern: "^[ -~]*$"}
     View:
       name: view
@@ -1225,7 +1227,9 @@ components:
     Events:
       description: |
         Server-sent events; the schema describes one of them. The stream ends only if the client is
-        too slow, if its next order is archived, or if the front end stops.
+        too slow, if its next order is archived, or if the front end stops. Below `/streams/`, a
+        browser's `EventSource` gets the event `end` with the code `unavailable` in place of status
+        429 or 5xx.
       headers:
         X-Accel-Buffering:
           description: Tells nginx to pass each event on at once.
@@ -1598,7 +1602,7 @@ components:
               type: object
               required: [code, message]
               properties:
-                code: {enum: [slow, archived, restored, stopping]}
+                code: {enum: [slow, archived, restored, stopping, unavailable]}
                 message: {type: string}
 
     RefusalReason:

@@ -17,6 +17,7 @@ import toystore.config.BatchSettings;
 import toystore.config.CacheSettings;
 import toystore.config.HttpSettings;
 import toystore.config.Role;
+import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
@@ -38,11 +39,22 @@ public final class FrontendFixtures {
 
   /** The default settings with these instead. */
   public static StoreConfig config(Duration deadline, BatchSettings sizes, CacheSettings cache) {
+    return config(deadline, sizes, cache, SHIPPED.security());
+  }
+
+  /** The default settings with a limit of one request in a second for each client. */
+  public static StoreConfig rateLimited() {
+    SecuritySettings limit = new SecuritySettings("", SecuritySettings.Anonymous.NONE, 1, 0);
+    return config(Duration.ofMinutes(1), SHIPPED.batch(), SHIPPED.cache(), limit);
+  }
+
+  private static StoreConfig config(
+      Duration deadline, BatchSettings sizes, CacheSettings cache, SecuritySettings security) {
     return new StoreConfig(
         SHIPPED.cluster(),
         SHIPPED.topology(),
         SHIPPED.frontends(),
-        SHIPPED.security(),
+        security,
         new HttpSettings(deadline, 65_536, List.of()),
         sizes,
         cache,
@@ -99,12 +111,17 @@ public final class FrontendFixtures {
 
   /** A front end that has only some routes, and a client of it. */
   public static final class Server implements AutoCloseable {
-    private final StoreConfig config = SHIPPED.withPortBase(TestPorts.storeBase());
+    private final StoreConfig config;
     private final HttpClient client =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final NodeServer server;
 
     public Server(NodeRoutes routes) {
+      this(routes, SHIPPED);
+    }
+
+    public Server(NodeRoutes routes, StoreConfig settings) {
+      config = settings.withPortBase(TestPorts.storeBase());
       server =
           NodeServer.start(
               config,

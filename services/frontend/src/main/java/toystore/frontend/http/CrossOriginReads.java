@@ -1,39 +1,55 @@
 package toystore.frontend.http;
 
 import io.helidon.http.HeaderNames;
-import io.helidon.webserver.http.Handler;
+import io.helidon.http.Method;
+import io.helidon.webserver.http.Filter;
+import io.helidon.webserver.http.FilterChain;
+import io.helidon.webserver.http.RoutingRequest;
+import io.helidon.webserver.http.RoutingResponse;
 import java.util.List;
-import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Lets the pages of other sites read a route (CORS). It allows only simple requests without
- * credentials, so a page never reads with the password that its visitor has entered for the store.
+ * Lets the pages of other sites read the products (CORS). It allows only reads without credentials,
+ * so a page never reads with the password that its visitor has entered for the store.
  *
  * @param origins the value of the setting {@code http.cors-origins}
  */
-public record CrossOriginReads(List<String> origins) {
-  public Handler allow(Handler route) {
-    if (origins.isEmpty()) {
-      return route;
-    }
-    return (request, response) -> {
-      Optional<String> listed =
-          request.headers().value(HeaderNames.ORIGIN).filter(origins::contains);
+public record CrossOriginReads(List<String> origins) implements Filter {
+  private static final Pattern PATHS = Pattern.compile("(/products(/[^/]+)?|/streams/products)/?");
+  private static final String READABLE = "Age, ETag, Link, Retry-After, X-Request-Id";
+  private static final String SENDABLE =
+      "Cache-Control, If-Match, If-None-Match, Last-Event-ID, traceparent, tracestate, X-Request-Id";
+
+  @Override
+  public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
+    if (PATHS.matcher(request.prologue().uriPath().rawPath()).matches()) {
       // An error discards the headers that were set before it, and a page must see a 404 too.
-      response.beforeSend(
-          () -> {
-            // Also without an origin, or a cache would give this response to a listed site.
-            response.header(
-                HeaderNames.VARY,
-                response
-                    .headers()
-                    .value(HeaderNames.VARY)
-                    .map(others -> others + ", Origin")
-                    .orElse("Origin"));
-            listed.ifPresent(
-                origin -> response.header(HeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin));
-          });
-      route.handle(request, response);
-    };
+      response.beforeSend(() -> allow(request, response));
+    }
+    chain.proceed();
+  }
+
+  private void allow(RoutingRequest request, RoutingResponse response) {
+    // Also without an origin, or a cache would give this response to a listed site.
+    response.header(
+        HeaderNames.VARY,
+        response
+            .headers()
+            .value(HeaderNames.VARY)
+            .map(others -> others + ", Origin")
+            .orElse("Origin"));
+    String origin = request.headers().value(HeaderNames.ORIGIN).orElse("");
+    if (!origins.contains(origin)) {
+      return;
+    }
+    response.header(HeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin);
+    if (request.prologue().method().equals(Method.OPTIONS)) {
+      // A browser asks in this way before it sends one of these headers.
+      response.header(HeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, SENDABLE);
+      response.header(HeaderNames.ACCESS_CONTROL_MAX_AGE, "600");
+    } else {
+      response.header(HeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS, READABLE);
+    }
   }
 }

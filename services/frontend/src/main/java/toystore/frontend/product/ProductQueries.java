@@ -1,12 +1,16 @@
 package toystore.frontend.product;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.util.List;
+import toystore.frontend.http.PathPrefix;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
+import toystore.protocol.codec.Json;
 
 /** Answers the queries for products. Only a single product's plain view comes from the cache. */
 public final class ProductQueries {
@@ -37,11 +41,19 @@ public final class ProductQueries {
   public void products(ServerRequest request, ServerResponse response) throws Exception {
     String after = RequestParameters.afterName(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
-    ApiResponses.sendTagged(
-        request,
-        response,
-        RequestParameters.wantsFullView(request)
-            ? catalog.readFull(ApiPaths.products(after, limit))
-            : catalog.readPage(after, limit));
+    boolean full = RequestParameters.wantsFullView(request);
+    byte[] page =
+        full ? catalog.readFull(ApiPaths.products(after, limit)) : catalog.readPage(after, limit);
+    List<Named> listed = Json.mapper().readValue(page, Page.class).data();
+    if (listed.size() == limit) {
+      String next = ApiPaths.products(listed.getLast().name(), limit);
+      PathPrefix.linkToNext(request, response, next + (full ? "&view=full" : ""));
+    }
+    ApiResponses.sendTagged(request, response, page);
   }
+
+  private record Page(List<Named> data) {}
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Named(String name) {}
 }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import toystore.frontend.http.FailureStatus;
 import toystore.node.metrics.Meters;
 import toystore.node.metrics.TimerBuckets;
-import toystore.protocol.api.ApiException;
 import toystore.protocol.message.NodeDetails;
 
 /**
@@ -59,7 +59,7 @@ public final class PurchaseMetrics {
   }
 
   void failed(Throwable error, long nanos) {
-    int status = error instanceof ApiException known ? known.status() : 503;
+    int status = FailureStatus.of(error);
     Outcome outcome =
         switch (status) {
           case 404, 410 -> Outcome.UNKNOWN_PRODUCT;

@@ -38,10 +38,9 @@ import toystore.protocol.api.Restore;
  */
 public final class EventStreams implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(EventStreams.class.getName());
-  private static final Header EVENTS =
+  static final Header EVENTS =
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "text/event-stream");
-  private static final Header NOT_STORED =
-      HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
+  static final Header NOT_STORED = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
 
   /** Without this header, nginx holds events back until its buffer is full. */
   private static final Header NOT_BUFFERED = HeaderValues.createCached("X-Accel-Buffering", "no");

@@ -12,6 +12,9 @@ final class SseEvent {
   /** Asks the client to wait one second before it opens a lost stream again. */
   static final byte[] RETRY = "retry: 1000\n\n".getBytes(UTF_8);
 
+  /** A longer wait, for a front end that may have too many clients. */
+  static final byte[] RETRY_LATER = "retry: 3000\n\n".getBytes(UTF_8);
+
   /** A comment, which clients ignore. It shows that the connection is alive. */
   static final byte[] KEEP_ALIVE = ": nothing new\n\n".getBytes(UTF_8);
 

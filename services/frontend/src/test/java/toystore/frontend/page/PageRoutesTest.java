@@ -2,36 +2,20 @@ package toystore.frontend.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.net.http.HttpResponse;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.frontend.FrontendFixtures;
-import toystore.frontend.http.CrossOriginReads;
-import toystore.node.access.Access;
 import toystore.node.http.NodeRoutes;
-import toystore.protocol.api.ApiException;
 
 class PageRoutesTest {
   private static final String BROWSER = "text/html,application/xhtml+xml,*/*;q=0.8";
-  private static final String SHOP = "https://shop.example";
-  private static final FrontendFixtures.Server SERVER =
-      new FrontendFixtures.Server(
-          routes()
-              .get(
-                  Access.READ,
-                  "/stock/{kind}",
-                  new CrossOriginReads(List.of(SHOP)).allow(PageRoutesTest::stock)));
+  private static final FrontendFixtures.Server SERVER = new FrontendFixtures.Server(routes());
 
   @AfterAll
   static void stop() {
@@ -40,32 +24,6 @@ class PageRoutesTest {
 
   private static HttpResponse<String> get(String path, String... headers) throws Exception {
     return SERVER.get(path, headers);
-  }
-
-  private static void stock(ServerRequest request, ServerResponse response) throws IOException {
-    switch (request.path().pathParameters().get("kind")) {
-      case "body" -> response.send("1");
-      case "stream" -> {
-        try (OutputStream out = response.outputStream()) {
-          out.write(new byte[] {'1'});
-          out.flush();
-        }
-      }
-      default -> throw new ApiException(404, "no such product");
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"body, Origin", "stream, Origin", "error, 'Accept, Origin'"})
-  @DisplayName("Only the page of a listed site may read a response, be it a stream or an error")
-  void listedSiteMayRead(String kind, String vary) throws Exception {
-    for (String origin : List.of(SHOP, SHOP + ":8443", "null")) {
-      var headers = get("/stock/" + kind, "Origin", origin).headers();
-
-      assertThat(headers.allValues("Access-Control-Allow-Origin"))
-          .isEqualTo(origin.equals(SHOP) ? List.of(SHOP) : List.of());
-      assertThat(headers.allValues("Vary")).containsExactly(vary);
-    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.helidon.http.HeaderValues;
 import io.helidon.http.HttpPrologue;
 import io.helidon.http.Method;
 import io.helidon.http.PathMatcher;
+import io.helidon.webserver.http.Filter;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
@@ -47,6 +48,8 @@ public final class NodeRoutes {
   private final Map<String, Map<String, Endpoint>> byPath = new LinkedHashMap<>();
   private final MessageDispatcher messages = new MessageDispatcher();
   private Observer observer = (route, handler) -> handler;
+  private ErrorAnswer errorAnswer = (_, _, _) -> false;
+  private @Nullable Filter first;
   private @Nullable TokenRegistry tokens;
 
   /** Observes the requests of all routes, after the client has shown its permission. */
@@ -62,6 +65,28 @@ public final class NodeRoutes {
 
   public void observeWith(Observer observer) {
     this.observer = observer;
+  }
+
+  /** Answers some failed requests in another way than with their error. */
+  @FunctionalInterface
+  public interface ErrorAnswer {
+    /** Returns whether it has sent the response. */
+    boolean send(ServerRequest request, ServerResponse response, ApiProblem problem);
+  }
+
+  public NodeRoutes answerErrorsWith(ErrorAnswer answer) {
+    errorAnswer = answer;
+    return this;
+  }
+
+  /** Lets a filter see each request before a limit or a missing permission can refuse it. */
+  public NodeRoutes filterFirst(Filter filter) {
+    first = filter;
+    return this;
+  }
+
+  @Nullable Filter firstFilter() {
+    return first;
   }
 
   /** Lets clients identify themselves with these tokens. Otherwise no token is valid. */
@@ -148,7 +173,7 @@ public final class NodeRoutes {
           String path = request.prologue().uriPath().rawPath();
           throw ApiException.notFound("there is nothing at this path", path, similarPath(path));
         });
-    routing.error(Throwable.class, NodeRoutes::answerError);
+    routing.error(Throwable.class, this::answerError);
   }
 
   /**
@@ -217,11 +242,14 @@ public final class NodeRoutes {
     return messages;
   }
 
-  private static void answerError(ServerRequest request, ServerResponse response, Throwable error) {
+  private void answerError(ServerRequest request, ServerResponse response, Throwable error) {
     String id = ErrorFormat.id(request.headers(), response.headers());
     ApiProblem problem = ErrorResponses.problem(error, () -> describe(request, id));
     response.headers().clear();
     response.header(ErrorFormat.ID, id);
+    if (errorAnswer.send(request, response, problem)) {
+      return;
+    }
     if (error instanceof MisdirectedException e && e.leader() != null) {
       response.header(LEADER, e.leader());
     }

@@ -15,6 +15,7 @@ import io.helidon.webserver.http.Handler;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import toystore.config.Role;
 import toystore.config.SecuritySettings;
@@ -108,6 +109,7 @@ public final class NodeServer implements AutoCloseable {
             .idleConnectionPeriod(maxIdle.dividedBy(4))
             .routing(
                 routing -> {
+                  Optional.ofNullable(routes.firstFilter()).ifPresent(routing::addFilter);
                   if (openToClients && security.requestsPerClient() > 0) {
                     routing.addFilter(new RateFilter(security.requestsPerClient()));
                   }

@@ -12,6 +12,9 @@ public record TimerBuckets(List<Duration> bounds) {
   public static final TimerBuckets REQUEST =
       ofMillis(0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000);
 
+  /** For each step of a checkout. The alert for slow ones needs the bound of one second. */
+  public static final TimerBuckets CHECKOUT = ofMillis(5, 20, 100, 500, 1_000, 2_000, 10_000);
+
   /** For each route of a listener, with few buckets because there are many routes. */
   public static final TimerBuckets ROUTE = ofMillis(1, 5, 20, 100, 500, 2_000, 10_000);
 

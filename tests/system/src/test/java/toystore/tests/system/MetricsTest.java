@@ -215,6 +215,14 @@ class MetricsTest {
     assertThat(store.post(checkout + "/release", "{}").status()).isEqualTo(200);
     assertThat(store.post(checkout + "/confirm", "{}").status()).isEqualTo(409);
 
+    for (String series :
+        List.of(
+            "toystore_checkout_requests_total{outcome=\"ok\",step=\"create\"}",
+            "toystore_checkout_requests_total{outcome=\"ok\",step=\"release\"}",
+            "toystore_checkout_requests_total{outcome=\"refused\",step=\"confirm\"}",
+            "toystore_checkout_seconds_count{step=\"confirm\"}")) {
+      Awaitility.await(series).until(() -> sum(store, series, store.frontEnd()) >= 1);
+    }
     Awaitility.await().until(() -> sum(store, released, replicas) == releasedBefore + 1);
     Awaitility.await()
         .untilAsserted(

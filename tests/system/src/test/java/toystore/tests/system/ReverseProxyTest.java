@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
+import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
 import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
@@ -114,8 +116,13 @@ class ReverseProxyTest {
   }
 
   private static String toyctl(String command) {
-    String settings = " --config " + store.directory().resolve("store.yaml");
-    return store.toyctl().run((command + settings).split(" ", -1)).succeeded().out();
+    return toyctl(List.of(command.split(" ", -1)));
+  }
+
+  private static String toyctl(List<String> words) {
+    String settings = "--config=" + store.directory().resolve("store.yaml");
+    String[] all = Stream.concat(words.stream(), Stream.of(settings)).toArray(String[]::new);
+    return store.toyctl().run(all).succeeded().out();
   }
 
   @AfterAll
@@ -151,6 +158,7 @@ class ReverseProxyTest {
     for (String list :
         List.of(
             "orders?",
+            "products?view=full&",
             "events?",
             "checkouts?state=reserved&",
             "orders/" + order + "/cancellations?")) {
@@ -160,6 +168,22 @@ class ReverseProxyTest {
       assertThat(get(first.resolve(link.substring(1, link.indexOf('>')))).status()).isEqualTo(200);
     }
     assertThat(store.get(plain + "openapi").body()).contains("servers:\n  - url: /store\n");
+  }
+
+  @Test
+  @DisplayName("Names with characters that an address must encode pass the proxy unchanged")
+  void encodedNamesPass() throws InterruptedException {
+    try (ToyStore client = client()) {
+      for (String name :
+          List.of("S/M shirt", "a//b", "a/../b", "50%41", "why?", "#1; a+b&c", "Bär")) {
+        toyctl(List.of("product", "add", name, "--price=1", "--quantity=1"));
+
+        assertThat(client.product(name).orElseThrow().name()).isEqualTo(name);
+        assertThat(get(URI.create(plain + ApiPaths.products(name, 1).substring(1))).status())
+            .as(name)
+            .isEqualTo(200);
+      }
+    }
   }
 
   @Test
@@ -190,6 +214,31 @@ class ReverseProxyTest {
       assertThat(client.product("Whale").orElseThrow().quantity()).isEqualTo(99);
     } finally {
       restart.join();
+    }
+  }
+
+  @Test
+  @DisplayName("An EventSource outlasts the loss of both front ends")
+  void eventSourceReturns() {
+    try (TestBrowser browser = TestBrowser.launch()) {
+      Page page = browser.open(plain + "products/Tux", TestBrowser.View.LIGHT);
+      toyctl("stop frontend frontend-2 --kill");
+      try {
+        page.evaluate(
+            """
+            (url) => {
+              window.source = new EventSource(url);
+              source.onerror = () => window.failed = true;
+              source.addEventListener('products', () => window.heard = true);
+            }
+            """,
+            plain + "streams/products");
+        page.waitForFunction("window.failed");
+        assertThat(page.evaluate("source.readyState === EventSource.CLOSED")).isEqualTo(false);
+      } finally {
+        toyctl("start frontend frontend-2");
+      }
+      page.waitForFunction("window.heard");
     }
   }
 

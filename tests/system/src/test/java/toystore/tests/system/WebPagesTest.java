@@ -305,6 +305,21 @@ class WebPagesTest {
     """;
     Page page = browser.open(siteAt("127.0.0.1"), TestBrowser.View.LIGHT);
     assertThat(page.evaluate(statuses, store.frontEnd())).isEqualTo("200,200,404,200,no,no");
+    String pages =
+        """
+        async (store) => {
+          const first = await fetch(`${store}/products?limit=1`);
+          const headers = {'If-None-Match': first.headers.get('ETag')};
+          const next = await fetch(store + first.headers.get('Link').match(/<(.*)>/)[1]);
+          const again = await fetch(`${store}/products?limit=1`, {headers});
+          return `${next.status} ${(await next.json()).data.length} ${again.status}`;
+        }
+        """;
+    // A restock can change the tag between two requests.
+    Awaitility.await()
+        .pollInSameThread()
+        .untilAsserted(
+            () -> assertThat(page.evaluate(pages, store.frontEnd())).isEqualTo("200 1 304"));
     page.navigate(siteAt("localhost"));
     assertThat(page.evaluate(statuses, store.frontEnd())).isEqualTo("no,no,no,no,no,no");
     assertThat(store.product("Tux").header("Vary")).isEqualTo("Origin");

@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.status.StatusReport;
 @Command(
     name = "top",
     description = {
-      "Shows what the nodes do now: purchases per second, CPU time and memory.",
+      "Shows what the nodes do now: orders per second, CPU time and memory.",
       "On a terminal, the values are updated every second until you press q. Otherwise the"
           + " command prints one measurement of a second."
     })
@@ -122,7 +122,7 @@ public final class TopCommand implements Callable<Integer> {
   }
 
   private static String text(StatusReport report, List<Load> loads) {
-    long purchases =
+    long orders =
         loads.stream()
             .map(Load::ordersPerSecond)
             .filter(Objects::nonNull)
@@ -145,8 +145,8 @@ public final class TopCommand implements Callable<Integer> {
         + "\n"
         + report.health()
         + ", "
-        + purchases
-        + " purchases per second\n\n"
+        + orders
+        + " orders per second\n\n"
         + table.render();
   }
 }
