@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +30,7 @@ import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.message.ArchivedOrders;
@@ -109,7 +111,11 @@ class BackupCreatorTest {
                 12, List.of(new Stock("Tux", 1599, STOCKED, STOCKED - sold - 1, 1, sold, 9))));
       }
       // The second change came after the catalog had reported its stock.
-      case ApiPaths.PRODUCT_CHANGES -> Reply.data(List.of(change(0, 9), change(1, 10)));
+      case ApiPaths.PRODUCT_CHANGES ->
+          Reply.data(
+              Stream.of(change(0, 9), change(1, 10))
+                  .skip(request.parameter("after", -1) + 1)
+                  .toList());
       default -> Reply.problem(404, "no such path");
     };
   }
@@ -227,7 +233,11 @@ class BackupCreatorTest {
     assertThat(read(backup)).isEqualTo(orders.subList(0, 11));
     assertThat(backup.products())
         .containsExactly(new Stock("Tux", 1599, STOCKED, STOCKED - 11, 0, 11, 9));
-    assertThat(backup.changes())
+    List<ProductChangeLine> changes;
+    try (ChangesFile file = backup.changes()) {
+      changes = file.nextPage();
+    }
+    assertThat(changes)
         .extracting(ProductChangeLine::recorded)
         .containsExactly(
             new ProductChanges.Recorded(

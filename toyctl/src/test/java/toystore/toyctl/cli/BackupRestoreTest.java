@@ -19,6 +19,7 @@ import toystore.config.StoreConfig;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.codec.RunningHash;
@@ -79,7 +80,7 @@ class BackupRestoreTest {
             new BackupManifest.Orders(
                 orders.length(), orders.isEmpty() ? RunningHash.START : orders, 1, files),
             BackupFiles.writeProducts(target, List.of(), 0),
-            BackupFiles.writeChanges(target, List.of()),
+            ChangesFile.write(target, _ -> List.of()),
             JournalFile.write(target, 1, _ -> List.of(begun), new SaleChain()),
             BackupFiles.writeSettings(target, settings)));
     return target;

@@ -7,9 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.message.Stock;
 
 /** Reads the products of a backup for a catalog that is being restored. */
@@ -22,6 +25,7 @@ public final class CatalogBackup implements OtherCatalogs {
   static final long VERSIONS_AFTER_BACKUP = 1_000_000_000;
 
   private final Path directory;
+  private @Nullable ChangesFile changes;
 
   /** Creates a source that opens no file yet. */
   public CatalogBackup(Path directory) {
@@ -66,14 +70,23 @@ public final class CatalogBackup implements OtherCatalogs {
   }
 
   /**
-   * Returns all changes in one page. A backup of format 1 does not contain the ids of their
-   * requests, so a request from before the backup has an effect again if it is repeated after the
-   * restore.
+   * Returns the next page; the file can only be read from its beginning to its end. A backup of
+   * format 1 does not contain the ids of the requests, so a request from before the backup has an
+   * effect again if it is repeated after the restore.
    */
   @Override
   public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
       throws IOException {
-    return BackupFiles.open(directory).changes().stream()
+    ChangesFile file = changes == null ? BackupFiles.open(directory).changes() : changes;
+    List<ProductChangeLine> page;
+    do {
+      page = file.nextPage();
+    } while (!page.isEmpty() && page.getLast().number() <= after);
+    if (page.isEmpty()) {
+      file.close();
+    }
+    changes = page.isEmpty() ? null : file;
+    return page.stream()
         .filter(change -> change.number() > after)
         .map(
             change ->

@@ -136,19 +136,29 @@ public final class CatalogState implements ReplicatedState {
     CatalogRowChange.Replaced whole = page.whole();
     return whole == null
         ? recoveredPosition()
-        : replace(page, whole, missedChanges(leader, page.position().index()));
+        : replace(page, whole, fetchChanges(leader, page.position().index()));
   }
 
-  /** Fetches the changes of products that this catalog has missed. People make few of them. */
-  private List<ProductChangeRow> missedChanges(String leader, long maxLogIndex) throws IOException {
-    List<ProductChangeRow> missed = new ArrayList<>();
+  /**
+   * Writes the changes of products that this catalog has missed, page by page. They count only
+   * after {@link #replace}.
+   *
+   * @return the number of the last change up to this index of the log
+   */
+  private long fetchChanges(String leader, long maxLogIndex) throws IOException {
     long last = lastChange();
     while (true) {
       List<ProductChangeRow> page = otherCatalogs.changes(leader, last, maxLogIndex);
       if (page.isEmpty()) {
-        return missed;
+        return last;
       }
-      missed.addAll(page);
+      database
+          .write(
+              transaction -> {
+                ProductChangeTable.write(transaction, page);
+                return page.size();
+              })
+          .join();
       last = page.getLast().recorded().number();
     }
   }
@@ -179,8 +189,7 @@ public final class CatalogState implements ReplicatedState {
   }
 
   private synchronized LogPosition replace(
-      CatalogPage page, CatalogRowChange.Replaced whole, List<ProductChangeRow> missedChanges)
-      throws IOException {
+      CatalogPage page, CatalogRowChange.Replaced whole, long lastChange) throws IOException {
     String mismatch = CatalogStateMachine.heldMismatch(whole.products(), whole.openHolds());
     if (mismatch != null) {
       throw new IOException("the state of the other catalog contradicts itself: " + mismatch);
@@ -191,14 +200,8 @@ public final class CatalogState implements ReplicatedState {
     }
     state.replace(page.position(), whole, page.time());
     clock.observe(state.logTimeMs());
-    List<CatalogRowChange> changes = new ArrayList<>(List.of(whole, page.time()));
-    // The log may have applied some of the changes while they were fetched.
-    long last = state.edits().lastNumber();
-    state
-        .edits()
-        .add(
-            missedChanges.stream().filter(row -> row.recorded().number() > last).toList(), changes);
-    return writer.install(page.position(), changes).join();
+    state.edits().adoptUpTo(lastChange);
+    return writer.install(page.position(), List.of(whole, page.time())).join();
   }
 
   /**

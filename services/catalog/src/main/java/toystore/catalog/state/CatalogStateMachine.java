@@ -71,7 +71,7 @@ final class CatalogStateMachine {
     this.ordersBelow = time.ordersBelow();
     followed = requireNonNullElse(time.followed(), 0L);
     this.endedHolds = new EndedHolds(database, applied);
-    this.edits = new ProductEdits(database);
+    this.edits = new ProductEdits(database, applied);
   }
 
   /**

@@ -25,7 +25,8 @@ public final class CatalogTables {
               "V3__order_of_hold.sql",
               "V4__orders_accounted.sql",
               "V5__product_changes.sql",
-              "V6__checkouts.sql"));
+              "V6__checkouts.sql",
+              "V7__requested_changes.sql"));
 
   private static final RecordTable<ProductRow> PRODUCTS =
       new RecordTable<>("products", ProductRow.class);

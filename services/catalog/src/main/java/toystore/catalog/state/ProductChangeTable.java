@@ -2,6 +2,7 @@ package toystore.catalog.state;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -15,11 +16,42 @@ final class ProductChangeTable {
       new RecordTable<>("product_changes", ProductChangeRow.class)
           .withColumns(Map.of("user", "user_name", "limit", "customer_limit"));
 
+  /** The number of a change that is no automatic restock. */
+  private record Requested(long number) {}
+
+  private static final RecordTable<Requested> REQUESTED =
+      new RecordTable<>("requested_changes", Requested.class);
+
   private ProductChangeTable() {}
 
   /** Writes rows. The table might already contain some of them, from an interrupted install. */
   static void write(Connection transaction, List<ProductChangeRow> rows) throws SQLException {
     TABLE.merge(transaction, rows);
+    REQUESTED.merge(
+        transaction,
+        rows.stream()
+            .filter(row -> !row.changeId().equals(ProductChanges.AUTOMATIC))
+            .map(row -> new Requested(row.recorded().number()))
+            .toList());
+  }
+
+  /**
+   * Deletes the changes by entries after an index. An interrupted install can leave such rows.
+   *
+   * @return the number of the last remaining change, or -1
+   */
+  static long deleteAfter(Connection transaction, long logIndex) throws SQLException {
+    long last =
+        Database.queryNumber(
+            transaction,
+            "SELECT COALESCE((SELECT number FROM product_changes WHERE log_index <= "
+                + logIndex
+                + " ORDER BY number DESC LIMIT 1), -1)");
+    try (Statement statement = transaction.createStatement()) {
+      statement.executeUpdate("DELETE FROM product_changes WHERE number > " + last);
+      statement.executeUpdate("DELETE FROM requested_changes WHERE number > " + last);
+    }
+    return last;
   }
 
   /**
@@ -46,10 +78,9 @@ final class ProductChangeTable {
   static long firstOfLatestRequests(Connection connection, int requests) throws SQLException {
     return Database.queryNumber(
         connection,
-        "SELECT COALESCE(MIN(earliest), 0) FROM (SELECT MIN(number) AS earliest"
-            + " FROM product_changes WHERE change_id <> '"
-            + ProductChanges.AUTOMATIC
-            + "' GROUP BY change_id ORDER BY earliest DESC LIMIT "
+        "SELECT COALESCE(MIN(earliest), 0) FROM (SELECT MIN(r.number) AS earliest"
+            + " FROM requested_changes r LEFT JOIN product_changes c ON c.number = r.number"
+            + " GROUP BY change_id ORDER BY earliest DESC LIMIT "
             + requests
             + ")");
   }
@@ -64,9 +95,9 @@ final class ProductChangeTable {
       throws SQLException {
     return TABLE.select(
         connection,
-        "WHERE number > ? AND change_id <> ? ORDER BY number LIMIT ?",
+        "WHERE number IN (SELECT number FROM requested_changes WHERE number > ?"
+            + " ORDER BY number LIMIT ?) ORDER BY number",
         after,
-        ProductChanges.AUTOMATIC,
         limit);
   }
 }

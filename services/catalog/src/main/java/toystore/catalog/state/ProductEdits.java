@@ -37,20 +37,33 @@ final class ProductEdits {
   private final Database database;
   private long nextNumber;
 
-  ProductEdits(Database database) {
+  /**
+   * Deletes the rows that an unfinished install left in the file, and loads the latest requests.
+   */
+  ProductEdits(Database database, LogPosition applied) {
     this.database = database;
+    long last = database.write(c -> ProductChangeTable.deleteAfter(c, applied.index())).join();
     nextNumber =
         database.readForLog(
             connection -> ProductChangeTable.firstOfLatestRequests(connection, REMEMBERED));
-    List<ProductChangeRow> rows;
-    do {
-      rows =
-          database.readForLog(
-              connection ->
-                  ProductChangeTable.after(
-                      connection, lastNumber(), Long.MAX_VALUE, ROWS_PER_READ));
+    adoptUpTo(last);
+  }
+
+  /** Takes over the next changes up to a number. H2 must contain them. */
+  void adoptUpTo(long last) {
+    while (lastNumber() < last) {
+      List<ProductChangeRow> rows =
+          database
+              .readForLog(c -> ProductChangeTable.requestedAfter(c, lastNumber(), ROWS_PER_READ))
+              .stream()
+              .filter(row -> row.recorded().number() <= last)
+              .toList();
       rows.forEach(this::remember);
-    } while (!rows.isEmpty());
+      forgetOldest();
+      if (rows.isEmpty()) {
+        nextNumber = last + 1;
+      }
+    }
   }
 
   private void remember(ProductChangeRow row) {
@@ -174,12 +187,15 @@ final class ProductEdits {
                 422, "this Idempotency-Key was used for other changes of products; use a new key"));
   }
 
-  /** Adds rows of this catalog, or rows that it has fetched from another one. */
-  void add(List<ProductChangeRow> rows, List<CatalogRowChange> changes) {
+  private void add(List<ProductChangeRow> rows, List<CatalogRowChange> changes) {
     for (ProductChangeRow row : rows) {
       remember(row);
       changes.add(new CatalogRowChange.ChangeRecorded(row));
     }
+    forgetOldest();
+  }
+
+  private void forgetOldest() {
     Iterator<UUID> oldest = requests.keySet().iterator();
     while (requests.size() > REMEMBERED) {
       oldest.next();
@@ -286,7 +302,10 @@ final class ProductEdits {
     Integer earlier = requests.get(id);
     if (earlier == null && upgraded && requests.size() >= REMEMBERED) {
       for (ProductChangeRow row : database.readForLog(c -> ProductChangeTable.ofRequest(c, id))) {
-        earlier = checksum(requireNonNullElse(earlier, 0), row.recorded().change());
+        // An install in progress can have written changes that later entries make.
+        if (row.recorded().number() < nextNumber) {
+          earlier = checksum(requireNonNullElse(earlier, 0), row.recorded().change());
+        }
       }
     }
     return earlier;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
@@ -34,6 +35,7 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
@@ -42,6 +44,7 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.StockMove;
 
 class CatalogStateTest {
   private static final WriteBehind.FlushPolicy FLUSH_POLICY =
@@ -120,6 +123,7 @@ class CatalogStateTest {
                     "open_holds",
                     "ended_holds",
                     "product_changes",
+                    "requested_changes",
                     "log_time",
                     // Row 1 is not compared: it contains the position of the last install.
                     "log_position WHERE id = 0")) {
@@ -943,6 +947,97 @@ class CatalogStateTest {
     }
   }
 
+  /** The requests 0 to 3, each followed by a restock. The journal has begun. */
+  private static List<CatalogCommand> editsAndRestocks() {
+    var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null);
+    List<CatalogCommand> log = new ArrayList<>(List.of(products(1)));
+    log.add(
+        new CatalogCommand.Baskets(
+            NOW, new StockMove.Page(0, List.of(none), 1), List.of(), List.of()));
+    for (int request = 0; request < 4; request++) {
+      var all = new ProductChanges.Change(Action.ADJUST, "Tux", 0, -1);
+      log.add(new CatalogCommand.Edit(NOW, id(1_000_000 + request), "ada", List.of(all)));
+      log.add(new CatalogCommand.Restock(NOW, 1, 1));
+    }
+    return log;
+  }
+
+  @ParameterizedTest(name = "fails after {0} pages")
+  @ValueSource(ints = {2, Integer.MAX_VALUE})
+  @DisplayName("An install writes the history page by page, which counts only once it is complete")
+  void installsTheHistoryInPages(int pages) throws IOException {
+    List<CatalogCommand> log = editsAndRestocks();
+    catalog().applyFrom(log, log.size() - 1);
+    catalog().state.persist().join();
+    List<Open> follower = new ArrayList<>();
+    OtherCatalogs leader = from(catalog().state, 5);
+    OtherCatalogs watched =
+        new OtherCatalogs() {
+          @Override
+          public CatalogPage fetch(String member, EndedHoldKey after) throws IOException {
+            return leader.fetch(member, after);
+          }
+
+          @Override
+          public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
+              throws IOException {
+            assertThat(follower.getFirst().state.changesAfter(-1, maxLogIndex, 99))
+                .hasSize((int) after + 1);
+            if (after + 1 == 2L * pages) {
+              throw new IOException("planted");
+            }
+            return leader.changes(member, after, maxLogIndex);
+          }
+        };
+    Path file = directory.resolve("late");
+    if (pages < Integer.MAX_VALUE) {
+      try (Open late = new Open(file, watched)) {
+        follower.add(late);
+        assertThatThrownBy(() -> late.state.install("catalog-3")).hasMessage("planted");
+        late.applyFrom(log, 2);
+        late.state.persist().join();
+      }
+    }
+    try (Open late = new Open(file, watched)) {
+      follower.add(late);
+      if (pages < Integer.MAX_VALUE) {
+        assertThat(late.state.history(-1, true, 99)).hasSize(1);
+      } else {
+        var _ = late.state.install("catalog-3");
+      }
+      // The repetition has no effect, and the new request gets the next number.
+      log.addAll(List.of(log.get(2), edit(9, Action.PRICE, "Tux")));
+      late.applyFrom(log, log.size() - 1);
+      catalog().applyFrom(log, log.size() - 1);
+      assertThat(late.rows()).isEqualTo(catalog().rows());
+      assertThat(late.state.history(0, false, 99))
+          .map(row -> row.recorded().number())
+          .containsExactly(2L, 4L, 6L, 8L);
+    }
+  }
+
+  @Test
+  @DisplayName("A start and a list of requested changes read no automatic restock")
+  void passesOverAutomaticRestocks() {
+    List<CatalogCommand> log = editsAndRestocks();
+    catalog().applyFrom(log, log.size() - 1);
+    // The file is that of the previous schema, and nobody can decode its automatic rows.
+    String sql =
+        """
+        DROP TABLE IF EXISTS requested_changes;
+        DELETE FROM schema_version WHERE version = 7;
+        UPDATE product_changes SET action = 99 WHERE user_name = '(automatic)'
+        """;
+    reopen().database.write(c -> c.createStatement().execute(sql)).join();
+
+    reopen().apply(log.get(2));
+    catalog().apply(edit(9, Action.PRICE, "Tux"));
+    catalog().state.persist().join();
+    assertThat(catalog().state.history(2, false, 3))
+        .map(row -> row.recorded().number())
+        .containsExactly(4L, 6L, 8L);
+  }
+
   /** Another catalog, which sends its state in pages. */
   private static OtherCatalogs from(CatalogState source, int pageSize) {
     return from(source, (leader, after) -> source.missedAfter(after, pageSize));
@@ -1106,9 +1201,16 @@ class CatalogStateTest {
   @Test
   @DisplayName("A catalog that is restored from a backup accounts for exactly the orders in it")
   void restoresABackup() throws IOException {
-    ProductChanges.Recorded change =
-        new ProductChanges.Recorded(
-            0, NOW, "ada", new ProductChanges.Change(Action.RETIRE, "Owl", 0, 0), 3);
+    // These changes need two pages.
+    List<ProductChanges.Recorded> changes = new ArrayList<>();
+    List<ProductChangeLine> lines = new ArrayList<>();
+    for (int n = 0; n < 1_001; n++) {
+      var retire = new ProductChanges.Change(Action.RETIRE, "Owl", 0, 0);
+      changes.add(new ProductChanges.Recorded(n, NOW, "ada", retire, 3));
+      lines.add(
+          new ProductChangeLine(
+              n, NOW, "ada", "retire", "Owl", 0, 0, 3, null, null, null, null, null));
+    }
     BackupFiles.writeManifest(
         directory,
         new BackupManifest(
@@ -1123,11 +1225,7 @@ class CatalogStateTest {
                     new Stock("Owl", 299, 7, 6, 0, 1, 3, true),
                     new Stock("Fox", 99, 5, 5, 0, 0, 1)),
                 20),
-            BackupFiles.writeChanges(
-                directory,
-                List.of(
-                    new ProductChangeLine(
-                        0, NOW, "ada", "retire", "Owl", 0, 0, 3, null, null, null, null, null)))));
+            ChangesFile.write(directory, last -> last < 0 ? lines : List.of())));
     try (Open restored = new Open(directory.resolve("restored"), new CatalogBackup(directory))) {
       assertThat(restored.state.install("the backup")).isEqualTo(new LogPosition(1, 20));
 
@@ -1138,9 +1236,9 @@ class CatalogStateTest {
               new Stock("Tux", 1599, 100, 76, 0, 24, 9 + CatalogBackup.VERSIONS_AFTER_BACKUP),
               new Stock("Owl", 299, 7, 6, 0, 1, 4 + CatalogBackup.VERSIONS_AFTER_BACKUP, true),
               new Stock("Fox", 99, 5, 5, 0, 0, 1 + CatalogBackup.VERSIONS_AFTER_BACKUP));
-      assertThat(restored.state.changesAfter(-1, 20, 10))
+      assertThat(restored.state.changesAfter(-1, 20, 2_000))
           .extracting(ProductChangeRow::recorded)
-          .containsExactly(change);
+          .isEqualTo(changes);
 
       // Another restore of this backup, at another time, gets other versions.
       restored.state.apply(new LogPosition(2, 21), new CatalogCommand.Fence(NOW).encode());

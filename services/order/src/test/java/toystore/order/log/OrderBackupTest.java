@@ -21,6 +21,7 @@ import toystore.protocol.api.Restore;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
@@ -67,7 +68,7 @@ class OrderBackupTest {
             "toystore",
             new BackupManifest.Orders(count, hash, LOG_INDEX, files),
             BackupFiles.writeProducts(directory, List.of(), 0),
-            BackupFiles.writeChanges(directory, List.of())));
+            ChangesFile.write(directory, _ -> List.of())));
   }
 
   /** Installs the backup in a new file, and passes the log to the test. */

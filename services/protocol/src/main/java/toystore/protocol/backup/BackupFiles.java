@@ -3,7 +3,6 @@ package toystore.protocol.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.SequenceWriter;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +26,6 @@ import toystore.protocol.token.StoredToken;
 public final class BackupFiles {
   private static final String MANIFEST = "manifest.json";
   private static final String PRODUCTS = "products.csv";
-  private static final String CHANGES = "product-changes.csv";
   private static final String SETTINGS = "settings.yaml";
   private static final String README = "README.txt";
 
@@ -61,7 +59,7 @@ public final class BackupFiles {
 
   /** Whether a directory contains a backup, or a part of one. */
   public static boolean exist(Path directory) {
-    return Stream.of(MANIFEST, CHANGES, OrderFileWriter.name(0))
+    return Stream.of(MANIFEST, ChangesFile.NAME, OrderFileWriter.name(0))
         .anyMatch(name -> Files.exists(directory.resolve(name)));
   }
 
@@ -92,17 +90,20 @@ public final class BackupFiles {
    * @throws IOException if the file with the products is missing or damaged
    */
   public List<Stock> products() throws IOException {
-    return read(manifest.products().name(), manifest.products().sha256(), BackupCsv.PRODUCTS);
+    Path file = checked(manifest.products().name(), manifest.products().sha256());
+    try (InputStream in = Files.newInputStream(file);
+        MappingIterator<Stock> rows = BackupCsv.PRODUCTS.read(in)) {
+      return rows.readAll();
+    }
   }
 
   /**
-   * The changes of products that people have made, oldest first.
+   * Opens the changes of products for reading.
    *
    * @throws IOException if the file with the changes is missing or damaged
    */
-  public List<ProductChangeLine> changes() throws IOException {
-    BackupManifest.Changes file = manifest.changes();
-    return read(file.name(), file.sha256(), BackupCsv.CHANGES);
+  public ChangesFile changes() throws IOException {
+    return new ChangesFile(checked(manifest.changes().name(), manifest.changes().sha256()));
   }
 
   /**
@@ -115,23 +116,15 @@ public final class BackupFiles {
     if (file == null) {
       return null;
     }
-    var _ = checked(file.name(), file.sha256());
-    return directory.resolve(file.name());
+    return checked(file.name(), file.sha256());
   }
 
-  private <T> List<T> read(String name, String sha256, BackupCsv<T> format) throws IOException {
-    try (MappingIterator<T> rows = format.read(new ByteArrayInputStream(checked(name, sha256)))) {
-      return rows.readAll();
-    }
-  }
-
-  private byte[] checked(String name, String sha256) throws IOException {
+  private Path checked(String name, String sha256) throws IOException {
     Path file = directory.resolve(name);
-    byte[] bytes = Files.readAllBytes(file);
-    if (!hex(update(sha256(), bytes)).equals(sha256)) {
+    if (!hashOf(file).equals(sha256)) {
       throw new IOException(file + " does not have the SHA-256 hash that " + MANIFEST + " states");
     }
-    return bytes;
+    return file;
   }
 
   /** Whether a file with orders still has the content that the manifest states. */
@@ -165,9 +158,10 @@ public final class BackupFiles {
   }
 
   static boolean hasHash(Path path, String sha256) throws IOException {
-    if (!Files.isRegularFile(path)) {
-      return false;
-    }
+    return Files.isRegularFile(path) && hashOf(path).equals(sha256);
+  }
+
+  private static String hashOf(Path path) throws IOException {
     MessageDigest digest = sha256();
     try (InputStream in = new DigestInputStream(Files.newInputStream(path), digest)) {
       byte[] buffer = new byte[1 << 16];
@@ -175,7 +169,7 @@ public final class BackupFiles {
         // Reading updates the digest.
       }
     }
-    return hex(digest).equals(sha256);
+    return hex(digest);
   }
 
   /** Writes the file with the products, and returns its description for the manifest. */
@@ -183,13 +177,6 @@ public final class BackupFiles {
       Path directory, List<Stock> products, long logIndex) throws IOException {
     String sha256 = write(directory.resolve(PRODUCTS), products, BackupCsv.PRODUCTS);
     return new BackupManifest.Products(PRODUCTS, products.size(), logIndex, sha256);
-  }
-
-  /** Writes the file with the changes of products, and returns its description. */
-  public static BackupManifest.Changes writeChanges(Path directory, List<ProductChangeLine> changes)
-      throws IOException {
-    String sha256 = write(directory.resolve(CHANGES), changes, BackupCsv.CHANGES);
-    return new BackupManifest.Changes(CHANGES, changes.size(), sha256);
   }
 
   /** Writes the settings file, and returns its description. */

@@ -24,7 +24,7 @@ public record BackupManifest(
     @Added @Nullable Journal journal,
     @Added @Nullable Settings settings) {
   /** The version of the format that this program writes. */
-  public static final int FORMAT = 2;
+  public static final int FORMAT = 3;
 
   /** The manifest of a backup without a journal and settings. */
   public BackupManifest(

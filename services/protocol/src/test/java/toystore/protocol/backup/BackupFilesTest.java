@@ -64,7 +64,8 @@ class BackupFilesTest {
             "toystore",
             new BackupManifest.Orders(orders.size(), orders.getLast().hash(), 30, files),
             BackupFiles.writeProducts(directory, products, 20),
-            BackupFiles.writeChanges(directory, changes)));
+            ChangesFile.write(
+                directory, last -> changes.stream().skip(last + 1).limit(3).toList())));
   }
 
   private static LoggedOrder order(int number) {
@@ -88,7 +89,10 @@ class BackupFilesTest {
     BackupFiles backup = BackupFiles.open(directory);
 
     assertThat(backup.products()).isEqualTo(products);
-    assertThat(backup.changes()).isEqualTo(changes);
+    try (ChangesFile file = backup.changes()) {
+      assertThat(file.nextPage()).isEqualTo(changes);
+      assertThat(file.nextPage()).isEmpty();
+    }
     List<LoggedOrder> read = new ArrayList<>();
     try (OrderFileReader rows = backup.orders()) {
       for (LoggedOrder row = rows.next(); row != null; row = rows.next()) {
@@ -134,11 +138,11 @@ class BackupFilesTest {
   @DisplayName("A backup in a format of a later version is refused with the reason")
   void refusesAnotherFormat() throws IOException {
     Path manifest = directory.resolve("manifest.json");
-    Files.writeString(manifest, "{\"format\": 3, \"chapters\": []}");
+    Files.writeString(manifest, "{\"format\": 4, \"chapters\": []}");
 
     assertThatThrownBy(() -> BackupFiles.open(directory))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("format 3")
-        .hasMessageContaining("reads only format 1 to 2");
+        .hasMessageContaining("format 4")
+        .hasMessageContaining("reads only format 1 to 3");
   }
 }

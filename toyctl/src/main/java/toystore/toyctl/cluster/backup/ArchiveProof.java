@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.OrderChain;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.message.ArchivedOrders;
@@ -67,7 +68,9 @@ public final class ArchiveProof {
     }
     // A lost catalog is restored from these files. Reading them checks their hashes.
     var _ = archive.products();
-    var _ = archive.changes();
+    try (ChangesFile changes = archive.changes()) {
+      changes.check();
+    }
     var _ = archive.journalUnits();
   }
 

@@ -21,8 +21,8 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
-import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
@@ -105,15 +105,11 @@ public final class BackupCreator {
     OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
     StockReader catalog = new StockReader(config, client);
     Stock.Report stock = catalog.read(Deadline.in(timeout));
-    List<ProductChangeLine> changes =
-        stock == null ? null : new ProductHistory(catalog, timeout).upTo(stock.stock());
-    if (stock == null || changes == null) {
-      throw new ToyctlException(
-          ExitCode.STATE_UNKNOWN,
-          "backup",
-          "the catalog did not report its products",
-          "toyctl status");
+    if (stock == null) {
+      throw ProductHistory.unanswered();
     }
+    BackupManifest.Changes changes =
+        ChangesFile.write(target, new ProductHistory(catalog, timeout).upTo(stock.stock()));
     List<Node> sources = sources(fence);
     long archived = client.archived(fence.leader(), timeout).count();
     BackupFiles base = base(directory.all(), sources, archived);
@@ -151,7 +147,7 @@ public final class BackupCreator {
               config.cluster(),
               new BackupManifest.Orders(fence.orders(), copy.hash(), fence.index(), copy.files()),
               products,
-              BackupFiles.writeChanges(target, changes),
+              changes,
               journal,
               BackupSettings.write(target, original, directory.warnings())));
     }

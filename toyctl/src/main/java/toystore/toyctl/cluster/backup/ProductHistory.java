@@ -8,13 +8,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Price;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Stock;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
@@ -26,37 +28,32 @@ record ProductHistory(StockReader catalog, Duration timeout) {
   /**
    * The changes that this stock contains, oldest first. Each change raises the version of its
    * product, so a later change has a higher version than the product in this stock.
-   *
-   * @return null if the catalog does not answer
    */
-  @Nullable List<ProductChangeLine> upTo(List<Stock> stock) throws InterruptedException {
+  ChangesFile.Pages<InterruptedException> upTo(List<Stock> stock) {
     Map<String, Long> versions = new HashMap<>();
     stock.forEach(product -> versions.put(product.name(), product.version()));
-    List<ProductChangeLine> changes = new ArrayList<>();
-    while (true) {
-      long last = changes.isEmpty() ? -1 : changes.getLast().number();
-      List<ProductChangeLine> page =
-          catalog.get(
-              ApiPaths.PRODUCT_CHANGES
-                  + "?view=full&limit="
-                  + ApiPaths.PRODUCT_PAGE
-                  + "&after="
-                  + last,
-              ProductHistory::page,
-              Deadline.in(timeout));
-      if (page == null) {
-        return null;
-      }
-      for (ProductChangeLine change : page) {
-        if (change.version() > versions.getOrDefault(change.name(), 0L)) {
-          return changes;
-        }
-        changes.add(change);
-      }
-      if (page.size() < ApiPaths.PRODUCT_PAGE) {
-        return changes;
-      }
+    return last ->
+        after(last).stream()
+            .takeWhile(change -> change.version() <= versions.getOrDefault(change.name(), 0L))
+            .toList();
+  }
+
+  private List<ProductChangeLine> after(long last) throws InterruptedException {
+    String query = "?view=full&limit=" + ApiPaths.PRODUCT_PAGE + "&after=" + last;
+    List<ProductChangeLine> page =
+        catalog.get(ApiPaths.PRODUCT_CHANGES + query, ProductHistory::page, Deadline.in(timeout));
+    if (page == null) {
+      throw unanswered();
     }
+    return page;
+  }
+
+  static ToyctlException unanswered() {
+    return new ToyctlException(
+        ExitCode.STATE_UNKNOWN,
+        "backup",
+        "the catalog did not report its products",
+        "toyctl status");
   }
 
   private static List<ProductChangeLine> page(byte[] json) throws IOException {

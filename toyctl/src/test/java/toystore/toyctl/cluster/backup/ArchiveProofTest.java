@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.OrderChain;
 import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.message.ArchivedOrders;
@@ -59,7 +60,7 @@ class ArchiveProofTest {
               new BackupManifest.Orders(
                   archive.size(), archive.getLast().hash(), 1, List.of(file.finish())),
               BackupFiles.writeProducts(directory, List.of(), 1),
-              BackupFiles.writeChanges(directory, List.of())));
+              ChangesFile.write(directory, _ -> List.of())));
     }
     List<LoggedOrder> read = new ArrayList<>();
     ArchiveProof.require(BackupFiles.open(directory), dropped, List.of(firstKept), read::add);
