@@ -721,8 +721,9 @@ paths:
       tags: [checkouts]
       summary: Moves the deadline of a reserved checkout.
       description: |
-        A reservation never gets shorter, and lasts at most 24 hours in all. The reason of a refusal
-        is `confirmed`, `released` or `expired`. Needs the role `buy`.
+        A reservation never gets shorter, and lasts at most 24 hours in all. A checkout can be
+        extended 2,000 times; a request without effect counts, a repeated key does not. The reason
+        of a refusal is `confirmed`, `released`, `expired` or `too_many`. Needs the role `buy`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
       requestBody:
@@ -1613,7 +1614,8 @@ components:
         - `limit_exceeded`: the customer would pass the limits of the `lines`.
         - `price_changed`: the `total` differs from `expected_total`.
         - `confirmed`, `released`, `expired`: the checkout has ended in this way.
-        - `too_many`: the order has only `remaining` units left to cancel.
+        - `too_many`: the order has only `remaining` units left to cancel, or the checkout has no
+          extension left.
         - `below_zero`: `adjust` would take more units than can be bought.
         - `version_changed`: the product no longer has the version in `if_version`.
       enum: [out_of_stock, limit_exceeded, price_changed, confirmed, released, expired, too_many,

@@ -29,6 +29,7 @@ import toystore.order.checkout.SaleMaintenance;
 import toystore.order.checkout.SaleMetrics;
 import toystore.order.checkout.SaleRoutes;
 import toystore.order.checkout.SaleService;
+import toystore.order.feed.FeedGaps;
 import toystore.order.feed.OrderFeedRoutes;
 import toystore.order.journal.Journal;
 import toystore.order.log.BatchDecider;
@@ -155,11 +156,13 @@ public final class OrderMain {
         (batch, deadline) -> keys.sell(batch, own -> sales.decide(own, deadline));
 
     NodeRoutes routes = new NodeRoutes();
+    FeedGaps gaps = node.onStop("feed gaps", new FeedGaps(log.journal()));
+    gaps.start();
     JournalReads reads = new JournalReads(replica, timeout);
     new OrderRoutes(replica, proposer, histories, timeout).addTo(routes);
     new PurchaseRoutes(replica, buying, proposer).addTo(routes);
     new SaleRoutes(replica, selling, upgrade, reads, timeout).addTo(routes);
-    new OrderFeedRoutes(replica, reads, timeout).addTo(routes);
+    new OrderFeedRoutes(replica, gaps, reads, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
     reads.addTo(routes);

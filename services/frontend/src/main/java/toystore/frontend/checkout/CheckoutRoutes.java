@@ -153,6 +153,9 @@ public record CheckoutRoutes(SaleSender leader, SaleRefusals refusals, int maxBo
           send(request, response, done.checkout().view(done.nowMs()), done.replayed());
       case SaleAnswer.Cancelled done ->
           send(request, response, done.cancellation(), done.replayed());
+      case SaleAnswer.Failed(var problem)
+          when sale instanceof SaleRequest.Extend && problem.code() == 409 ->
+          throw refusals.noneLeft(problem.message());
       case SaleAnswer other -> throw refusals.error(other);
     }
   }

@@ -71,6 +71,11 @@ public final class SaleRefusals {
     };
   }
 
+  /** The refusal of a request that is allowed only a number of times. */
+  ApiException noneLeft(String message) {
+    return refused(message, new Refusal(Refusal.Reason.TOO_MANY, null, null, 0));
+  }
+
   /** A basket has many products, so the message says which one is unknown. */
   private static ApiException named(ApiProblem problem) {
     String message =

@@ -70,6 +70,8 @@ public final class PagedStream {
     }
     while (stream.queue().ended() == null && stream.isPermitted()) {
       Encoded page = next(stream, place);
+      // A page without events can be followed by more, unless it ends where it began.
+      boolean moved = page != null && (page.count() > 0 || !page.next().equals(place));
       if (page != null) {
         page.events().hold();
         try {
@@ -79,7 +81,7 @@ public final class PagedStream {
         }
         place = page.next();
       }
-      if (page == null || page.count() == 0) {
+      if (!moved) {
         stream.queue().gather(INTERVAL);
       }
       if (sign.passed()) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import toystore.frontend.FrontendFixtures;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.PurchaseRequest;
@@ -49,6 +50,7 @@ class CheckoutRoutesTest {
       new FrontendFixtures.Server(
           new NodeRoutes()
               .post("/checkouts", routes::create)
+              .post("/checkouts/{id}/extend", routes::extend)
               .post("/orders/{number}/cancellations", routes::cancel));
 
   @AfterAll
@@ -114,6 +116,16 @@ class CheckoutRoutesTest {
     assertThat(response.statusCode()).isEqualTo(409);
     assertThat(response.body()).contains("\"reason\":\"price_changed\"", "\"total\":12.50");
     assertThat(count.count()).isEqualTo(before + 1);
+  }
+
+  @Test
+  @DisplayName("An extension beyond the cap gets the leader's message, with the reason too_many")
+  void extensionBeyondTheCap() throws Exception {
+    answer = new SaleAnswer.Failed(new ApiProblem(409, "no more"));
+    String path = "/checkouts/" + UUID.randomUUID() + "/extend";
+    assertThat(server.post(path, "{\"expires_in\":9}").body())
+        .contains("\"code\":409", "no more", "\"reason\":\"too_many\"", "\"remaining\":0");
+    answer = new SaleAnswer.PriceChanged(1_250);
   }
 
   @Test

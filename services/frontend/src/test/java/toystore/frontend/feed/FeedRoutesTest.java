@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import toystore.frontend.FrontendFixtures;
 import toystore.frontend.leader.OrderReader;
 import toystore.frontend.stream.EventStreams;
@@ -20,7 +21,10 @@ import toystore.node.http.NodeRoutes;
 import toystore.protocol.message.NodeReply;
 import toystore.tests.http.EventReader;
 
-/** The feed over a real connection. Its replica has nothing to show between the places a and b. */
+/**
+ * The feed over a real connection. Its replica has nothing to show between the places a and b, nor
+ * from 0 over 1000 to b.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FeedRoutesTest {
   private static final String EVENT = "{\"id\":\"c\",\"type\":\"order.placed\"}";
@@ -34,7 +38,12 @@ class FeedRoutesTest {
           new NodeRoutes().get("/events", feed::page).get("/streams/events", feed.stream(streams)));
 
   private static CompletableFuture<NodeReply> replica(String url) {
-    return switch (url.charAt(url.indexOf("after=") + "after=".length())) {
+    String after = url.substring(url.indexOf("after=") + "after=".length());
+    if (after.matches("[0-9]+")) {
+      String next = after.equals("1000") ? "b" : String.valueOf(Integer.parseInt(after) + 1);
+      return reply(200, ("{\"data\":[],\"next\":\"" + next + "\"}").getBytes(UTF_8));
+    }
+    return switch (after.charAt(0)) {
       case 'a' -> reply(200, "{\"data\":[],\"next\":\"b\"}".getBytes(UTF_8));
       case 'b' -> reply(200, ("{\"data\":[" + EVENT + "],\"next\":\"c\"}").getBytes(UTF_8));
       default -> error(410, "this place is archived", null);
@@ -68,5 +77,14 @@ class FeedRoutesTest {
       assertThat(stream.next("end")).contains("archived");
     }
     assertThat(server.get("/streams/events?after=c").statusCode()).isEqualTo(410);
+  }
+
+  @Test
+  @Timeout(60)
+  @DisplayName("A stream pauses only at the end of the feed, not after each page without events")
+  void streamPassesEmptyPlaces() throws Exception {
+    try (EventReader stream = server.open("/streams/events?after=0")) {
+      assertThat(stream.next()).isNotNull().returns("c", EventReader.Event::id);
+    }
   }
 }

@@ -17,6 +17,7 @@ import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
@@ -95,8 +96,8 @@ public final class CheckoutFeature implements OrderFeature {
 
   @Override
   public boolean reflects(Connection connection, JournalRecord record) throws SQLException {
-    return !(record.entry() instanceof CheckoutEntry change)
-        || CheckoutTables.latest(connection, change.checkout().number())
+    return !(record.entry() instanceof CheckoutEntry || record.entry() instanceof Extension)
+        || CheckoutTables.latest(connection, SaleIndex.firstNumber(record))
             .filter(now -> now.number() >= record.number())
             .isPresent();
   }
@@ -115,7 +116,7 @@ public final class CheckoutFeature implements OrderFeature {
     }
 
     @Override
-    public @Nullable JournalRecord latest(long number) {
+    public @Nullable JournalRecord lastChange(long number) {
       JournalRecord found = latest.get(number);
       return found != null
           ? found
@@ -134,7 +135,7 @@ public final class CheckoutFeature implements OrderFeature {
           .forEach(record -> found.put(SaleIndex.firstNumber(record), record));
       return numbers.stream()
           .filter(found::containsKey)
-          .map(number -> SaleBook.checkoutIn(requireNonNull(found.get(number))))
+          .map(number -> SaleBook.checkoutIn(whole(requireNonNull(found.get(number)))))
           .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
           .toList();
     }

@@ -1,5 +1,7 @@
 package toystore.order.checkout;
 
+import static java.util.Objects.requireNonNull;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -9,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 import toystore.db.storage.Database;
 import toystore.node.replica.RecordTable;
 import toystore.order.journal.JournalTables;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.sale.CheckoutRow;
 
@@ -52,11 +56,16 @@ final class CheckoutTables {
     Map<Long, Open> open = new LinkedHashMap<>();
     List<Long> outdated = new ArrayList<>();
     for (JournalRecord record : records) {
-      if (record.entry() instanceof CheckoutEntry change) {
+      if (record.entry() instanceof Extension extension) {
+        long number = extension.checkout();
+        Open before = open.containsKey(number) ? open.get(number) : findOpen(transaction, number);
+        int bytes = requireNonNull(before).bytes();
+        open.put(number, new Open(number, record.number(), dueMs(extension.deadlineMs()), bytes));
+      } else if (record.entry() instanceof CheckoutEntry change) {
         CheckoutRow checkout = change.checkout();
         long number = checkout.number();
         if (checkout.state() == Checkout.State.RESERVED) {
-          long dueMs = Math.ceilDiv(checkout.deadlineMs(), DUE_STEP_MS) * DUE_STEP_MS;
+          long dueMs = dueMs(checkout.deadlineMs());
           open.put(number, new Open(number, record.number(), dueMs, checkout.bytes()));
         } else if (change.way().reserved() < 0) {
           open.remove(number);
@@ -75,6 +84,14 @@ final class CheckoutTables {
     open.keySet().stream().filter(number -> number < first).forEach(outdated::add);
     deleteOpen(transaction, outdated);
     OPEN.insert(transaction, List.copyOf(open.values()));
+  }
+
+  private static long dueMs(long deadlineMs) {
+    return Math.ceilDiv(deadlineMs, DUE_STEP_MS) * DUE_STEP_MS;
+  }
+
+  private static @Nullable Open findOpen(Connection connection, long number) throws SQLException {
+    return OPEN.find(connection, "WHERE number = ?", number);
   }
 
   private static void deleteOpen(Connection transaction, List<Long> numbers) throws SQLException {
@@ -111,7 +128,7 @@ final class CheckoutTables {
 
   static Optional<JournalRecord> latest(Connection connection, long number) throws SQLException {
     // A checkout can move from the first table to the second one between the queries.
-    Open open = OPEN.find(connection, "WHERE number = ?", number);
+    Open open = findOpen(connection, number);
     if (open != null) {
       return JournalTables.record(connection, open.latest());
     }

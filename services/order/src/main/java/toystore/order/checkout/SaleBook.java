@@ -9,6 +9,7 @@ import toystore.order.journal.JournalBook;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.OrdersSince;
@@ -23,7 +24,25 @@ public interface SaleBook {
   JournalBook journal();
 
   /** The newest record of the checkout that began with this record, or else that record itself. */
-  @Nullable JournalRecord latest(long number);
+  @Nullable JournalRecord lastChange(long number);
+
+  /** Like {@link #lastChange}, but an extension comes with its whole checkout. */
+  default @Nullable JournalRecord latest(long number) {
+    JournalRecord stored = lastChange(number);
+    return stored == null ? null : whole(stored);
+  }
+
+  /** A record that has its whole checkout, if it has one. It may not match its hash. */
+  default JournalRecord whole(JournalRecord stored) {
+    return stored.entry() instanceof Extension extension
+        ? new JournalRecord(
+            stored.number(),
+            stored.stamp(),
+            stored.orders(),
+            extension.whole(journal()::entry),
+            stored.hash())
+        : stored;
+  }
 
   /** Those of these checkouts that are reserved, in the same order. */
   default List<CheckoutRow> reserved(List<Long> numbers) {

@@ -6,6 +6,7 @@ import java.util.UUID;
 import toystore.order.journal.JournalRows;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.sale.BoughtOrder;
@@ -41,9 +42,11 @@ public record SaleIndex(SaleBook book) implements JournalRows.Index {
 
   /** The number of the first record of a record's checkout, or its own if it has none. */
   public static long firstNumber(JournalRecord record) {
-    return record.entry() instanceof CheckoutEntry change
-        ? change.checkout().number()
-        : record.number();
+    return switch (record.entry()) {
+      case CheckoutEntry change -> change.checkout().number();
+      case Extension extension -> extension.checkout();
+      default -> record.number();
+    };
   }
 
   /** Lists contain only the first record of a checkout. */

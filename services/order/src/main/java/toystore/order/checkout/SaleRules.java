@@ -14,8 +14,11 @@ import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.ExtensionNoted;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.CheckoutRow;
@@ -35,6 +38,15 @@ public final class SaleRules {
       new SaleAnswer.Failed(
           new ApiProblem(
               422, "this Idempotency-Key was used for a request with another body; use a new key"));
+
+  /** An older front end could not read a kind of answer that is only for this refusal. */
+  private static final SaleAnswer NO_MORE_EXTENSIONS =
+      new SaleAnswer.Failed(
+          new ApiProblem(
+              409,
+              "a checkout can be extended at most "
+                  + Basket.MAX_EXTENSIONS
+                  + " times; this one keeps its deadline, and can still be confirmed or released"));
 
   private static final SaleAnswer VOIDED =
       new SaleAnswer.Undecided("the hold of this request was released");
@@ -234,11 +246,28 @@ public final class SaleRules {
         Math.min(
             writer.timeMs() + extend.seconds() * 1000L,
             checkout.createdMs() + Basket.MAX_SECONDS * 1000L);
+    if (book.journal().level() >= FeatureLevel.SMALL_EXTENSIONS) {
+      return extendTo(Math.max(deadlineMs, checkout.deadlineMs()), checkout, extend.key());
+    }
     if (deadlineMs > checkout.deadlineMs()) {
       return done(change(new CheckoutEntry.Extended(extend.key(), checkout.until(deadlineMs))));
     }
     writer.append(new ExtensionNoted(extend.key()));
     return done(checkout);
+  }
+
+  /** An extension without effect counts too, because its key is stored for ever. */
+  private SaleAnswer extendTo(long deadlineMs, CheckoutRow checkout, RequestKey key) {
+    JournalRecord last = requireNonNull(book.lastChange(checkout.number()));
+    Extension earlier = last.entry() instanceof Extension extension ? extension : null;
+    int count = earlier == null ? 1 : earlier.count() + 1;
+    if (count > Basket.MAX_EXTENSIONS) {
+      return NO_MORE_EXTENSIONS;
+    }
+    long base = earlier == null ? last.number() : earlier.base();
+    boolean longer = deadlineMs > checkout.deadlineMs();
+    writer.append(new Extension(key, checkout.number(), base, count, deadlineMs, longer));
+    return done(checkout.until(deadlineMs));
   }
 
   private SaleAnswer cancel(SaleRequest.Cancel cancel, BoughtOrder bought) {

@@ -14,6 +14,7 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.sale.ByteBudget;
@@ -31,6 +32,7 @@ public final class FeedReader {
 
   private final OrderLog log;
   private final Journal.View journal;
+  private final FeedGaps gaps;
   private final OrderLog.Counts end;
   private LogPrefix orders;
   private @Nullable JournalRecord record;
@@ -41,8 +43,9 @@ public final class FeedReader {
    * @param after the id of an event, {@link #NOW}, or null for the first order that is not archived
    * @throws ApiException with status 400 if the text is no id, and 410 if the place is gone
    */
-  public FeedReader(OrderLog log, @Nullable String after) {
+  public FeedReader(OrderLog log, FeedGaps gaps, @Nullable String after) {
     this.log = log;
+    this.gaps = gaps;
     this.journal = log.journal();
     this.orders = log.archivedPrefix();
     this.end = log.counts();
@@ -108,13 +111,18 @@ public final class FeedReader {
       next = next == null && records.hasNext() ? records.next() : next;
       if (next != null && next.orders() <= orders.orders()) {
 
-        if (!budget.admits(next.bytes())) {
+        JournalEntry entry = next.entry().inFeed(journal::entry);
+        if (!budget.admits(entry.bytes())) {
           break;
         }
         record = next;
-        FeedEvent event = next.entry().event(id(), next.stamp());
+        FeedEvent event = entry.event(id(), next.stamp());
+        long last = Math.min(gaps.lastOf(next.number()), end.records() - 1);
         if (event != null) {
           events.add(event);
+        } else if (last > next.number()) {
+          record = journal.record(last);
+          records = journal.between(records(), end.records()).iterator();
         }
         next = null;
       } else if (orders.orders() < end.orders()) {

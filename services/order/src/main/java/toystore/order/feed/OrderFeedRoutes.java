@@ -16,7 +16,8 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
 
 /** The endpoints of an order replica for the feed, and for the restores that can interrupt it. */
-public record OrderFeedRoutes(Replica<OrderLog> replica, JournalReads reads, Duration timeout) {
+public record OrderFeedRoutes(
+    Replica<OrderLog> replica, FeedGaps gaps, JournalReads reads, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .get(ApiPaths.EVENTS, reads.handler(this::events))
@@ -24,7 +25,8 @@ public record OrderFeedRoutes(Replica<OrderLog> replica, JournalReads reads, Dur
   }
 
   private JournalReads.Found events(ServerRequest request) {
-    FeedReader feed = new FeedReader(replica.state(), RequestParameters.text(request, "after"));
+    FeedReader feed =
+        new FeedReader(replica.state(), gaps, RequestParameters.text(request, "after"));
     List<FeedEvent> events = feed.next(RequestParameters.limit(request, FeedEvent.MAX_PAGE));
     return new JournalReads.Found(events, feed.id());
   }

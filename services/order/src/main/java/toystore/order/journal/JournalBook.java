@@ -30,6 +30,11 @@ public interface JournalBook {
    */
   List<Long> list(UUID name, long after, int limit);
 
+  /** The entry of a record that exists. */
+  default JournalEntry entry(long number) {
+    return requireNonNull(record(number)).entry();
+  }
+
   /** The number of records. */
   default long count() {
     JournalRecord last = last();

@@ -43,7 +43,8 @@ public final class OrderTables {
               "V3__log_terms.sql",
               ARCHIVE,
               "V5__journal.sql",
-              "V6__id_indexes.sql"),
+              "V6__id_indexes.sql",
+              "V7__small_extensions.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */

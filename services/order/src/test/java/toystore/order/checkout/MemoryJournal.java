@@ -39,7 +39,7 @@ final class MemoryJournal implements SaleBook, JournalBook, JournalWriter.Orders
   }
 
   @Override
-  public @Nullable JournalRecord latest(long number) {
+  public @Nullable JournalRecord lastChange(long number) {
     return records()
         .filter(record -> SaleIndex.firstNumber(record) == number)
         .reduce((_, later) -> later)

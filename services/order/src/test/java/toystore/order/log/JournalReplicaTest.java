@@ -33,11 +33,13 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.order.OrderMain;
 import toystore.order.checkout.CheckoutFeature;
 import toystore.order.checkout.SaleIndex;
+import toystore.order.feed.FeedGaps;
 import toystore.order.feed.FeedReader;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.SaleAnswer;
@@ -180,6 +182,9 @@ class JournalReplicaTest {
     Random random = new Random(seed);
     OrderLog leader = leader();
     for (long ms = 0; ms < rounds * 1_000L; ms += 1_000) {
+      if (ms == rounds / 2 * 1_000L) {
+        commit(leader, new OrderLogCommand.RaiseLevel(NOW, NOW, FeatureLevel.NEWEST));
+      }
       if (sell(
               leader,
               ms,
@@ -187,6 +192,7 @@ class JournalReplicaTest {
               basket(1, 9, "same"))
           instanceof SaleAnswer.Done done) {
         UUID id = done.checkout().id();
+        sell(leader, ms, step(new SaleRequest.Extend(Uuids.fresh(), id, 1 + random.nextInt(3))));
         sell(
             leader,
             ms + 1_000,
@@ -231,8 +237,8 @@ class JournalReplicaTest {
       assertThat(follower.head()).isEqualTo(leader.head());
       assertThat(follower.journal().last()).isEqualTo(leader.journal().last());
       assertThat(follower.feature(CheckoutFeature.class).openCount()).isEqualTo(5);
-      assertThat(new FeedReader(follower, null).next(1_000))
-          .isEqualTo(new FeedReader(leader, null).next(1_000));
+      assertThat(new FeedReader(follower, new FeedGaps(follower.journal()), null).next(1_000))
+          .isEqualTo(new FeedReader(leader, new FeedGaps(leader.journal()), null).next(1_000));
     }
   }
 

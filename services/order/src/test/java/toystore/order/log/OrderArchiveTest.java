@@ -375,6 +375,6 @@ class OrderArchiveTest {
 
     assertThatThrownBy(() -> Database.open(file, PREVIOUS, SIZES, after.fatal::add))
         .isExactlyInstanceOf(StorageException.class)
-        .hasMessageContaining("schema version 6");
+        .hasMessageContaining("schema version " + OrderTables.MIGRATIONS.scripts().size());
   }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.order.feed.FeedGaps;
 import toystore.order.feed.FeedReader;
 import toystore.protocol.api.Basket;
 import toystore.protocol.backup.BackupManifest;
@@ -81,7 +82,7 @@ class ReleasedJournalBytesTest {
     OrderPage page = log.missedAfter(new OrderPage.Key(0, 0, count - 2), 100);
     show("page", OrderPageCodec.encode(page));
     assertThat(OrderPageCodec.decode(OrderPageCodec.encode(page))).isEqualTo(page);
-    new FeedReader(log, null)
+    new FeedReader(log, new FeedGaps(log.journal()), null)
         .next(100)
         .forEach(event -> lines.add("event " + new String(Json.toJson(event), UTF_8)));
     lines.addAll(replicated.database().read(ReleasedJournalBytesTest::rows));

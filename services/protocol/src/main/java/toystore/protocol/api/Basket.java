@@ -28,6 +28,9 @@ public record Basket(
   /** The longest life of a reservation, with all its extensions. */
   public static final int MAX_SECONDS = 86_400;
 
+  /** The most extensions of one checkout. Those that do not move its deadline count too. */
+  public static final int MAX_EXTENSIONS = 2_000;
+
   /** Some units of one product. */
   public record Line(String name, int quantity) {}
 

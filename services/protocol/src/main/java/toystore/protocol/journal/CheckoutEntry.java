@@ -3,6 +3,7 @@ package toystore.protocol.journal;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.RequestKey;
 import toystore.protocol.sale.StockMove;
@@ -14,6 +15,7 @@ public sealed interface CheckoutEntry extends JournalEntry {
 
   record Reserved(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
 
+  /** Only a store below {@link FeatureLevel#SMALL_EXTENSIONS} writes this form. */
   record Extended(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
 
   record Confirmed(CheckoutRow checkout) implements CheckoutEntry {}

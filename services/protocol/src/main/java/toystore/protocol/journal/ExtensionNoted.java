@@ -2,5 +2,8 @@ package toystore.protocol.journal;
 
 import toystore.protocol.sale.RequestKey;
 
-/** An extension of a checkout has had no effect. Its repetition must have none either. */
+/**
+ * An extension of a checkout has had no effect. Its repetition must have none either. Once all
+ * replicas know {@link Extension}, that entry takes the place of this one.
+ */
 public record ExtensionNoted(RequestKey key) implements JournalEntry {}

@@ -3,6 +3,7 @@ package toystore.protocol.journal;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.codec.CborTag;
@@ -24,6 +25,7 @@ public sealed interface JournalEntry
         CheckoutEntry,
         OrderCancelled,
         ExtensionNoted,
+        Extension,
         TokensChanged {
   /** The request that made this entry, if a repetition of it must be recognised. */
   default @Nullable RequestKey key() {
@@ -38,6 +40,15 @@ public sealed interface JournalEntry
   /** The id of the order that this entry places for the line with this hold. */
   default UUID orderId(UUID hold) {
     return hold;
+  }
+
+  /**
+   * The entry whose {@link #event} the feed shows for this one.
+   *
+   * @param earlier returns the entry of an earlier record, given its number
+   */
+  default JournalEntry inFeed(LongFunction<JournalEntry> earlier) {
+    return this;
   }
 
   /** The event that the feed shows under this id, or null if it shows none. */

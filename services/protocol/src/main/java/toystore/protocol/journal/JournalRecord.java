@@ -22,7 +22,7 @@ import toystore.protocol.sale.StockMove;
 
 /**
  * One record of the journal, which the order replicas keep beside the orders. A record never
- * changes, and is understood without any other. {@link StoredRecord} is its encoding.
+ * changes, and its move is understood without any other. {@link StoredRecord} is its encoding.
  *
  * @param number 0, 1, 2, … without gaps
  * @param orders the number of orders before this record, which gives its place in the feed

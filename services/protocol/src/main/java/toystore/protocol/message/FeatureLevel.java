@@ -15,8 +15,11 @@ public final class FeatureLevel {
   /** Checkouts, cancellations, corrections of stock, and tokens and keys in the log. */
   public static final int CHECKOUTS = 1;
 
+  /** The journal has an extension without its checkout, and their number is limited. */
+  public static final int SMALL_EXTENSIONS = 2;
+
   /** The highest level that this version knows. */
-  public static final int NEWEST = CHECKOUTS;
+  public static final int NEWEST = SMALL_EXTENSIONS;
 
   private FeatureLevel() {}
 

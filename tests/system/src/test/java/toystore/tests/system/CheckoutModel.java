@@ -316,7 +316,7 @@ final class CheckoutModel
   }
 
   @Override
-  public @Nullable JournalRecord latest(long number) {
+  public @Nullable JournalRecord lastChange(long number) {
     return records()
         .filter(r -> SaleIndex.firstNumber(r) == number)
         .reduce((_, later) -> later)
