@@ -2,6 +2,9 @@
 
 /** This file is page/VERSION/address.js. Unlike the address of the document, this also works in a worker. */
 const ROOT = new URL('../../', import.meta.url);
+// After signing in through the address, fetch would refuse all paths. The browser keeps the password.
+ROOT.username = '';
+ROOT.password = '';
 
 /**
  * @param {string} path a path of the API, such as /orders

@@ -254,7 +254,8 @@ public final class NodeRoutes {
       response.header(LEADER, e.leader());
     }
     if (problem.code() == 401) {
-      response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"toystore\", Bearer");
+      // Each value is a line of its own. Chromium ignores a line with two challenges.
+      response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"toystore\"", "Bearer");
     }
     if (problem.code() == 415 && RequestBody.isEncoded(request)) {
       response.header(HeaderNames.ACCEPT_ENCODING, "identity");

@@ -313,7 +313,11 @@ class EncryptedListenerTest {
     String address = config.url(config.node("frontend"));
     String user = "POST /user HTTP/1.1\r\n";
 
-    assertThat(answer(client, user)).startsWith("HTTP/1.1 401 ").contains("toyctl token create");
+    assertThat(answer(client, user))
+        .startsWith("HTTP/1.1 401 ")
+        .contains("toyctl token create")
+        .containsIgnoringCase("\r\nWWW-Authenticate: Basic realm=\"toystore\"\r\n")
+        .containsIgnoringCase("\r\nWWW-Authenticate: Bearer\r\n");
     assertThat(answer(SSLContext.getDefault(), "GET /products HTTP/1.1\r\n")).contains(" 200 ");
     assertThat(answer(SSLContext.getDefault(), user)).startsWith("HTTP/1.1 403 ");
 
