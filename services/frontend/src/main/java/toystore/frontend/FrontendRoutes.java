@@ -63,6 +63,7 @@ record FrontendRoutes(
             ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS,
             steps.measured("cancel", sales::cancel))
         .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS, checkouts::cancellations)
+        .get(READ, ApiPaths.CANCELLED_UNITS, checkouts::cancelledUnits)
         .get(SELL, ApiPaths.EVENTS, feed::page)
         .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, feed.stream(streams))
         .get(READ, ApiPaths.RESTORES, orders::restores)

@@ -527,6 +527,47 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
+  /cancelled-units:
+    get:
+      operationId: listCancelledUnits
+      tags: [orders]
+      summary: Returns how many units of some orders are cancelled.
+      description: Unlike the list of cancellations, this needs only the role `read`.
+      parameters:
+        - name: orders
+          in: query
+          required: true
+          description: The numbers of the orders, separated by commas.
+          explode: false
+          schema:
+            type: array
+            minItems: 1
+            maxItems: 100
+            items: {$ref: "#/components/schemas/OrderNumber"}
+      responses:
+        "200":
+          description: One item for each of these orders that has cancellations.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items:
+                      type: object
+                      required: [order_number, quantity]
+                      properties:
+                        order_number: {$ref: "#/components/schemas/OrderNumber"}
+                        quantity: {$ref: "#/components/schemas/Quantity"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
   /checkouts:
     post:
       operationId: createCheckout
@@ -1212,7 +1253,7 @@ components:
         or 429 (too many requests).
       headers:
         WWW-Authenticate:
-          description: Present if the status is 401.
+          description: Present twice if the status is 401, for `Basic` and for `Bearer`.
           schema: {type: string}
         Retry-After:
           description: The number of seconds to wait. Present if the status is 429.

@@ -1,13 +1,18 @@
 package toystore.frontend.checkout;
 
+import static java.util.stream.Collectors.joining;
+
+import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.util.stream.Stream;
 import toystore.frontend.http.JournalQueries;
+import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.codec.Json;
 
 /** Reads checkouts and cancellations from any order replica. */
 public record CheckoutQueries(JournalQueries journal) {
@@ -32,6 +37,16 @@ public record CheckoutQueries(JournalQueries journal) {
               + " has all checkouts");
     }
     journal.relay(request, response, ApiPaths.CHECKOUTS, parameters);
+  }
+
+  /** Unlike the cancellations, these sums have no reasons, so buyers may read them. */
+  public void cancelledUnits(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request, "orders");
+    String orders =
+        RequestParameters.orderNumbers(request).stream().map(String::valueOf).collect(joining(","));
+    byte[] found = journal.replicas().read(ApiPaths.CANCELLED_UNITS + "?orders=" + orders);
+    response.header(HeaderNames.CACHE_CONTROL, "no-store");
+    ApiResponses.sendData(request, response, Json.tree(found).path("data"));
   }
 
   public void cancellations(ServerRequest request, ServerResponse response) throws Exception {

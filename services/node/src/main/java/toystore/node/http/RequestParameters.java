@@ -11,6 +11,7 @@ import toystore.protocol.api.Spelling;
 /** Reads parameters in the paths and queries of HTTP requests. */
 public final class RequestParameters {
   private static final int DEFAULT_LIMIT = 100;
+  private static final int MAX_ORDER_NUMBERS = 100;
 
   private RequestParameters() {}
 
@@ -123,6 +124,17 @@ public final class RequestParameters {
             new ApiProblem(400, "unknown parameter; " + help, name, Spelling.nearest(name, known)));
       }
     }
+  }
+
+  /** Parses the query parameter {@code orders}: different order numbers, separated by commas. */
+  public static List<Long> orderNumbers(ServerRequest request) {
+    String list = text(request, "orders");
+    List<String> numbers = list == null ? List.of() : List.of(list.split(",", -1));
+    if (numbers.isEmpty() || numbers.size() > MAX_ORDER_NUMBERS) {
+      throw ApiException.badRequest(
+          "orders must be 1 to " + MAX_ORDER_NUMBERS + " order numbers, separated by commas");
+    }
+    return numbers.stream().map(text -> number("each order number", text)).distinct().toList();
   }
 
   /** Parses the segment {@code {number}} of the path of an order. */

@@ -82,6 +82,7 @@ public final class SaleRoutes {
             Set.of(PeerRole.CATALOG),
             guard.leaderOnly(this::moves))
         .get(ApiPaths.CHECKOUTS + "/{id}", reads.handler(this::checkout))
+        .get(ApiPaths.CANCELLED_UNITS, reads.handler(this::cancelledUnits))
         .get(ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
         .get(
             ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS,
@@ -155,6 +156,18 @@ public final class SaleRoutes {
       next = checkout == null ? Long.toString(number) : checkout.id().toString();
     }
     return new Found(page, numbers.size() < MAX_SCANNED ? null : next);
+  }
+
+  private record CancelledUnits(long orderNumber, long quantity) {}
+
+  private Found cancelledUnits(ServerRequest request) {
+    return new Found(
+        RequestParameters.orderNumbers(request).stream()
+            .map(
+                order -> new CancelledUnits(order, journal.value(SaleIndex.cancellationsOf(order))))
+            .filter(units -> units.quantity() > 0)
+            .toList(),
+        null);
   }
 
   private Found cancellations(ServerRequest request) {

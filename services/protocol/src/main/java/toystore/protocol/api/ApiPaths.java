@@ -13,6 +13,7 @@ public final class ApiPaths {
   public static final String ORDERS = "/orders";
   public static final String CHECKOUTS = "/checkouts";
   public static final String EVENTS = "/events";
+  public static final String CANCELLED_UNITS = "/cancelled-units";
   public static final String RESTORES = "/restores";
 
   /** Follows the path of an order. */

@@ -205,6 +205,9 @@ class ApiContractTest {
       {"quantity":1,"restock":false}
       GET /orders/{number}/cancellations 404 | /orders/987654321/cancellations
       GET /orders/{number}/cancellations 400 | /orders/$ORDER/cancellations?limit=0
+      GET /cancelled-units 200 | /cancelled-units?orders=0,$ORDER,987654321
+      GET /cancelled-units 400 | /cancelled-units
+      GET /cancelled-units 400 | /cancelled-units?orders=1,,2
       GET /checkouts 400 | /checkouts?state=confirmed
       GET /checkouts 404 | /checkouts?customer=gil&after=none
       GET /checkouts/{id} 400 | /checkouts/$ID?view=full

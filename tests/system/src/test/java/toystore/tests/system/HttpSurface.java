@@ -76,6 +76,7 @@ final class HttpSurface {
       /orders/0/cancellations {"quantity":1,"restock":true,"reason":"ill"}
       /orders/0/cancellations {"quantity":9,"restock":false}
       /orders/0/cancellations
+      /cancelled-units?orders=0,3
       /orders/3?view=full
       /products/Seat?view=full
       /product-changes?view=full
