@@ -4,6 +4,7 @@
 
 import {h} from './preact.js';
 import {addressOf} from './address.js';
+import {Button} from './controls.js';
 import {recall, remember} from './storage.js';
 
 const TOKEN = 'toystore.actions-token';
@@ -78,16 +79,16 @@ export class Actions {
 }
 
 function Buttons({target, name, node, actions}) {
-  return target.actions.map(({id, label, description}) => h('button', {
-    key: id, type: 'button', class: 'action', title: description, disabled: actions.busy, 'aria-label': name ? `${label} ${name}` : label,
-    onClick: () => actions.run(node, id),
+  return target.actions.map(({id, label, description}) => h(Button, {
+    key: id, class: 'action', title: description, disabled: actions.busy, 'aria-label': name ? `${label} ${name}` : label,
+    onPress: () => actions.run(node, id),
   }, label));
 }
 
 /** All buttons. They come before everything whose size changes, so that they never move. */
 export function DemoActions({actions}) {
   const {nodes, store, message} = actions;
-  const cell = (title, target, node) => h('li', {key: title},
+  const cell = (title, target, node) => h('li', {key: title, tabIndex: -1},
     h('p', {title: target.condition}, h('strong', {}, title), ' ', h('span', {class: 'note'}, target.condition)),
     h('div', {class: 'actions'}, h(Buttons, {target, name: node, node, actions})));
   return store || message

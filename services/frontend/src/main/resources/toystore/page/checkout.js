@@ -4,8 +4,8 @@
 // is safe: a reservation keeps its key and its body, and a checkout ends only once.
 
 import {addressOf} from './address.js';
-import {customer, keepReceipt} from './customer.js';
-import {isUndecided, MAX_ANSWER_MS, newKey} from './purchase.js';
+import {customer, keepNewReceipt} from './customer.js';
+import {explain, isUndecided, MAX_ANSWER_MS, newKey, timeOf} from './purchase.js';
 import {load, save} from './saved.js';
 
 const TICK_MS = 500;
@@ -17,14 +17,14 @@ const MAX_DRIFT_MS = 2000;
 
 /**
  * @typedef {import('./customer.js').Line} Line
- * @typedef {{id: string, state: string, total: number, lines: Line[], expires_in: number}} Checkout
+ * @typedef {{id: string, state: string, total: number, lines: Line[], expires_in: number, time: number}} Checkout
  * @typedef {{code: number, message: string, reason?: string}} Refusal
  * @typedef {object} Basket
  * @property {string} key the Idempotency-Key of its reservation
  * @property {Line[]} lines
  * @property {'reserve' | 'confirm' | 'release'} [step] the request whose outcome is unknown
  * @property {object} [body] the body of this request
- * @property {{id: string, total: number, deadline: number}} [reservation]
+ * @property {{id: string, total: number}} [reservation]
  * @property {string} [notice] how the last checkout ended
  * @property {string} [problem] why the last request failed
  */
@@ -32,6 +32,11 @@ const MAX_DRIFT_MS = 2000;
 let changed = () => {};
 let sending = false;
 let askedMs = -Infinity;
+/**
+ * When a reservation ends, by performance.now(), because the browser's clock can be wrong or jump.
+ * That time belongs to one tab, so each tab asks the store itself.
+ */
+let deadline = {id: '', ms: 0};
 
 /** @return {Basket} */
 export const basket = () => /** @type {Basket | null} */ (load('basket')) ?? {key: '', lines: []};
@@ -41,6 +46,10 @@ export function isFixed() {
   const {step, reservation} = basket();
   return Boolean(step || reservation);
 }
+
+/** @return {number | undefined} undefined until the store has told this tab */
+export const secondsLeft = () =>
+  (basket().reservation?.id === deadline.id ? Math.max(0, Math.round((deadline.ms - performance.now()) / 1000)) : undefined);
 
 /** @param {Basket} next */
 function update(next) {
@@ -71,19 +80,25 @@ export function addToBasket(name, quantity) {
 /** @param {string} name */
 export const removeFromBasket = (name) => fill(basket().lines.filter((line) => line.name !== name));
 
-/** @param {number} total the total that the customer sees; the store refuses any other */
-export function reserve(total) {
-  const {key, lines} = basket();
-  if (!isFixed()) {
+/**
+ * @param {string} key the key of the basket that the customer sees; another tab may have changed it
+ * @param {number} total the total that the customer sees; the store refuses any other
+ */
+export function reserve(key, total) {
+  const {key: present, lines} = basket();
+  if (key === present && !isFixed()) {
     update({key, lines, step: 'reserve', body: {lines, customer: customer(), expected_total: total}});
     send();
   }
 }
 
-/** @param {'confirm' | 'release'} step */
-export function finish(step) {
+/**
+ * @param {string} key the key of the basket that the customer sees
+ * @param {'confirm' | 'release'} step
+ */
+export function finish(key, step) {
   const now = basket();
-  if (now.reservation && !now.step) {
+  if (key === now.key && now.reservation && !now.step) {
     update({...now, step, body: {}, problem: undefined});
     send();
   }
@@ -129,6 +144,9 @@ async function request({key, step, body, reservation}) {
       }),
     });
     const answer = isUndecided(response) ? {} : await response.json();
+    if (answer.data) {
+      answer.data.time = timeOf(response);
+    }
     // The checkout has ended in another way. If it is confirmed, the customer needs its orders.
     return reservation && step && response.status === 409 ? request({key, lines: [], reservation}) : answer;
   } catch {
@@ -141,14 +159,16 @@ async function request({key, step, body, reservation}) {
  * @param {Checkout} checkout
  * @return {Basket}
  */
-function afterAnswer(before, {id, state, total, lines, expires_in: seconds}) {
+function afterAnswer(before, {id, state, total, lines, expires_in: seconds, time}) {
   if (state === 'reserved') {
-    const told = Date.now() + 1000 * seconds;
-    const shown = before.reservation?.deadline ?? 0;
-    return {key: before.key, lines, reservation: {id, total, deadline: Math.abs(told - shown) > MAX_DRIFT_MS ? told : shown}};
+    const ms = performance.now() + 1000 * seconds;
+    if (id !== deadline.id || Math.abs(ms - deadline.ms) > MAX_DRIFT_MS) {
+      deadline = {id, ms};
+    }
+    return {key: before.key, lines, reservation: {id, total}};
   }
   if (state === 'confirmed') {
-    keepReceipt({id, time: Date.now(), lines, total});
+    keepNewReceipt({id, time, lines, total}).then(changed);
     return {key: newKey(), lines: [], notice: 'Paid. Your receipt is under “Your orders”.'};
   }
   return reopened(lines, `The reservation ${state === 'expired' ? 'has expired' : 'is released'}. Nothing was bought.`);
@@ -159,11 +179,11 @@ function afterAnswer(before, {id, state, total, lines, expires_in: seconds}) {
  * @param {Refusal} refusal
  * @return {Basket}
  */
-function afterRefusal({key, lines, reservation}, {code, message}) {
+function afterRefusal({key, lines, reservation}, refusal) {
   // The key stays: a refusal such as 401 does not say what became of an earlier attempt.
-  return reservation && code === 404
+  return reservation && refusal.code === 404
     ? reopened(lines, 'The store no longer knows this reservation.')
-    : {key, lines, reservation, problem: message};
+    : {key, lines, reservation, problem: explain(refusal)};
 }
 
 /**
@@ -177,7 +197,7 @@ function tick() {
   const {step, reservation} = basket();
   if (step || reservation) {
     // Only the store decides that a reservation has expired.
-    const urgent = step || (reservation && reservation.deadline <= Date.now());
+    const urgent = step || !secondsLeft();
     if (performance.now() - askedMs >= (urgent ? RETRY_MS : READ_MS)) {
       send();
     }
@@ -193,6 +213,8 @@ function tick() {
 export function watchBasket(show) {
   changed = show;
   addEventListener('storage', show);
+  // performance.now() can stand still while the computer sleeps.
+  document.addEventListener('visibilitychange', () => { askedMs = -Infinity; });
   setInterval(tick, TICK_MS);
   tick();
 }

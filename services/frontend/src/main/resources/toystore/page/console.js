@@ -1,8 +1,9 @@
 // The console: who leads, what each replica has, and what happened.
 
-import {h, render} from './preact.js';
+import {h} from './preact.js';
 import {Actions, DemoActions} from './actions.js';
 import {Chart} from './charts.js';
+import {draw} from './controls.js';
 import {PageHead, Panel} from './elements.js';
 import {listen} from './events.js';
 import {duration, quantity, timeOfDay} from './format.js';
@@ -16,7 +17,7 @@ const MAX_CHANGES = 200;
 const state = {
   connected: null,
   cluster: null,
-  /** How far the clock of the front end is ahead of the clock of this browser, in ms. */
+  /** How far the clock of the front end is ahead of performance.now(), in ms. The browser's own clock can jump. */
   clockAheadMs: 0,
   changes: [],
   history: new ClusterHistory(),
@@ -28,12 +29,12 @@ function show() {
   if (state.cluster) {
     document.title = `${headline(state.cluster, state.connected)} – console of the toy store`;
   }
-  render(h(Page), document.getElementById('page'));
+  draw(Page);
 }
 
 function Page() {
   const {cluster, history, actions, connected} = state;
-  const nowMs = Date.now() + state.clockAheadMs;
+  const nowMs = performance.now() + state.clockAheadMs;
   return [
     h(PageHead, {current: '/console', connected}),
     h('main', {class: 'console', 'data-stale': connected === false},
@@ -85,7 +86,7 @@ function Changes() {
 
 function updateCluster(cluster) {
   state.cluster = cluster;
-  state.clockAheadMs = cluster.time_ms - Date.now();
+  state.clockAheadMs = cluster.time_ms - performance.now();
   state.history.add(cluster);
   state.strip = strip(state.history, cluster.time_ms, state.strip);
   show();
@@ -106,7 +107,7 @@ listen(['cluster'], {history: ({samples}) => state.history.addPast(samples), clu
 // Times such as "24 s" grow while nothing else changes.
 setInterval(() => {
   if (state.connected) {
-    state.history.addQuietTime(Date.now() + state.clockAheadMs);
+    state.history.addQuietTime(performance.now() + state.clockAheadMs);
   }
   show();
 }, 1000);

@@ -1,6 +1,6 @@
 // The customer of this browser: a random name, and the receipts of what this customer has bought.
 
-import {newKey} from './purchase.js';
+import {dataAt, newKey} from './purchase.js';
 import {forget, load, loadAll, save} from './saved.js';
 
 /** Each receipt is a value of its own, so that tabs which buy at the same time lose none. */
@@ -8,12 +8,16 @@ const RECEIPT = 'receipt.';
 const MAX_RECEIPTS = 50;
 
 /**
- * @typedef {{name: string, quantity: number, unit_price?: number, order_number?: number}} Line
+ * @typedef {{name: string, quantity: number, unit_price?: number, order_number?: number, cancelled?: number}} Line
  * @typedef {object} Receipt
  * @property {string} id the id of a checkout, or the key of a single purchase
- * @property {number} time milliseconds since 1970
+ * @property {number} time milliseconds since 1970, by the store's clock
  * @property {Line[]} lines
  * @property {number} [total]
+ * @property {{leader?: string, log_index?: number}} [origin]
+ * @property {number} [attempts] the requests that a single purchase needed
+ * @property {number} [ms] the time that they took
+ * @property {boolean} [replayed]
  */
 
 /** @return {string} the name under which the store counts purchases towards a product's limit */
@@ -31,4 +35,16 @@ export const receipts = () => /** @type {Receipt[]} */ (loadAll(RECEIPT)).sort((
 export function keepReceipt(receipt) {
   save(RECEIPT + receipt.id, receipt);
   receipts().slice(MAX_RECEIPTS).forEach(({id}) => forget(RECEIPT + id));
+}
+
+/**
+ * Keeps a receipt at once. Then adds when and where its orders were placed, if the store answers.
+ *
+ * @param {Receipt} receipt
+ */
+export async function keepNewReceipt(receipt) {
+  keepReceipt(receipt);
+  const path = `/orders/${receipt.lines[0].order_number}`;
+  const [order, origin] = await Promise.all([dataAt(`${path}?view=full`), receipt.attempts && dataAt(`${path}/origin`)]);
+  keepReceipt({...receipt, origin, time: order ? Date.parse(order.placed_at) : receipt.time});
 }

@@ -1,10 +1,10 @@
 // Parts that both pages use.
 
-import {h} from './preact.js';
+import {Component, h, render} from './preact.js';
 import {addressOf} from './address.js';
 
 // For the files with checked types: tsc cannot find Preact, which the front end serves from a jar.
-export {h};
+export {Component, h, render};
 
 /** The head of a page: the name of the store, the links, and whether the page is up to date. */
 export function PageHead({current, connected}) {
@@ -16,9 +16,9 @@ export function PageHead({current, connected}) {
       connected === null ? 'Connecting…' : connected ? 'Live' : 'No connection to the store. Trying again…'));
 }
 
-/** A titled part of a page. */
+/** A titled part of a page. It takes over the focus from a control that disappears from it. */
 export function Panel({title, id, note, children}) {
-  return h('section', {class: 'panel', 'aria-labelledby': id},
+  return h('section', {class: 'panel', tabIndex: -1, 'aria-labelledby': id},
     h('div', {class: 'panel-head'}, h('h2', {id}, title), note && h('p', {class: 'note'}, note)),
     children);
 }

@@ -2,6 +2,7 @@
 
 const grouped = new Intl.NumberFormat('en');
 const clock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium'});
+const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'short'});
 
 /** A quantity, such as 12,480. Order numbers and log indexes are names, so they have no commas. */
 export const quantity = (n) => grouped.format(n);
@@ -11,10 +12,16 @@ export const counted = (n, one, many = one + 's') => `${grouped.format(n)} ${n =
 
 export const price = (n) => n.toFixed(2);
 
+/** What some units cost, in whole cents. */
+export const cost = (units, unitPrice) => units * Math.round(100 * unitPrice);
+
 export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
 /** The time of day in the time zone of the browser, such as 14:03:12. */
 export const timeOfDay = (ms) => clock.format(ms);
+
+/** A moment in the time zone of the browser, such as 24 Dec 2026, 14:03. */
+export const dateAndTime = (ms) => calendar.format(ms);
 
 /** A length of time in milliseconds, with the precision that matters for its size. */
 export function duration(ms) {

@@ -1,6 +1,7 @@
 // Buys a product, whatever happens on the way.
 
 import {addressOf} from './address.js';
+import {price} from './format.js';
 import {recall, remember} from './storage.js';
 
 const FIRST_PAUSE_MS = 300;
@@ -13,21 +14,22 @@ const PENDING = 'toystore.pending-purchases';
  * Sends a purchase until its outcome is known. Every attempt has the same Idempotency-Key, so the
  * store places at most one order, even if it executed an attempt whose answer was lost.
  *
- * @param purchase {key, name, quantity, customer}
+ * @param purchase {key, name, quantity, customer, total}; the store refuses any other total
  * @param onRetry is called before each further attempt with the number of attempts so far and the
  *     reason
  * @return {receipt} or {error}, a sentence
  */
 export async function buy(purchase, onRetry) {
+  const resumed = pendingPurchases().some((other) => other.key === purchase.key);
   add(purchase);
   const begun = performance.now();
   let pause = FIRST_PAUSE_MS;
   for (let attempts = 1; ; attempts++) {
-    const outcome = await attempt(purchase);
+    const outcome = await attempt(purchase, resumed || attempts > 1);
     if (!outcome.retry) {
       remove(purchase);
       if (outcome.receipt) {
-        Object.assign(outcome.receipt, {attempts, ms: performance.now() - begun, time: Date.now()});
+        Object.assign(outcome.receipt, {attempts, ms: performance.now() - begun});
       }
       return outcome;
     }
@@ -40,27 +42,45 @@ export async function buy(purchase, onRetry) {
 /** Whether a response leaves open what became of the request or of an earlier attempt. */
 export const isUndecided = ({status}) => status >= 500 || status === 408 || status === 429;
 
-async function attempt({key, name, quantity, customer}) {
+/**
+ * When the store answered, in milliseconds since 1970. The header has whole seconds. With the end of
+ * that second, no order seems older than a restore that it followed.
+ */
+export const timeOf = ({headers}) => (Date.parse(headers.get('Date')) || 0) + 999;
+
+/**
+ * The message of a refusal, for a customer.
+ *
+ * @param {{message: string, reason?: string, total?: number}} refusal
+ */
+export const explain = ({reason, total, message}) =>
+  (reason === 'price_changed' ? `the price has changed, so nothing was bought. The total is now ${price(total)}` : message);
+
+async function attempt({key, name, quantity, customer, total}, repeated) {
+  // A purchase without a total was begun by the page of an older release. Its key belongs to /orders.
+  const [path, body] = total === undefined
+    ? ['/orders', {name, quantity, customer}]
+    : ['/checkouts', {lines: [{name, quantity}], customer, expected_total: total, confirm: true}];
   try {
-    const response = await fetch(addressOf('/orders'), {
+    const response = await fetch(addressOf(path), {
       method: 'POST',
       headers: {'Content-Type': 'application/json', 'Idempotency-Key': key},
-      body: JSON.stringify({name, quantity, customer}),
+      body: JSON.stringify(body),
       signal: AbortSignal.timeout(MAX_ANSWER_MS),
     });
-    if (isUndecided(response)) {
+    // A token that is no longer valid says nothing about an earlier attempt.
+    if (isUndecided(response) || (repeated && response.status === 401)) {
       return {retry: await problem(response)};
     }
     if (!response.ok) {
       return {error: await problem(response)};
     }
-    const number = (await response.json()).data.order_number;
-    const header = (field) => response.headers.get(field);
+    const {data} = await response.json();
     return {
       receipt: {
-        number, name, quantity,
-        version: Number(header('Product-Version')),
-        replayed: header('Idempotent-Replayed') === 'true',
+        lines: data.lines ?? [{name, quantity, order_number: data.order_number}],
+        time: timeOf(response),
+        replayed: response.headers.get('Idempotent-Replayed') === 'true',
       },
     };
   } catch {
@@ -69,29 +89,20 @@ async function attempt({key, name, quantity, customer}) {
   }
 }
 
-/**
- * Asks for the price of an order and the replica that placed it: {unit_price, leader, log_index}.
- * Empty if the store does not answer now, because a receipt is valid without them.
- */
-export const detailsOf = async (number) =>
-  Object.assign(...await Promise.all([`/orders/${number}?view=full`, `/orders/${number}/origin`].map(dataAt)));
-
-/** @return {Promise<{first_order: number, time_ms: number}[]>} none if the store does not answer */
-export const readRestores = async () => Object.values(await dataAt('/restores'));
-
-async function dataAt(path) {
+/** Reads what a page can do without. The result is undefined if the store does not answer now. */
+export async function dataAt(path) {
   try {
-    const response = await fetch(addressOf(path));
-    return response.ok ? (await response.json()).data : {};
+    const response = await fetch(addressOf(path), {signal: AbortSignal.timeout(MAX_ANSWER_MS)});
+    return (await response.json()).data;
   } catch {
-    return {};
+    return undefined;
   }
 }
 
 /** The error message of a response, or its status if the body is not one of the store's errors. */
 export async function problem(response) {
   try {
-    return (await response.json()).error.message;
+    return explain((await response.json()).error);
   } catch {
     return `status ${response.status}`;
   }

@@ -1,44 +1,46 @@
 // The store's page: products with live stock, a basket, purchases with their receipts, and a look-up of orders.
 
-import {h, render} from './preact.js';
-import {addressOf} from './address.js';
+import {h} from './preact.js';
 import {Basket} from './basket.js';
 import {addToBasket, basket, isFixed, watchBasket} from './checkout.js';
-import {customer, keepReceipt, receipts} from './customer.js';
+import {announce, Button, draw} from './controls.js';
+import {customer, keepNewReceipt} from './customer.js';
 import {PageHead, Panel} from './elements.js';
 import {listen} from './events.js';
-import {counted, duration, price, quantity, sentence, timeOfDay} from './format.js';
-import {buy, detailsOf, newKey, pendingPurchases, problem, readRestores} from './purchase.js';
+import {cost, counted, price, quantity, sentence} from './format.js';
+import {OrderSearch, Receipts, updateReceipts, watchOrders} from './orders.js';
+import {buy, newKey, pendingPurchases} from './purchase.js';
+import {matching} from './search.js';
+import {readTotals, Stock} from './stock.js';
 
 const MAX_ROWS = 100;
 const FILTER_FROM = 15;
+const FIXED = 'Your basket is reserved. Pay or abandon it first.';
 
 const state = {
   connected: null,
   verdict: null,
+  loaded: false,
   products: new Map(),
-  /** The largest stock of any product that this page has seen: the full length of the bars. */
-  fullStock: 1,
   filter: '',
-  purchases: [],
-  restores: [],
-  found: null,
-  announcement: '',
+  /** The purchases whose outcome is not known yet. */
+  pending: [],
+  /** By product, what its row says about the last purchase or change: {kind, text}. */
+  news: new Map(),
 };
 
-function show() {
-  render(h(Page), document.getElementById('page'));
-}
+const show = () => draw(Page);
 
 function Page() {
   return [
+    h('a', {class: 'skip', href: '#basket'}, 'Go to the basket'),
     h(PageHead, {current: '/', connected: state.connected}),
     h('main', {class: 'store'},
       h('h1', {class: 'hidden'}, 'Store'),
       h(Verdict),
       h(Products),
-      h('aside', {'aria-label': 'Orders'}, h(Basket, {products: state.products}), h(Receipts), h(OrderSearch))),
-    h('p', {class: 'hidden', 'aria-live': 'polite'}, state.announcement),
+      h('aside', {'aria-label': 'Orders'},
+        h(Basket, {products: state.products, loaded: state.loaded}), h(Receipts, {pending: state.pending}), h(OrderSearch))),
   ];
 }
 
@@ -52,177 +54,134 @@ function Verdict() {
 }
 
 function Products() {
-  const wanted = state.filter.trim().toLowerCase();
-  const products = [...state.products.values()].filter((p) => p.name.toLowerCase().includes(wanted));
+  const {filter, loaded} = state;
+  const products = matching([...state.products.values()], filter);
   return h(Panel, {
     title: 'Products', id: 'products',
-    note: !state.products.size ? 'Loading…'
+    note: !loaded ? 'Loading…' : !state.products.size ? 'Nothing is for sale.'
       : state.connected && state.verdict?.can_buy ? 'The stock is live.' : 'The stock may be out of date.',
   },
-  state.products.size >= FILTER_FROM && h('input', {
-    type: 'search', 'aria-label': 'Find a product', placeholder: 'Find a product', value: state.filter,
-    onInput: (event) => { state.filter = event.target.value; show(); },
-  }),
+  (state.products.size >= FILTER_FROM || filter !== '') && h('div', {class: 'filter'},
+    h('input', {
+      type: 'search', 'aria-label': 'Find a product', placeholder: 'Find a product', value: filter,
+      onInput: (event) => { state.filter = event.target.value; show(); },
+    }),
+    h('p', {role: 'status'}, filter.trim() && (products.length === 0 ? `No product matches “${filter.trim()}”.`
+      : `${counted(products.length, 'product matches', 'products match')}.`))),
   h('ul', {class: 'products'}, products.slice(0, MAX_ROWS).map((product) => h(Product, {key: product.name, product}))),
   products.length > MAX_ROWS && h('p', {class: 'note'},
-    `${quantity(products.length - MAX_ROWS)} more products. Type a part of the name above.`));
+    `${counted(products.length - MAX_ROWS, 'more product')}. Type a part of the name above.`));
 }
 
 function Product({product}) {
   const {name} = product;
-  const latest = state.purchases.find((p) => p.name === name);
+  const told = state.news.get(name);
+  const news = told?.text === FIXED && !isFixed() ? undefined : told;
   const inBasket = basket().lines.find((line) => line.name === name);
   const soldOut = product.quantity === 0;
+  const priceId = `price-${encodeURIComponent(name)}`;
+  const withQuantity = (act) => ({form}) => form.reportValidity() && act(product, form.elements.quantity.valueAsNumber);
   return h('li', {'data-product': name},
     h('h3', {}, name),
-    h('p', {class: 'price number'}, price(product.price)),
-    h('div', {class: 'stock', 'data-empty': soldOut},
-      h('span', {class: 'number'}, soldOut ? 'Sold out' : `${quantity(product.quantity)} in stock`),
-      h('svg', {viewBox: '0 0 100 4', preserveAspectRatio: 'none', 'aria-hidden': 'true'},
-        h('rect', {class: 'full', width: 100, height: 4}),
-        h('rect', {class: 'left', width: (100 * product.quantity) / state.fullStock, height: 4}))),
-    h('form', {onSubmit: (event) => order(event, name)},
+    h('p', {class: 'price number', id: priceId}, price(product.price)),
+    h(Stock, {name, left: product.quantity}),
+    h('form', {},
       h('input', {type: 'number', name: 'quantity', min: 1, max: 1000000, step: 1, defaultValue: 1, required: true, 'aria-label': `Quantity of ${name}`}),
-      h('button', {type: 'submit', class: 'quiet', disabled: soldOut, 'aria-label': `Buy ${name}`}, 'Buy'),
-      h('button', {type: 'submit', name: 'add', disabled: soldOut || isFixed(), 'aria-label': `Add ${name} to the basket`}, 'Add')),
-    inBasket && h('p', {class: 'progress'}, h('a', {href: '#basket'}, `${quantity(inBasket.quantity)} in your basket`)),
-    latest && isPending(latest) && h('p', {class: 'progress'}, latest.reason ? 'No answer yet. Trying again…' : 'Buying…'),
-    latest?.error && h('p', {class: 'problem'}, sentence(latest.error)),
-    // On a narrow screen, the receipts are far below.
-    latest?.receipt && h('p', {class: 'bought'}, `You bought ${quantity(latest.quantity)}: order ${latest.receipt.number}.`));
+      // Enter in the field presses the submit button, which therefore must not buy.
+      h(Button, {
+        type: 'submit', disabled: soldOut, onPress: withQuantity(add),
+        'aria-label': `Add ${name} to the basket`, 'aria-describedby': priceId,
+      }, 'Add to basket'),
+      h(Button, {
+        class: 'quiet', disabled: soldOut || state.pending.some((other) => other.name === name), terms: product.price,
+        onPress: withQuantity(buyNow), 'aria-label': `Buy ${name}`, 'aria-describedby': priceId,
+      }, 'Buy now')),
+    h('p', {class: 'news'},
+      h('span', {class: news?.kind}, news?.text),
+      inBasket && h('a', {href: '#basket'}, `${quantity(inBasket.quantity)} in your basket`)));
 }
 
-const isPending = ({receipt, error}) => !receipt && !error;
+/** Says something in the row of a product, because the basket and the receipts can be far away. */
+function tell(name, kind, text, spoken = `${name}: ${text}`) {
+  state.news.set(name, {kind, text});
+  announce(spoken);
+}
 
-function order(event, name) {
-  event.preventDefault();
-  const wanted = Number(new FormData(event.target).get('quantity'));
-  if (event.submitter?.name === 'add') {
-    state.announcement = `Added ${wanted} ${name} to the basket`;
-    addToBasket(name, wanted);
+function add({name}, wanted) {
+  if (isFixed()) {
+    tell(name, 'problem', FIXED);
   } else {
-    purchase({key: newKey(), name, quantity: wanted, customer: customer()});
+    state.news.delete(name);
+    addToBasket(name, wanted);
+    announce(`Added ${quantity(wanted)} × ${name} to the basket.`);
   }
 }
+
+const buyNow = (product, wanted) =>
+  purchase({key: newKey(), name: product.name, quantity: wanted, customer: customer(), total: cost(wanted, product.price) / 100});
 
 async function purchase(request) {
   const {key, name, quantity: wanted} = request;
   const entry = {...request};
-  state.purchases = [entry, ...state.purchases.filter((p) => !(p.name === name && p.error))];
-  show();
-  const outcome = await buy(request, (attempts, reason) => {
+  state.pending.unshift(entry);
+  tell(name, 'progress', 'Buying…');
+  const {receipt, error} = await buy(request, (attempts, reason) => {
     Object.assign(entry, {attempts, reason});
-    state.announcement = `The purchase of ${name} has no answer yet. Trying again.`;
+    if (attempts === 1) {
+      tell(name, 'progress', 'No answer yet. Trying again…');
+    }
     show();
   });
-  Object.assign(entry, outcome, {reason: null});
-  state.announcement = outcome.error
-    ? `${name} was not bought: ${outcome.error}`
-    : `Bought ${wanted} ${name}: order ${outcome.receipt.number}`;
-  if (outcome.receipt) {
-    const line = {name, quantity: wanted, order_number: outcome.receipt.number};
-    const receipt = {...outcome.receipt, id: key, lines: [line]};
-    keepReceipt(receipt);
-    show();
-    const {unit_price, leader, log_index} = await detailsOf(line.order_number);
-    keepReceipt({...receipt, lines: [{...line, unit_price}], origin: {leader, log_index}});
-  }
-  show();
-}
-
-function Receipts() {
-  const items = [
-    ...state.purchases.filter(isPending).map((p) => h('li', {key: p.key}, h(Pending, p))),
-    ...receipts().map((receipt) => h('li', {key: receipt.id}, h(Receipt, receipt))),
-  ];
-  return h(Panel, {title: 'Your orders', id: 'receipts'},
-    items.length === 0 && h('p', {class: 'note'}, 'What you buy appears here.'),
-    h('ol', {class: 'receipts'}, items));
-}
-
-function Receipt({lines, total, time, origin, attempts, ms, replayed}) {
-  const first = lines[0].order_number;
-  const day = new Date(time).toDateString();
-  const lost = state.restores.some((restore) => first >= restore.first_order && time < restore.time_ms);
-  return [
-    h('div', {class: 'line'},
-      h('strong', {}, lines.length === 1 ? `Order ${first}` : `Orders ${first} to ${lines.at(-1).order_number}`),
-      h('span', {class: 'note number'}, day === new Date().toDateString() ? timeOfDay(time) : day)),
-    lines.map((line) => h('div', {class: 'line'}, `${quantity(line.quantity)} × ${line.name}`,
-      line.unit_price !== undefined && h('span', {class: 'number'}, price(line.unit_price * line.quantity)))),
-    lines.length > 1 && h('div', {class: 'line total'}, 'Total', h('span', {class: 'number'}, price(total))),
-    attempts && h('dl', {class: 'facts'},
-      origin?.leader && [h('dt', {}, 'placed by'), h('dd', {}, origin.leader)],
-      origin?.log_index && [h('dt', {}, 'log index'), h('dd', {class: 'number'}, origin.log_index)],
-      h('dt', {}, 'answered after'), h('dd', {class: 'number'}, duration(ms)),
-      attempts > 1 && [h('dt', {}, 'attempts'), h('dd', {}, attempts)]),
-    lost && h('p', {class: 'problem'}, 'The store was restored from an earlier backup, and no longer has this order.'),
-    replayed && h('p', {class: 'note'}, 'An earlier attempt had already placed this order. You bought it once.'),
-  ];
-}
-
-function Pending({name, quantity: wanted, attempts, reason}) {
-  return [
-    h('div', {class: 'line'}, `${quantity(wanted)} × ${name}`, h('span', {class: 'note'}, reason ? 'no answer yet' : 'buying…')),
-    reason && h('p', {class: 'problem'},
-      `${sentence(reason)} The page tries again (${counted(attempts, 'attempt')} so far) with the same key, so you buy at most once.`),
-  ];
-}
-
-function OrderSearch() {
-  return h(Panel, {title: 'Find an order', id: 'search'},
-    h('form', {class: 'search', onSubmit: search},
-      h('input', {type: 'text', inputMode: 'numeric', name: 'number', required: true, pattern: ' *[0-9]+ *', title: 'the number of an order, such as 12', 'aria-label': 'Order number', placeholder: 'Order number'}),
-      h('button', {type: 'submit'}, 'Find')),
-    h('p', {role: 'status', class: state.found?.error ? 'problem' : ''}, state.found?.text));
-}
-
-async function search(event) {
-  event.preventDefault();
-  const number = new FormData(event.target).get('number').trim();
-  state.found = {text: `Looking for order ${number}…`};
-  show();
-  state.found = await find(number);
-  show();
-}
-
-async function find(number) {
-  try {
-    const response = await fetch(addressOf(`/orders/${number}`));
-    if (response.ok) {
-      const {data} = await response.json();
-      return {text: `Order ${data.number}: ${quantity(data.quantity)} × ${data.name}`};
-    }
-    return {error: true, text: response.status === 404 ? `There is no order ${number}.` : sentence(await problem(response))};
-  } catch {
-    return {error: true, text: 'The front end does not answer. Try again.'};
+  state.pending = state.pending.filter((other) => other !== entry);
+  if (error) {
+    tell(name, 'problem', sentence(error), `${name} was not bought. ${sentence(error)}`);
+  } else {
+    keepNewReceipt({...receipt, id: key}).then(show);
+    tell(name, 'bought', `You bought ${quantity(wanted)}: order ${receipt.lines[0].order_number}.`);
   }
 }
 
 /** @param {boolean} connected */
-async function setConnected(connected) {
-  const returned = connected && !state.connected;
+function setConnected(connected) {
+  if (connected && !state.connected) {
+    updateReceipts();
+  }
   state.connected = connected;
   show();
-  if (returned) {
-    state.restores = await readRestores();
-    show();
+}
+
+/** A screen reader hears of a new price if the customer is about to pay it. */
+function notePrice({name, price: now}, before) {
+  const change = `has changed from ${price(before)} to ${price(now)}.`;
+  // A refusal or a purchase under way matters more than its cause.
+  if (!['problem', 'progress'].includes(state.news.get(name)?.kind)) {
+    state.news.set(name, {kind: 'changed', text: `The price ${change}`});
   }
+  const isWanted = document.activeElement?.closest('[data-product]')?.dataset.product === name
+    || (!isFixed() && basket().lines.some((line) => line.name === name));
+  return isWanted ? `The price of ${name} ${change} ` : '';
 }
 
 function updateProducts({all, products}) {
-  if (all) {
-    state.products.clear();
-  }
+  const before = state.products;
+  state.products = all ? new Map() : before;
+  state.loaded = true;
+  let spoken = '';
   for (const product of products) {
+    const old = before.get(product.name);
+    spoken += old && old.price !== product.price ? notePrice(product, old.price) : '';
     state.products.set(product.name, product);
-    state.fullStock = Math.max(state.fullStock, product.quantity);
+  }
+  if (spoken) {
+    announce(spoken);
   }
   show();
+  readTotals(show);
 }
 
 show();
 listen(['products', 'verdict'], {products: updateProducts, verdict: (verdict) => { state.verdict = verdict; show(); }},
   setConnected);
 watchBasket(show);
+watchOrders(show);
 pendingPurchases().forEach(purchase);

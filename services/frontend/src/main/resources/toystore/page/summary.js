@@ -17,7 +17,7 @@ export function Summary({cluster, changes, history, nowMs, connected}) {
     h('h1', {'aria-live': 'polite'}, headline(cluster, connected)),
     h('p', {class: 'health'}, stale ? `The front end does not answer. This page shows the state of ${timeOfDay(cluster.time_ms)}.` : health(cluster, replicas)),
     h('dl', {class: 'answers'},
-      h(Answer, {question: 'Leader now', ...leaderNow(group, replicas, nowMs)}),
+      h(Answer, {question: 'Leader now', live: 'polite', ...leaderNow(group, replicas, nowMs)}),
       h(Answer, {question: 'Leader before', ...leaderBefore(group, replicas, history, changes, cluster)}),
       h(Answer, {question: 'Missed orders', ...missedOrders(replicas, history, nowMs)})),
     h('ul', {class: 'news', 'aria-live': 'polite'},
@@ -28,8 +28,8 @@ export function Summary({cluster, changes, history, nowMs, connected}) {
 }
 
 /** An answer in a few words, and a sentence that explains it. `kind` selects the colour. */
-function Answer({question, answer, detail, kind}) {
-  return h('div', {class: kind}, h('dt', {}, question), h('dd', {class: 'answer'}, answer), h('dd', {}, detail));
+function Answer({question, answer, detail, kind, live}) {
+  return h('div', {class: kind}, h('dt', {}, question), h('dd', {class: 'answer', 'aria-live': live, 'aria-atomic': live && true}, answer), h('dd', {}, detail));
 }
 
 /** A length of time that changes once a second at most. */

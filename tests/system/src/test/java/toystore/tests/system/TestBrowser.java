@@ -45,14 +45,16 @@ final class TestBrowser implements AutoCloseable {
   private final Browser browser;
   private final List<String> errors = new CopyOnWriteArrayList<>();
 
-  private TestBrowser(Path program) {
+  private TestBrowser(Path program, List<String> options) {
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS);
     // Playwright would otherwise download browsers of its own.
     playwright =
         Playwright.create(
             new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     browser =
-        playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(program));
+        playwright
+            .chromium()
+            .launch(new BrowserType.LaunchOptions().setExecutablePath(program).setArgs(options));
   }
 
   /** How a page is shown. */
@@ -72,10 +74,11 @@ final class TestBrowser implements AutoCloseable {
     }
   }
 
-  static TestBrowser launch() {
+  /** Starts Chromium with these additional options. */
+  static TestBrowser launch(String... options) {
     Optional<Path> program = program();
     assumeThat(program).as("a Chromium on the PATH").isPresent();
-    return new TestBrowser(program.orElseThrow());
+    return new TestBrowser(program.orElseThrow(), List.of(options));
   }
 
   private static Optional<Path> program() {
@@ -102,6 +105,13 @@ final class TestBrowser implements AutoCloseable {
                 .setViewportSize(view.width, view.height));
     profile.addInitScript(script);
     return openTab(profile, url);
+  }
+
+  /** Opens a page in a profile of its own, and types the password if the browser asks for one. */
+  Page signIn(String url, String password) {
+    return openTab(
+        browser.newContext(new Browser.NewContextOptions().setHttpCredentials("me", password)),
+        url);
   }
 
   /** Opens a page beside the other pages of a profile. */

@@ -1,11 +1,13 @@
 package toystore.tests.system;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -239,6 +241,32 @@ class UnusualStoreTest {
     toyctl.run("token", "revoke", "reader").succeeded();
     Route products = new Route("GET", "/products");
     await().until(() -> status(nobody, place.portBase() + 3, products, bearer(reader)) == 401);
+  }
+
+  @Test
+  @DisplayName("A browser signs in with a token of the role buy, shops, and opens the console")
+  void browserSignsIn() throws Exception {
+    String secret = token("visitor", "buy");
+    int port = place.portBase() + 3;
+    SSLContext nobody = TlsProbe.withoutCertificate(files);
+    await().until(() -> status(nobody, port, new Route("GET", "/products"), bearer(secret)) == 200);
+
+    // The browser does not know the store's authority.
+    try (TestBrowser browser = TestBrowser.launch("--ignore-certificate-errors")) {
+      Page page = browser.signIn("https://127.0.0.1:" + port + "/", secret);
+      assertThat(page.title()).isEqualTo("Toy store");
+      page.getByLabel("Buy Lego").click();
+      assertThat(page.locator(".receipts")).containsText("placed by");
+      assertThat(page.locator("[data-product=Lego]")).containsText("99 in stock, of 100");
+      page.getByText("Console").click();
+      assertThat(page.locator("h1")).hasText("People can buy");
+      page.context().close();
+
+      String withPassword = "https://me:" + secret + "@127.0.0.1:" + port + "/";
+      page = browser.open(withPassword, TestBrowser.View.LIGHT);
+      page.getByLabel("Buy Lego").click();
+      assertThat(page.locator(".receipts")).containsText("placed by");
+    }
   }
 
   private String token(String name, String role) {

@@ -14,9 +14,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -64,13 +66,49 @@ class WebPagesTest {
       window.SharedWorker = refuse;
       """;
 
-  /** Offers one button to the console, as the server of a demo does. */
+  /** Offers Kill and Restart in turn to the console, as the server of a demo does. */
   private static final String DEMO =
       """
-      window.fetch = async () => Response.json({data: {
-        nodes: [{name: 'order-1', condition: 'running', actions: [{id: 'kill', label: 'Kill'}]}],
-        store: {condition: 'no load', actions: []}}});
+      window.done = [];
+      window.fetch = async (url, {body}) => {
+        body && done.push(JSON.parse(body).action);
+        const label = done.length % 2 ? 'Restart' : 'Kill';
+        return Response.json({data: {
+          nodes: [{name: 'order-1', condition: 'running', actions: [{id: label, label}]}],
+          store: {condition: 'no load', actions: []}}});
+      };
       """;
+
+  /** Each reading of the browser's clock is another day earlier, in the year 2001. */
+  private static final String WRONG_CLOCK =
+      """
+      let now = Date.parse('2001-12-31');
+      window.Date = class extends Date {
+        constructor(...given) { super(...(given.length ? given : [Date.now()])); }
+        static now() { return now -= 86_400_000; }
+      };
+      """;
+
+  /** Counts the requests that change something. */
+  private static final String COUNTED_WRITES =
+      """
+      const send = fetch;
+      window.writes = 0;
+      window.fetch = (url, options) => {
+        writes += options?.method === 'POST';
+        return send(url, options);
+      };
+      """;
+
+  /** Lets a test send the events of the stream, as in {@code offer(['Tux'], 1.5)}. */
+  private static final String OWN_STREAM =
+      COUNTED_WRITES
+          + """
+          const port = {};
+          window.SharedWorker = class { port = port; addEventListener() {} };
+          window.offer = (names, price) => port.onmessage({data: {type: 'products',
+            data: JSON.stringify({all: true, products: names.map((name) => ({name, price, quantity: 5}))})}});
+          """;
 
   private static TestBrowser browser;
   private static TestStore store;
@@ -292,6 +330,204 @@ class WebPagesTest {
     assertThat(page.locator(".receipts li")).containsText("2 × Stall");
     assertThat(checkoutsOf(page).findValuesAsText("state"))
         .containsExactly("released", "expired", "confirmed");
+  }
+
+  private static void change(String change) {
+    assertThat(store.post("/product-changes", "{\"user\":\"test\",\"changes\":[" + change + "]}"))
+        .returns(200, TestStore.Answer::status);
+  }
+
+  private static Locator announcement(Page page) {
+    return page.locator("[aria-live]");
+  }
+
+  @Test
+  @DisplayName("A double click or a repeated key acts once, and Enter in a field buys nothing")
+  void eachGestureActsOnce() {
+    offer("Pass", 10);
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, COUNTED_WRITES);
+    quantity(page, "Pass").press("Enter");
+    assertThat(page.evaluate("writes")).isEqualTo(0);
+    button(page, "Add Pass").dblclick();
+    assertThat(page.locator(".basket li")).containsText("2 × Pass");
+    assertThat(button(page, "Add Pass")).isEnabled();
+    // Unlike a double click, two quick taps or keys look like two single clicks.
+    button(page, "Add Pass").evaluate("(button) => { button.click(); button.click(); }");
+    assertThat(page.locator(".basket li")).containsText("3 × Pass");
+
+    button(page, "Buy Pass").dblclick();
+    assertThat(page.evaluate("writes")).isEqualTo(1);
+    assertThat(button(page, "Buy Pass")).isEnabled();
+    page.keyboard().down("Enter");
+    assertThat(page.locator(".receipts li strong")).hasCount(2);
+    assertThat(button(page, "Buy Pass")).isEnabled();
+    // The key is still down, so this is a repetition.
+    page.keyboard().down("Enter");
+    assertThat(page.evaluate("writes")).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("Buy is refused if the price changes while its request is under way")
+  void buysOnlyAtThePriceShown() {
+    offer("Lodge", 10);
+    Page page = open("/");
+    page.route(
+        Pattern.compile("/(orders|checkouts)$"),
+        route -> {
+          change("{\"action\":\"price\",\"name\":\"Lodge\",\"price\":99}");
+          route.resume();
+        },
+        new Page.RouteOptions().setTimes(1));
+    buy(page, "Lodge", 3);
+    assertThat(product(page, "Lodge"))
+        .containsText(Pattern.compile("You bought|nothing was bought"));
+    assertThat(store.quantities()).containsEntry("Lodge", 10L);
+
+    assertThat(product(page, "Lodge").locator(".price")).hasText("99.00");
+    button(page, "Buy Lodge").click();
+    assertThat(page.locator(".receipts li")).containsText("297.00");
+  }
+
+  @Test
+  @DisplayName(
+      "A click buys nothing if its row has just moved there, or its price has just changed")
+  void clickAfterAChangeBuysNothing() {
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, OWN_STREAM);
+    String moveAndClick =
+        """
+        () => {
+          const {x, y} = document.querySelector('[aria-label^=Buy]').getBoundingClientRect();
+          const at = {clientX: x + 9, clientY: y + 9, detail: 1, cancelable: true};
+          const click = new MouseEvent('click', at);
+          offer(['Second'], 1);
+          document.elementFromPoint(at.clientX, at.clientY).dispatchEvent(click);
+          return `${writes} writes. ${document.querySelector('.warning')?.textContent}`;
+        }
+        """;
+    page.evaluate("offer(['First', 'Second'], 1)");
+    assertThat(page.evaluate(moveAndClick)).asString().startsWith("0 writes. The page moved");
+
+    button(page, "Buy Second").focus();
+    assertThat(page.evaluate("offer(['Second'], 2), document.activeElement.click(), writes"))
+        .isEqualTo(0);
+    assertThat(announcement(page)).containsText("Second has changed from 1.00 to 2.00");
+  }
+
+  @Test
+  @DisplayName("The search ignores accents and letter case, and says how many products match")
+  void searchIgnoresAccents() {
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, OWN_STREAM);
+    page.evaluate("offer(['Soirée pass', 'İzmir', 'Łódź', 'Straße', 'Cafe', ...'0123456789'], 1)");
+    Map.of(
+            "PASS soiree",
+            "Soirée pass",
+            "izmir",
+            "İzmir",
+            "lodz",
+            "Łódź",
+            "strasse",
+            "Straße",
+            "café",
+            "Cafe")
+        .forEach(
+            (typed, name) -> {
+              page.getByLabel("Find a product").fill(typed);
+              assertThat(page.locator("[data-product] h3").allTextContents()).containsExactly(name);
+            });
+    Locator said = page.getByRole(AriaRole.STATUS);
+    assertThat(said.allTextContents()).contains("1 product matches.");
+    page.getByLabel("Find a product").fill("zebra");
+    assertThat(said.allTextContents()).contains("No product matches “zebra”.");
+
+    page.evaluate("offer([], 1)");
+    page.getByLabel("Find a product").clear();
+    assertThat(page.getByText("Nothing is for sale.")).isVisible();
+  }
+
+  @Test
+  @DisplayName("With only a keyboard, the focus stays in the basket, and each step is announced")
+  void keyboardReservesAndPays() {
+    offer("Row", 10);
+    Page page = open("/");
+    Locator said = page.locator(".basket [role=status]").last();
+    button(page, "Add Tux").press("Space");
+    button(page, "Add Row").press("Space");
+    button(page, "Remove Tux").press("Enter");
+    assertThat(page.evaluate("document.activeElement.className")).isEqualTo("basket");
+    assertThat(announcement(page)).containsText("Removed Tux");
+
+    button(page, "Reserve").press("Enter");
+    assertThat(said).containsText("is reserved");
+    assertThat(page.locator(".basket")).isFocused();
+    page.keyboard().press("Tab");
+    assertThat(button(page, "Pay 1.10")).isFocused();
+    page.keyboard().press("Enter");
+    assertThat(said).containsText("Paid");
+    assertThat(page.locator(".basket")).isFocused();
+  }
+
+  @Test
+  @DisplayName("A receipt and the search of orders show refunds, and a bar shows its own product")
+  void refundsAndStockAreShown() {
+    offer("Balcony", 4);
+    Page page = open("/");
+    buy(page, "Balcony", 3);
+    Locator receipt = page.locator(".receipts li");
+    assertThat(receipt).containsText("placed by");
+    page.reload();
+    Locator bar = product(page, "Balcony").locator("rect.left");
+    assertThat(bar).hasAttribute("width", "25");
+    assertThat(product(page, "Balcony")).containsText("1 in stock, of 4");
+
+    String number = receipt.locator("strong").textContent().replace("Order ", "");
+    String cancellations = "/orders/" + number + "/cancellations";
+    store.post(cancellations, "{\"quantity\":1,\"restock\":true}");
+    page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+    assertThat(receipt).containsText(Pattern.compile("1 of 3 refunded *−1.10"));
+    assertThat(announcement(page)).containsText("1 of 3 refunded");
+    assertThat(bar).hasAttribute("width", "50");
+
+    store.post(cancellations, "{\"quantity\":2,\"restock\":false}");
+    page.reload();
+    assertThat(receipt).containsText(Pattern.compile("Refunded *−3.30"));
+    page.getByLabel("Order number").fill(number);
+    button(page, "Find").click();
+    assertThat(page.getByLabel("Find an order")).containsText("3 × Balcony. Refunded.");
+    TestBrowser.screenshot(page, "shop-refunded");
+  }
+
+  @Test
+  @DisplayName("A wrong clock in the browser changes no countdown, no receipt and no duration")
+  void browsersClockDoesNotCount() {
+    offer("Gallery", 10);
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, WRONG_CLOCK);
+    add(page, "Gallery", 1);
+    button(page, "Reserve").click();
+    assertThat(page.getByRole(AriaRole.TIMER).textContent()).matches("10:00|\\d:\\d\\d");
+    button(page, "Pay").click();
+    String number = page.locator(".receipts strong").textContent().replace("Order ", "");
+    JsonNode order = store.get(store.frontEnd() + "/orders/" + number + "?view=full").json();
+    long placed = Instant.parse(order.at("/data/placed_at").asText()).toEpochMilli();
+    poll()
+        .until(
+            () -> Instant.parse(page.locator(".receipts time").getAttribute("datetime")),
+            shown -> shown.toEpochMilli() == placed);
+
+    page.navigate(store.frontEnd() + "/console");
+    assertThat(page.getByLabel("Summary"))
+        .containsText(Pattern.compile("has led since .*, for [1-9]"));
+  }
+
+  @Test
+  @DisplayName("A double click on Kill restarts nothing, and the focus stays with the node")
+  void demoButtonsActOnce() {
+    Page page = browser.open(store.frontEnd() + "/console#token=t", TestBrowser.View.LIGHT, DEMO);
+    button(page, "Kill order-1").dblclick(new Locator.DblclickOptions().setDelay(50));
+    assertThat(page.evaluate("String(done)")).isEqualTo("Kill");
+
+    button(page, "Restart order-1").press("Enter");
+    assertThat(button(page, "Kill order-1")).isVisible();
+    assertThat(page.locator(".demo li").first()).isFocused();
   }
 
   @Test

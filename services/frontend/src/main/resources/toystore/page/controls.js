@@ -1,0 +1,134 @@
+// Keeps a page that changes by itself safe to use: a button acts only if a person meant it, the
+// keyboard keeps its place, and a screen reader hears what happened.
+
+import {Component, h, render} from './elements.js';
+
+/** A person needs about this long to notice a change, and a double click takes less. */
+const REACTION_MS = 750;
+const WARNING_MS = 3000;
+
+/**
+ * The places that buttons have left lately, in the coordinates of the document.
+ *
+ * @type {{name: string | null, place: DOMRect, ms: number}[]}
+ */
+let vacated = [];
+let announcement = {number: 0, text: '', visible: false};
+let redraw = () => {};
+
+// A key that is held down would press a button, or submit a form, again and again.
+addEventListener('keydown', (event) => event.repeat && event.key === 'Enter' && event.preventDefault());
+// A person who types into a search expects the rows to move.
+addEventListener('input', () => { vacated = []; });
+
+/** @param {Element} button */
+const nameOf = (button) => button.getAttribute('aria-label') ?? button.textContent;
+
+/**
+ * Shows the present state of the page.
+ *
+ * @param {() => unknown} Page
+ */
+export function draw(Page) {
+  redraw = () => draw(Page);
+  const places = [...document.querySelectorAll('button')].map((button) => ({button, name: nameOf(button), place: button.getBoundingClientRect()}));
+  const focusable = focusedAndAround();
+  const {number, text, visible} = announcement;
+  // A new element makes a screen reader repeat the same text.
+  render([h(Page), h('p', {class: visible ? 'warning' : 'hidden', 'aria-live': 'polite'}, h('span', {key: number}, text))],
+    document.getElementById('page'));
+
+  const ms = performance.now();
+  vacated = vacated.filter((old) => ms - old.ms < WARNING_MS);
+  for (const {button, name, place: {x, y, width, height}} of places) {
+    const now = button.getBoundingClientRect();
+    if (now.x !== x || now.y !== y) {
+      vacated.push({name, place: new DOMRect(x + scrollX, y + scrollY, width, height), ms});
+    }
+  }
+  if (document.activeElement === document.body) {
+    focusable.find((element) => element.isConnected)?.focus({preventScroll: true});
+  }
+}
+
+/** @return {HTMLElement[]} the element with the focus, and those around it that can take it over */
+function focusedAndAround() {
+  const found = [];
+  for (let element = document.activeElement; element instanceof HTMLElement && element !== document.body;
+    element = element.parentElement?.closest('[tabindex]') ?? null) {
+    found.push(element);
+  }
+  return found;
+}
+
+/**
+ * Lets a screen reader say a text.
+ *
+ * @param {string} text
+ * @param {boolean} visible whether the page also shows it for a moment
+ */
+export function announce(text, visible = false) {
+  const told = {number: announcement.number + 1, text, visible};
+  announcement = told;
+  redraw();
+  if (visible) {
+    setTimeout(() => announcement === told && announce(''), WARNING_MS);
+  }
+}
+
+/**
+ * @param {MouseEvent} click
+ * @return {boolean} whether another button was at the place of the click a moment before
+ */
+const missedItsButton = ({detail, currentTarget, pageX, pageY, timeStamp}) =>
+  detail > 0 && vacated.some(({name, place, ms}) => timeStamp - ms < REACTION_MS && name !== nameOf(/** @type {Element} */ (currentTarget))
+    && pageX >= place.left && pageX <= place.right && pageY >= place.top && pageY <= place.bottom);
+
+/** @typedef {{onPress: (button: unknown) => void, disabled?: boolean, terms?: unknown}} Props */
+const Base = /** @type {new () => {props: Props, forceUpdate: () => void}} */ (Component);
+
+/**
+ * A button that rests for a moment after it was pressed, and after its `terms`, such as a price, have
+ * changed. Unlike a plain button, it keeps the focus while it is `disabled`.
+ */
+export class Button extends Base {
+  #timer = 0;
+
+  #rest() {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => {
+      this.#timer = 0;
+      this.forceUpdate();
+    }, REACTION_MS);
+  }
+
+  /** @param {Props} next */
+  componentWillReceiveProps({terms}) {
+    if (terms !== this.props.terms) {
+      this.#rest();
+    }
+  }
+
+  /** @param {MouseEvent} click */
+  #press = (click) => {
+    click.preventDefault();
+    if (this.props.disabled || this.#timer || click.detail > 1) {
+      return;
+    }
+    if (missedItsButton(click)) {
+      announce('The page moved as you clicked, so nothing was done. Please click again.', true);
+      return;
+    }
+    this.#rest();
+    this.forceUpdate();
+    this.props.onPress(click.currentTarget);
+  };
+
+  /** @param {Props} props */
+  render(props) {
+    return h('button', {
+      type: 'button', ...props, terms: undefined, onPress: undefined, disabled: undefined,
+      'aria-disabled': Boolean(props.disabled || this.#timer), onClick: this.#press,
+    });
+  }
+}
