@@ -1,5 +1,6 @@
 package toystore.order.checkout;
 
+import java.util.BitSet;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -72,9 +73,13 @@ public final class SaleService {
   public List<SaleAnswer> decide(List<SaleRequest> requests, Deadline deadline) throws Exception {
     List<Attempt> attempts = requests.stream().map(Attempt::new).toList();
     try {
-      ByteBudget budget = new ByteBudget();
-      for (Attempt attempt : attempts) {
-        prepare(attempt, budget, deadline);
+      BitSet admitted = new BatchRoom(journal).admit(requests);
+      for (int i = 0; i < attempts.size(); i++) {
+        if (admitted.get(i)) {
+          prepare(attempts.get(i), deadline);
+        } else {
+          attempts.get(i).answer = new SaleAnswer.NoRoom();
+        }
       }
       hold(attempts.stream().filter(attempt -> attempt.wanted != null).toList(), deadline);
       if (log(attempts, deadline)) {
@@ -93,7 +98,7 @@ public final class SaleService {
     }
   }
 
-  private void prepare(Attempt attempt, ByteBudget budget, Deadline deadline) throws IOException {
+  private void prepare(Attempt attempt, Deadline deadline) throws IOException {
     SaleRequest request = attempt.request;
     CheckoutRow checkout = null;
     if (request instanceof SaleRequest.ToCheckout to) {
@@ -102,10 +107,6 @@ public final class SaleService {
         attempt.answer = NO_CHECKOUT;
         return;
       }
-    }
-    if (!budget.admits(checkout == null ? request.bytes() : checkout.bytes())) {
-      attempt.answer = new SaleAnswer.NoRoom();
-      return;
     }
     switch (request) {
       case SaleRequest _

@@ -1,5 +1,6 @@
 package toystore.order.journal;
 
+import toystore.node.limit.KnownSizes;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.Connection;
@@ -62,6 +63,7 @@ public final class Journal {
   private final ConcurrentSkipListMap<Long, JournalRecord> placements =
       new ConcurrentSkipListMap<>();
 
+  private final KnownSizes<Long> largeRecords = new KnownSizes<>();
   private final List<DerivedTables> features = new ArrayList<>();
   private final View forLog = new View(true);
   private final View forClients = new View(false);
@@ -206,9 +208,35 @@ public final class Journal {
       Map.Entry<Long, JournalRecord> next = placements.higherEntry(order);
       return next != null && next.getValue().orders() <= order
           ? next.getValue()
-          : read(c -> JournalTables.placingFrom(c, order))
+          : read(c -> JournalTables.record(c, JournalTables.placingFrom(c, order)))
               .filter(record -> record.orders() <= order)
               .orElse(null);
+    }
+
+    /**
+     * About {@link JournalRecord#bytes}, found without decoding the record, or 0 if there is none.
+     * The first record of a checkout tells what any request to that checkout costs.
+     */
+    public int bytesOf(long number) {
+      JournalRecord found = records.get(number);
+      if (found != null) {
+        return found.bytes();
+      }
+      int bytes = largeRecords.of(number);
+      if (bytes == 0) {
+        // Most of a record are its lines, for which a ByteBudget counts about twice their length.
+        bytes = 2 * read(c -> JournalTables.length(c, number));
+        largeRecords.measured(number, bytes);
+      }
+      return bytes;
+    }
+
+    /** Like {@link #bytesOf}, for the record that {@link #placing} reads. */
+    public int bytesOfPlacing(long order) {
+      Map.Entry<Long, JournalRecord> next = placements.higherEntry(order);
+      return next != null && next.getValue().orders() <= order
+          ? next.getValue().bytes()
+          : bytesOf(read(c -> JournalTables.placingFrom(c, order)));
     }
 
     /** The records from a number up to an end that the journal has reached, read when needed. */

@@ -1,5 +1,7 @@
 package toystore.order.journal;
 
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -72,18 +74,28 @@ public final class JournalTables {
     return one(connection, "WHERE number = ?", number);
   }
 
+  /** The length of a written record, which is not decoded, or 0 if there is no such record. */
+  static int length(Connection connection, long number) throws SQLException {
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT OCTET_LENGTH(body) FROM journal WHERE number = ?")) {
+      query.setLong(1, number);
+      try (ResultSet row = query.executeQuery()) {
+        return row.next() ? row.getInt(1) : 0;
+      }
+    }
+  }
+
   /** The next few records from a number on. */
   static List<JournalRecord> from(Connection connection, long number) throws SQLException {
     return records(
         connection, "WHERE number >= ? ORDER BY number LIMIT ?", number, RECORDS_PER_QUERY);
   }
 
-  /** The first record that has placed this order or a later one. */
-  static Optional<JournalRecord> placingFrom(Connection connection, long order)
-      throws SQLException {
+  /** The number of the first record that has placed this order or a later one, or -1. */
+  static long placingFrom(Connection connection, long order) throws SQLException {
     Placement next =
         PLACEMENTS.find(connection, "WHERE end_order > ? ORDER BY end_order LIMIT 1", order);
-    return next == null ? Optional.empty() : record(connection, next.number());
+    return next == null ? -1 : next.number();
   }
 
   static long value(Connection connection, UUID name) throws SQLException {

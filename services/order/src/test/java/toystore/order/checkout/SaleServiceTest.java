@@ -1,5 +1,7 @@
 package toystore.order.checkout;
 
+import java.util.stream.IntStream;
+import java.util.concurrent.TimeUnit;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -224,6 +226,39 @@ class SaleServiceTest {
     var lines = Collections.nCopies(Basket.MAX_LINES, new Basket.Line("x".repeat(60), 1));
     var largest = new SaleRequest.Create(Uuids.fresh(), lines, null, null, 600, null, false);
     assertThat(decide(largest, create("a", 600)))
-        .containsExactly(SOLD_OUT, new SaleAnswer.NoRoom());
+        .containsExactly(new SaleAnswer.NoRoom(), SOLD_OUT);
+    assertThat(decide(largest, largest)).containsExactly(SOLD_OUT, new SaleAnswer.NoRoom());
+  }
+
+  @Test
+  @DisplayName("Short requests that concern a large checkout leave the room of a batch to others")
+  void smallCheckoutGoesFirst() throws Exception {
+    CheckoutRow small = done(create("a", 600));
+    var lines =
+        IntStream.range(0, Basket.MAX_LINES)
+            .mapToObj(i -> new Basket.Line(i + "x".repeat(60), 1))
+            .toList();
+    var terms = Collections.nCopies(lines.size(), new BasketHold.Terms(100, 1, 0));
+    answer = () -> new BasketHold.Granted(terms);
+    CheckoutRow large =
+        done(new SaleRequest.Create(SaleIds.of("b"), lines, null, null, 600, null, true));
+    UUID wrongId =
+        new UUID(large.id().getMostSignificantBits(), large.id().getLeastSignificantBits() ^ 1L << 50);
+    SaleRequest[] batch = {
+      new SaleRequest.Confirm(large.id(), false),
+      new SaleRequest.Release(large.id()),
+      new SaleRequest.Extend(Uuids.fresh(), large.id(), 60),
+      new SaleRequest.Confirm(wrongId, false),
+      new SaleRequest.Cancel(Uuids.fresh(), large.firstOrder(), 1, false, null),
+      create("b", 600),
+      new SaleRequest.Confirm(small.id(), false)
+    };
+
+    for (String place : List.of("in memory", "in H2")) {
+      List<SaleAnswer> answers = decide(batch);
+      assertThat(answers.getLast()).as(place).isInstanceOf(SaleAnswer.Done.class);
+      assertThat(answers.subList(0, 6)).as(place).containsOnly(new SaleAnswer.NoRoom());
+      log.state().journalWritten(0).get(1, TimeUnit.MINUTES);
+    }
   }
 }

@@ -49,7 +49,7 @@ public sealed interface SaleAnswer extends CborRecord {
   @CborTag(10)
   record Failed(ApiProblem problem) implements SaleAnswer {}
 
-  /** The batch had no room for the checkout of this request. Its first request always has. */
+  /** The batch had no room for what this request concerns. At least one request always has. */
   @CborTag(11)
   record NoRoom() implements SaleAnswer {}
 

@@ -1,0 +1,45 @@
+package toystore.order.checkout;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import toystore.order.journal.Journal;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRequest;
+
+/**
+ * Chooses the requests for which a batch has room. A request of a few bytes can concern the largest
+ * checkout, so the records that it makes each replica read count too. They bound its answer.
+ */
+record BatchRoom(Journal.View journal) {
+  /** The positions of the cheapest requests that fit into one {@link ByteBudget}: at least one. */
+  BitSet admit(List<SaleRequest> requests) {
+    int[] bytes = requests.stream().mapToInt(r -> requests.size() == 1 ? 0 : bytes(r)).toArray();
+    ByteBudget budget = new ByteBudget();
+    BitSet admitted = new BitSet();
+    IntStream.range(0, bytes.length)
+        .boxed()
+        .sorted(Comparator.comparingInt(i -> bytes[i]))
+        .takeWhile(i -> budget.admits(bytes[i]))
+        .forEach(admitted::set);
+    return admitted;
+  }
+
+  private int bytes(SaleRequest request) {
+    int bytes = request.bytes();
+    if (request instanceof SaleRequest.ToCheckout to) {
+      bytes = Math.max(bytes, journal.bytesOf(SaleIds.number(to.checkout())));
+    } else if (request instanceof SaleRequest.Cancel cancel) {
+      bytes = Math.max(bytes, journal.bytesOfPlacing(cancel.order()));
+    }
+    if (request instanceof SaleRequest.Keyed keyed) {
+      for (long earlier : journal.list(keyed.keyId(), -1, 1)) {
+        bytes = Math.max(bytes, journal.bytesOf(earlier));
+      }
+    }
+    return bytes;
+  }
+}
