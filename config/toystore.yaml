@@ -66,8 +66,8 @@ batch:
   # The largest number of requests that share one call between nodes, one Raft entry and one fsync.
   # The largest allowed value is 2000.
   max-size: 512
-  # The largest number of requests that wait for a batch. Requests beyond this number get status
-  # 503.
+  # The largest number of requests of about one size that wait for a batch. Requests beyond this
+  # number get status 503.
   max-queued: 2048
 
 cache:

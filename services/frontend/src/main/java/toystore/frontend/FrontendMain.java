@@ -21,6 +21,7 @@ import toystore.frontend.checkout.SaleSender;
 import toystore.frontend.feed.FeedRoutes;
 import toystore.frontend.http.CrossOriginReads;
 import toystore.frontend.http.JournalQueries;
+import toystore.frontend.http.LongBodies;
 import toystore.frontend.http.ReadMetrics;
 import toystore.frontend.leader.LeaderMetrics;
 import toystore.frontend.leader.OrderReader;
@@ -119,7 +120,7 @@ public final class FrontendMain {
         new FrontendRoutes(
                 new PurchaseRoute(purchases, withCustomer, products, requests, maxBodyBytes),
                 new OrderQueries(orderReader, restores, orders, timeout),
-                new CheckoutRoutes(sales, refusals, maxBodyBytes),
+                new CheckoutRoutes(sales, refusals, new LongBodies(timeout), maxBodyBytes),
                 new CheckoutQueries(new JournalQueries(orderReader)),
                 new FeedRoutes(orderReader),
                 new ProductQueries(products, catalogReader),

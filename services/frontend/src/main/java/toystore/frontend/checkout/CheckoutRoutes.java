@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.LongBodies;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
@@ -21,27 +22,26 @@ import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.SaleRequest;
 
 /** The requests that change checkouts or cancel orders. */
-public record CheckoutRoutes(SaleSender leader, SaleRefusals refusals, int maxBodyBytes) {
+public record CheckoutRoutes(
+    SaleSender leader, SaleRefusals refusals, LongBodies baskets, int maxBodyBytes) {
   /** The largest basket fits, even if each character of its names is escaped. */
   private static final int MAX_BASKET_BYTES = 2 << 20;
 
   private static final BigDecimal MAX_TOTAL = BigDecimal.valueOf(Long.MAX_VALUE, 2);
 
-  public void create(ServerRequest request, ServerResponse response) throws InterruptedException {
+  public void create(ServerRequest request, ServerResponse response) throws Exception {
     answer(request, response, basket(request));
   }
 
-  private static SaleRequest basket(ServerRequest request) {
+  private SaleRequest basket(ServerRequest request) throws Exception {
+    byte[] body = BodyFields.receive(request, MAX_BASKET_BYTES);
+    return baskets.inTurn(body, 1, () -> basket(request, body));
+  }
+
+  private static SaleRequest basket(ServerRequest request, byte[] bytes) {
     BodyFields body =
-        BodyFields.read(
-            request,
-            MAX_BASKET_BYTES,
-            "lines",
-            "customer",
-            "reference",
-            "expires_in",
-            "expected_total",
-            "confirm");
+        BodyFields.parse(
+            bytes, "lines", "customer", "reference", "expires_in", "expected_total", "confirm");
     return new SaleRequest.Create(
         keyId(request, ApiPaths.CHECKOUTS),
         lines(body.list("lines", Basket.MAX_LINES)),

@@ -4,22 +4,27 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.UUID;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.failure.OverloadedException;
+import toystore.node.limit.Cost;
+import toystore.node.limit.KnownSizes;
+import toystore.node.limit.MemoryBudget;
+import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SalePaths;
 import toystore.protocol.sale.SaleRequest;
@@ -27,6 +32,13 @@ import toystore.protocol.sale.SaleRequest;
 /** Lets the order leader decide what the journal records: checkouts and cancellations. */
 public final class SaleSender implements AutoCloseable {
   private static final Duration MAX_PAUSE = Duration.ofMillis(100);
+
+  /** A request for which the leader had no room is taken to be this many times larger. */
+  private static final int GROWTH = 8;
+
+  /** This is no refusal: the call may be a repetition of one that had room, and an effect. */
+  private static final Attempt<SaleAnswer> NO_ROOM =
+      new Attempt.Undecided<>("too many requests to large checkouts wait");
 
   private final LeaderClient orders;
   private final Duration timeout;
@@ -36,8 +48,10 @@ public final class SaleSender implements AutoCloseable {
   private final Forwarder<SaleRequest, SaleAnswer> logOnly;
 
   /** The bytes that waiting requests may have. The queues limit only their number. */
-  private final Semaphore memory =
-      new Semaphore((int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 16));
+  private final MemoryBudget memory = new MemoryBudget();
+
+  /** What the requests to a checkout or with a key cost, as far as their answers have shown. */
+  private final KnownSizes<Object> sizes = new KnownSizes<>();
 
   /** Whether a leader has accepted a batch, which proves that all replicas are upgraded. */
   private volatile boolean accepted;
@@ -45,14 +59,14 @@ public final class SaleSender implements AutoCloseable {
   public SaleSender(LeaderClient orders, StoreConfig config) {
     this.orders = orders;
     this.timeout = config.http().requestDeadline();
-    this.withCatalog = new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, this::send);
-    this.logOnly = new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, this::send);
+    this.withCatalog = new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+    this.logOnly = new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches());
   }
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
   SaleAnswer decide(SaleRequest request) throws InterruptedException {
     int bytes = request.bytes();
-    if (!memory.tryAcquire(bytes)) {
+    if (!memory.tryReserve(bytes)) {
       throw new OverloadedException("too many large baskets wait");
     }
     try {
@@ -75,24 +89,41 @@ public final class SaleSender implements AutoCloseable {
         .decide(request, request instanceof SaleRequest.Keyed, deadline);
   }
 
-  /** Sends a batch in as many parts as the byte budgets of both sides require. */
-  private List<Attempt<SaleAnswer>> send(List<DeadlineItem<SaleRequest>> batch) throws IOException {
-    Deadline deadline = DeadlineItem.latest(batch);
-    Attempt<SaleAnswer> noRoom = new Attempt.Decided<>(new SaleAnswer.NoRoom());
-    List<Attempt<SaleAnswer>> attempts = new ArrayList<>(Collections.nCopies(batch.size(), noRoom));
-    while (attempts.contains(noRoom)) {
-      ByteBudget budget = new ByteBudget();
-      List<Integer> part =
-          IntStream.range(0, batch.size())
-              .filter(i -> attempts.get(i).equals(noRoom))
-              .takeWhile(i -> budget.admits(batch.get(i).item().bytes()))
-              .boxed()
-              .toList();
-      Iterator<Attempt<SaleAnswer>> made =
-          call(part.stream().map(i -> batch.get(i).item()).toList(), deadline).iterator();
-      part.forEach(i -> attempts.set(i, made.next()));
+  /**
+   * Sends each batch with one call. Only the leader knows the size of a checkout. A request for
+   * which it has no room goes to the back of the queue as a larger one, and at last travels alone.
+   */
+  private final class Batches
+      implements Batcher.Send<DeadlineItem<SaleRequest>, Attempt<SaleAnswer>> {
+    @Override
+    public Cost cost(DeadlineItem<SaleRequest> waiting) {
+      SaleRequest request = waiting.item();
+      UUID subject =
+          request instanceof SaleRequest.ToCheckout to
+              ? to.checkout()
+              : ((SaleRequest.Keyed) request).keyId();
+      return new Cost(subject, Math.max(request.bytes(), sizes.of(subject)));
     }
-    return attempts;
+
+    @Override
+    public List<Attempt<SaleAnswer>> send(List<DeadlineItem<SaleRequest>> batch)
+        throws IOException {
+      List<Attempt<SaleAnswer>> attempts =
+          call(DeadlineItem.items(batch), DeadlineItem.latest(batch));
+      Set<Cost> tooLow = new HashSet<>();
+      List<CheckoutRow> seen = new ArrayList<>();
+      for (int i = 0; i < attempts.size(); i++) {
+        if (attempts.get(i).equals(NO_ROOM)) {
+          tooLow.add(cost(batch.get(i)));
+        } else if (attempts.get(i) instanceof Attempt.Decided<SaleAnswer>(SaleAnswer.Done done)) {
+          seen.add(done.checkout());
+        }
+      }
+      tooLow.forEach(
+          cost -> sizes.assume(cost.subject(), Math.min(GROWTH * cost.bytes(), ByteBudget.BYTES)));
+      seen.forEach(checkout -> sizes.measured(checkout.id(), checkout.bytes()));
+      return attempts;
+    }
   }
 
   private List<Attempt<SaleAnswer>> call(List<SaleRequest> part, Deadline deadline)
@@ -123,9 +154,11 @@ public final class SaleSender implements AutoCloseable {
   }
 
   private static Attempt<SaleAnswer> attempt(SaleAnswer answer) {
-    return answer instanceof SaleAnswer.Undecided(String why)
-        ? new Attempt.Undecided<>(why)
-        : new Attempt.Decided<>(answer);
+    return switch (answer) {
+      case SaleAnswer.Undecided(String why) -> new Attempt.Undecided<>(why);
+      case SaleAnswer.NoRoom _ -> NO_ROOM;
+      default -> new Attempt.Decided<>(answer);
+    };
   }
 
   @Override

@@ -20,8 +20,17 @@ import toystore.protocol.api.Spelling;
 public record BodyFields(JsonNode object) {
   /** Reads a body with no other fields than these. An empty body is an empty object. */
   public static BodyFields read(ServerRequest request, int maxBytes, String... known) {
+    return parse(receive(request, maxBytes), known);
+  }
+
+  /** The first step of {@link #read}, which waits for the client. */
+  public static byte[] receive(ServerRequest request, int maxBytes) {
     RequestParameters.allowOnly(request);
-    byte[] bytes = RequestBody.readJsonOrNothing(request, maxBytes);
+    return RequestBody.readJsonOrNothing(request, maxBytes);
+  }
+
+  /** The second step of {@link #read}. */
+  public static BodyFields parse(byte[] bytes, String... known) {
     return bytes.length == 0
         ? new BodyFields(JsonNodeFactory.instance.objectNode())
         : ParsedBody.of(bytes).fields(known);

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import toystore.frontend.leader.OrderReader;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
@@ -15,6 +17,16 @@ import toystore.protocol.codec.Json;
 
 /** Passes queries for what the journal records on to any order replica. */
 public record JournalQueries(OrderReader replicas) {
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Page(byte[] json, boolean empty, @Nullable String next) {
+    static Page of(byte[] body) throws IOException {
+      JsonNode found = Json.tree(body);
+      JsonNode data = found.path("data");
+      return new Page(
+          Json.toJson(new ApiResponses.Data(data)), data.isEmpty(), found.path("next").textValue());
+    }
+  }
+
   /** Answers with one page, and links to the next. Refuses other parameters than these. */
   public void relay(
       ServerRequest request, ServerResponse response, String path, String... parameters)
@@ -28,19 +40,17 @@ public record JournalQueries(OrderReader replicas) {
       }
     }
     String after = query.get("after");
-    JsonNode found;
+    Page found;
     String next;
     // A replica looks at a bounded number of records, of which none may be for this client.
     do {
-      found = Json.tree(replicas.read(ApiPaths.withQuery(path, query)));
-      next = found.path("next").textValue();
-    } while (next != null
-        && !next.equals(query.put("after", next))
-        && found.path("data").isEmpty());
+      found = replicas.readInTurn(ApiPaths.withQuery(path, query), Page::of);
+      next = found.next();
+    } while (next != null && !next.equals(query.put("after", next)) && found.empty());
     if (next != null && !next.equals(after)) {
       PathPrefix.linkToNext(request, response, ApiPaths.withQuery(path, query));
     }
     response.header(HeaderNames.CACHE_CONTROL, "no-store");
-    ApiResponses.sendLargeData(request, response, found.path("data"));
+    ApiResponses.sendLarge(request, response, found.json());
   }
 }

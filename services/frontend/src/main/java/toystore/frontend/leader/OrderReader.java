@@ -17,6 +17,9 @@ import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.node.http.CheapRead;
+import toystore.node.limit.Cost;
+import toystore.node.limit.CostlyWork;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.NodeReply;
 
@@ -35,6 +38,7 @@ public final class OrderReader {
   private final Predicate<Node> silent;
   private final Duration timeout;
   private final AtomicInteger nextFirst = new AtomicInteger();
+  private final CostlyWork costly = new CostlyWork("large reads");
 
   /**
    * @param settings returns the present settings, whose order replicas can change
@@ -52,13 +56,37 @@ public final class OrderReader {
     return NodeErrors.bodyOfGet(path, get(path));
   }
 
+  /** Makes the answer for a client from that of a replica. */
+  @FunctionalInterface
+  public interface Conversion<T> {
+    T from(byte[] body) throws IOException;
+  }
+
+  /**
+   * Like {@link #read}, for a client's query that may be costly. It then waits here for its turn,
+   * where it occupies no connection to a replica. The turn includes the conversion.
+   */
+  public <T> T readInTurn(String path, Conversion<T> conversion) throws Exception {
+    Deadline deadline = Deadline.in(timeout);
+    NodeReply cheap = get(CheapRead.of(path), deadline);
+    int bytes = CheapRead.costIn(cheap);
+    return costly.run(
+        new Cost(path, bytes),
+        deadline,
+        () ->
+            conversion.from(NodeErrors.bodyOfGet(path, bytes == 0 ? cheap : get(path, deadline))));
+  }
+
   /**
    * Sends a GET request to one order replica after another until a replica answers.
    *
    * @throws ApiException with status 503 if no replica answers in time
    */
   public NodeReply get(String path) throws InterruptedException {
-    Deadline deadline = Deadline.in(timeout);
+    return get(path, Deadline.in(timeout));
+  }
+
+  private NodeReply get(String path, Deadline deadline) throws InterruptedException {
     List<String> urls = nextUrls();
     Throwable last = null;
     for (int i = 0; !deadline.passed(); i++) {

@@ -36,6 +36,9 @@ public final class CatalogReader implements AutoCloseable {
   /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
   private static final int MAX_PAGES = 16;
 
+  /** A query for no more products than this never waits behind longer pages. */
+  private static final int SHORT_PAGE = 100;
+
   private final LeaderClient catalog;
   private final Duration timeout;
   private final BatchSizes batchSizes;
@@ -43,7 +46,8 @@ public final class CatalogReader implements AutoCloseable {
   // A query may join a batch that waits, but not a batch that is in flight. The answer to a batch
   // in flight can describe a state from before the query began.
   private final Batcher<String, ProductReadRequest.Answer> reads;
-  private final Batcher<String, NodeReply> pages;
+  private final Batcher<String, NodeReply> shortPages;
+  private final Batcher<String, NodeReply> longPages;
 
   public CatalogReader(LeaderClient catalog, StoreConfig config, MeterRegistry metrics) {
     this.catalog = catalog;
@@ -52,7 +56,9 @@ public final class CatalogReader implements AutoCloseable {
     int maxBatch = config.batch().maxSize();
     int maxQueued = config.batch().maxQueued();
     this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, LANES, new ProductBatches());
-    this.pages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
+    this.shortPages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
+    // With one lane, the catalog keeps a core for other requests.
+    this.longPages = new Batcher<>("long-pages", MAX_PAGES, maxQueued, 1, this::fetchPages);
   }
 
   /** Requests one product. Use {@link #await} to wait for the answer. */
@@ -68,7 +74,7 @@ public final class CatalogReader implements AutoCloseable {
    *     status 503 if the catalog does not answer in time
    */
   byte[] readPage(@Nullable String after, int limit) throws InterruptedException {
-    NodeReply reply = await(pages.submit(ApiPaths.products(after, limit)), Deadline.in(timeout));
+    NodeReply reply = fetchPage(ApiPaths.products(after, limit), limit);
     if (reply.status() == 404 && after != null) {
       throw ApiException.notFound("product not found", after, null);
     }
@@ -79,9 +85,14 @@ public final class CatalogReader implements AutoCloseable {
   }
 
   /** Returns the full view of a product or of a page in JSON, which no cache keeps. */
-  byte[] readFull(String path) throws IOException, InterruptedException {
+  byte[] readFull(String path, int products) throws IOException, InterruptedException {
     String full = SalePaths.FULL + path;
-    return NodeErrors.bodyOfGet(full, await(pages.submit(full), Deadline.in(timeout)));
+    return NodeErrors.bodyOfGet(full, fetchPage(full, products));
+  }
+
+  private NodeReply fetchPage(String path, int products) throws InterruptedException {
+    return await(
+        (products > SHORT_PAGE ? longPages : shortPages).submit(path), Deadline.in(timeout));
   }
 
   /**
@@ -163,6 +174,7 @@ public final class CatalogReader implements AutoCloseable {
   @Override
   public void close() {
     reads.close();
-    pages.close();
+    shortPages.close();
+    longPages.close();
   }
 }

@@ -3,55 +3,84 @@ package toystore.frontend.product;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.HttpSettings;
 import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.http.LongBodies;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestBody;
 import toystore.node.http.RequestParameters;
+import toystore.node.limit.Cost;
+import toystore.node.limit.CostlyWork;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.SalePaths;
 
 /**
  * Changes products ({@code POST /product-changes}), and lists all changes ({@code GET
  * /product-changes}). The catalog leader does both.
  */
-public record ProductChangesRoute(LeaderClient catalog, HttpSettings settings) {
+public final class ProductChangesRoute {
   private static final int MAX_LISTED = 1_000;
 
-  public void change(ServerRequest request, ServerResponse response) throws IOException {
+  /** The catalog's log makes a change, and purchases wait meanwhile. */
+  private static final int CHANGE_WEIGHT = 8;
+
+  private final LeaderClient catalog;
+  private final HttpSettings settings;
+  private final LongBodies edits;
+  private final CostlyWork lists = new CostlyWork("lists of changes");
+
+  public ProductChangesRoute(LeaderClient catalog, HttpSettings settings) {
+    this.catalog = catalog;
+    this.settings = settings;
+    this.edits = new LongBodies(settings.requestDeadline());
+  }
+
+  public void change(ServerRequest request, ServerResponse response) throws Exception {
     byte[] body = RequestBody.readJson(request, settings.maxBodyBytes());
+    Deadline deadline = Deadline.in(settings.requestDeadline());
+    ApiResponses.sendLargeData(
+        request,
+        response,
+        edits.inTurn(body, CHANGE_WEIGHT, () -> change(request, body, deadline)));
+  }
+
+  private Object change(ServerRequest request, byte[] body, Deadline deadline) throws IOException {
     IdentifiedClient client = IdentifiedClient.current();
     ProductChanges changes =
         ProductChangesBody.parse(
             body, IdempotencyKey.id(request), client == null ? null : client.name());
     String path =
         changes.level() > FeatureLevel.NONE ? SalePaths.CHANGES : ApiPaths.PRODUCT_CHANGES;
-    byte[] answer = NodeErrors.bodyOfMessage(call(path, MessageCodec.toCbor(changes)));
-    ApiResponses.sendData(
-        request, response, MessageCodec.fromCbor(answer, ProductChanges.Changed.class).products());
+    byte[] answer =
+        NodeErrors.bodyOfMessage(catalog.call(path, MessageCodec.toCbor(changes), deadline));
+    return MessageCodec.fromCbor(answer, ProductChanges.Changed.class).products();
   }
 
-  public void list(ServerRequest request, ServerResponse response) throws IOException {
+  public void list(ServerRequest request, ServerResponse response) throws Exception {
+    long after = RequestParameters.after(request);
+    int limit = RequestParameters.limit(request, MAX_LISTED);
     String path =
         ApiPaths.PRODUCT_CHANGES
             + "?after="
-            + RequestParameters.after(request)
+            + after
             + "&limit="
-            + RequestParameters.limit(request, MAX_LISTED)
+            + limit
             + (RequestParameters.wantsFullView(request) ? "&view=full" : "");
-    ApiResponses.sendTagged(request, response, NodeErrors.bodyOfGet(path, call(path, null)));
-  }
-
-  private NodeReply call(String path, byte @Nullable [] body) {
-    return catalog.call(path, body, Deadline.in(settings.requestDeadline()));
+    Deadline deadline = Deadline.in(settings.requestDeadline());
+    NodeReply page =
+        lists.run(
+            new Cost(path, limit * ByteBudget.FIXED),
+            deadline,
+            () -> catalog.call(path, null, deadline));
+    ApiResponses.sendTagged(request, response, NodeErrors.bodyOfGet(path, page));
   }
 }

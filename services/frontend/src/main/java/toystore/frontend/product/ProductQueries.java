@@ -26,7 +26,7 @@ public final class ProductQueries {
   public void product(ServerRequest request, ServerResponse response) throws Exception {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
     if (RequestParameters.wantsFullView(request)) {
-      ApiResponses.sendTagged(request, response, catalog.readFull(ApiPaths.product(name)));
+      ApiResponses.sendTagged(request, response, catalog.readFull(ApiPaths.product(name), 1));
       return;
     }
     ProductReader.Found found = products.product(name);
@@ -43,7 +43,9 @@ public final class ProductQueries {
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
     boolean full = RequestParameters.wantsFullView(request);
     byte[] page =
-        full ? catalog.readFull(ApiPaths.products(after, limit)) : catalog.readPage(after, limit);
+        full
+            ? catalog.readFull(ApiPaths.products(after, limit), limit)
+            : catalog.readPage(after, limit);
     List<Named> listed = Json.mapper().readValue(page, Page.class).data();
     if (listed.size() == limit) {
       String next = ApiPaths.products(listed.getLast().name(), limit);

@@ -43,7 +43,13 @@ public record OrderQueries(
 
   public void order(ServerRequest request, ServerResponse response) throws Exception {
     long number = RequestParameters.orderNumber(request);
-    ApiResponses.sendTagged(request, response, read(request, "/" + number));
+    OrderView view = OrderView.of(request);
+    String rest = "/" + number;
+    // The buyer is in the record of the whole checkout.
+    ApiResponses.sendTagged(
+        request,
+        response,
+        view == OrderView.WITH_BUYERS ? read(request, rest) : orders.read(view.path(rest)));
   }
 
   public void orders(ServerRequest request, ServerResponse response) throws Exception {
@@ -113,7 +119,7 @@ public record OrderQueries(
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Numbered(long number) {}
 
-  private byte[] read(ServerRequest request, String rest) throws IOException, InterruptedException {
-    return orders.read(OrderView.of(request).path(rest));
+  private byte[] read(ServerRequest request, String rest) throws Exception {
+    return orders.readInTurn(OrderView.of(request).path(rest), page -> page);
   }
 }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.node.limit.Cost;
+import toystore.node.limit.CostlyWork;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.sale.ByteBudget;
 
 /**
  * A stream whose clients each read their own pages at their own speed, so that none is ever too
@@ -18,6 +21,7 @@ import toystore.protocol.api.ApiException;
  */
 public final class PagedStream {
   private static final Duration INTERVAL = Duration.ofMillis(200);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /** Reads the events after a place, where null is the beginning and "now" the end. */
   @FunctionalInterface
@@ -42,6 +46,9 @@ public final class PagedStream {
   /** Many readers must not slow down purchases. */
   private final Semaphore reads = new Semaphore(2, true);
 
+  /** Readers that are far behind must not delay those that are up to date. */
+  private final CostlyWork longPages = new CostlyWork("readers of long pages");
+
   PagedStream(
       Source source, int pageSize, EventMemory memory, EarlierOrders.FreeMemory freeMemory) {
     this.source = source;
@@ -55,13 +62,14 @@ public final class PagedStream {
    * "now".
    */
   @Nullable String check(@Nullable String after) throws Exception {
-    Encoded first = read(after, 1);
+    Encoded first = read(after, 1, ByteBudget.BYTES);
     return "now".equals(after) ? first.next() : after;
   }
 
   /** Sends all events after a place until the stream ends. */
   void send(OpenStream stream, @Nullable String after) throws IOException, InterruptedException {
     String place = after;
+    int lastBytes = ByteBudget.BYTES;
     OpenStream.Silence silence = OpenStream.Silence.OF_PROGRAM;
     Deadline sign = Deadline.in(silence.after());
     if (after != null) {
@@ -69,7 +77,7 @@ public final class PagedStream {
       stream.write(("id: " + after + "\n\n").getBytes(UTF_8));
     }
     while (stream.queue().ended() == null && stream.isPermitted()) {
-      Encoded page = next(stream, place);
+      Encoded page = next(stream, place, lastBytes);
       // A page without events can be followed by more, unless it ends where it began.
       boolean moved = page != null && (page.count() > 0 || !page.next().equals(place));
       if (page != null) {
@@ -80,6 +88,7 @@ public final class PagedStream {
           page.events().release();
         }
         place = page.next();
+        lastBytes = page.events().encoded().length;
       }
       if (!moved) {
         stream.queue().gather(INTERVAL);
@@ -96,10 +105,10 @@ public final class PagedStream {
   }
 
   /** Returns null if no replica can answer now. Ends the stream if its place is gone. */
-  private @Nullable Encoded next(OpenStream stream, @Nullable String after)
+  private @Nullable Encoded next(OpenStream stream, @Nullable String after, int likelyBytes)
       throws InterruptedException {
     try {
-      return read(after, pageSize);
+      return read(after, pageSize, likelyBytes);
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -110,6 +119,11 @@ public final class PagedStream {
           .log(Level.DEBUG, "no events for a stream now", e);
       return null;
     }
+  }
+
+  private Encoded read(@Nullable String after, int limit, int likelyBytes) throws Exception {
+    Cost cost = new Cost(String.valueOf(after), likelyBytes);
+    return longPages.run(cost, Deadline.in(MAX_WAIT), () -> read(after, limit));
   }
 
   private Encoded read(@Nullable String after, int limit) throws Exception {

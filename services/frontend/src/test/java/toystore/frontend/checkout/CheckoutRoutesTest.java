@@ -9,6 +9,7 @@ import static toystore.frontend.FrontendFixtures.patient;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import toystore.frontend.FrontendFixtures;
+import toystore.frontend.http.LongBodies;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
@@ -45,7 +47,8 @@ class CheckoutRoutesTest {
           patient());
   private final SaleRefusals refusals =
       new SaleRefusals(name -> ApiException.notFound("product not found", name, "Tux"), metrics);
-  private final CheckoutRoutes routes = new CheckoutRoutes(sender, refusals, 1_000);
+  private final CheckoutRoutes routes =
+      new CheckoutRoutes(sender, refusals, new LongBodies(Duration.ofMinutes(1)), 1_000);
   private final FrontendFixtures.Server server =
       new FrontendFixtures.Server(
           new NodeRoutes()

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,77 @@ class SaleSenderTest {
     assertThat(received).containsExactly(List.of(confirm), retake, retake);
   }
 
+  /** Returns when the request waits for its answer. */
+  private static FutureTask<SaleAnswer> start(SaleSender sender, SaleRequest request) {
+    FutureTask<SaleAnswer> answer = new FutureTask<>(() -> sender.decide(request));
+    Thread buyer = Thread.ofVirtual().start(answer);
+    await()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> buyer.getState() == Thread.State.WAITING);
+    return answer;
+  }
+
+  @Test
+  @DisplayName(
+      "A confirm is answered before a crowd of confirms of large checkouts that came first")
+  void confirmPassesLargeCheckouts() throws Exception {
+    SaleRequest small = new SaleRequest.Confirm(CHECKOUT, false);
+    CompletableFuture<Boolean> allWait = new CompletableFuture<>();
+    CompletableFuture<Boolean> smallAnswered = new CompletableFuture<>();
+    // After the first call, this leader hangs at each large checkout until the small one is done.
+    Function<SaleRequest.Batch, CompletableFuture<NodeReply>> leader =
+        batch -> {
+          received.add(batch.requests());
+          int room = batch.requests().indexOf(small);
+          List<SaleAnswer> answers =
+              new ArrayList<>(
+                  Collections.nCopies(batch.requests().size(), new SaleAnswer.NoRoom()));
+          answers.set(Math.max(0, room), FINAL);
+          return (received.size() == 1 || room >= 0 ? allWait : smallAnswered)
+              .thenCompose(_ -> message(new SaleAnswer.Batch(answers)));
+        };
+    try (var crowded = new SaleSender(orderLeader(SaleRequest.Batch.class, leader), patient())) {
+      List<FutureTask<SaleAnswer>> crowd = new ArrayList<>();
+      for (int i = 0; i < 30; i++) {
+        crowd.add(start(crowded, new SaleRequest.Confirm(Uuids.fresh(), false)));
+        await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
+      }
+      FutureTask<SaleAnswer> payment = start(crowded, small);
+      allWait.complete(true);
+
+      assertThat(payment.get(30, TimeUnit.SECONDS)).isEqualTo(FINAL);
+
+      smallAnswered.complete(true);
+      for (FutureTask<SaleAnswer> answer : crowd) {
+        assertThat(answer.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+      }
+      assertThat(received.stream().flatMap(List::stream))
+          .as("a large checkout is sent alone after four attempts")
+          .hasSizeLessThanOrEqualTo(1 + 5 * crowd.size());
+    }
+  }
+
+  @Test
+  @DisplayName("A small basket passes the large ones that wait before it")
+  void smallBasketGoesFirst() throws Exception {
+    CompletableFuture<NodeReply> held = new CompletableFuture<>();
+    replies.add(held);
+    List<Basket.Line> lines = Collections.nCopies(2_000, new Basket.Line("x".repeat(60), 1));
+    for (int i = 0; i < 4; i++) {
+      var _ =
+          start(sender, new SaleRequest.Create(Uuids.fresh(), lines, null, null, 60, null, false));
+      await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
+    }
+    SaleRequest small =
+        new SaleRequest.Create(CHECKOUT, lines.subList(0, 1), null, null, 60, null, false);
+    FutureTask<SaleAnswer> answer = start(sender, small);
+
+    held.complete(answer(FINAL).join());
+
+    assertThat(answer.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+    assertThat(received.get(1).equals(List.of(small))).as("the second call has it").isTrue();
+  }
+
   @Test
   @DisplayName("A confirm passes waiting baskets, and no call carries more than the byte budget")
   void basketsWaitInTheirOwnLane() throws Exception {
@@ -119,14 +191,10 @@ class SaleSenderTest {
     replies.add(held);
     List<Basket.Line> lines = Collections.nCopies(500, new Basket.Line("x".repeat(60), 1));
     SaleRequest large = new SaleRequest.Create(CHECKOUT, lines, null, null, 60, null, false);
-    List<Thread> buyers = new ArrayList<>();
     List<FutureTask<SaleAnswer>> answers = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      answers.add(new FutureTask<>(() -> sender.decide(large)));
-      buyers.add(Thread.ofVirtual().start(answers.getLast()));
-      await()
-          .pollInterval(Duration.ofMillis(2))
-          .until(() -> received.size() == 1 && buyers.getLast().getState() == Thread.State.WAITING);
+      answers.add(start(sender, large));
+      await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
     }
 
     assertThat(sender.decide(new SaleRequest.Confirm(CHECKOUT, false))).isEqualTo(FINAL);

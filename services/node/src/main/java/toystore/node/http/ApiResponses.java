@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.OverloadedException;
 import toystore.node.limit.MemoryBudget;
+import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.MessageCodec;
@@ -20,6 +21,8 @@ public final class ApiResponses {
   private static final Header JSON = HeaderValues.CONTENT_TYPE_JSON;
   private static final Header CBOR =
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/cbor");
+
+  private static final String NO_MEMORY = "too many long answers are being sent";
 
   private ApiResponses() {}
 
@@ -33,16 +36,19 @@ public final class ApiResponses {
 
   /** Like {@link #sendData}, for data with which clients that do not read could fill the heap. */
   public static void sendLargeData(ServerRequest request, ServerResponse response, Object data) {
-    byte[] json = Json.toJson(new Data(data));
-    int reserved = json.length > MemoryBudget.SHORT_BYTES ? json.length : 0;
-    if (!MemoryBudget.tryReserve(reserved)) {
+    sendLarge(request, response, Json.toJson(new Data(data)));
+  }
+
+  /** Like {@link #sendLargeData}, for a body that is already encoded. */
+  public static void sendLarge(ServerRequest request, ServerResponse response, byte[] json) {
+    if (!MemoryBudget.SENDING.tryReserve(json.length)) {
       throw new OverloadedException(
-          "too many long answers are being sent; a write may have happened");
+          NO_MEMORY + (Conditions.isRead(request) ? "" : "; a write may have happened"));
     }
     try {
       sendEncoded(request, response, json);
     } finally {
-      MemoryBudget.release(reserved);
+      MemoryBudget.SENDING.release(json.length);
     }
   }
 
@@ -55,10 +61,10 @@ public final class ApiResponses {
     send(request, response, 200, JSON, json);
   }
 
-  /** Like {@link #sendEncoded}, with a tag of the content for conditional requests. */
+  /** Like {@link #sendLarge}, with a tag of the content for conditional requests. */
   public static void sendTagged(ServerRequest request, ServerResponse response, byte[] json) {
     response.header(HeaderNames.ETAG, ContentTag.of(json));
-    sendEncoded(request, response, json);
+    sendLarge(request, response, json);
   }
 
   /** Sends a successful response to another node, with a body in CBOR. */
@@ -76,8 +82,20 @@ public final class ApiResponses {
       ServerResponse response,
       ApiProblem problem,
       @Nullable Throwable error) {
-    byte[] body = ErrorFormat.encode(problem, request.headers(), response.headers());
-    sendBody(request, response, problem.code(), ErrorResponses.withRefusal(body, error));
+    byte[] body =
+        ErrorResponses.withRefusal(
+            ErrorFormat.encode(problem, request.headers(), response.headers()), error);
+    // A refusal can name each line of a basket. Any other error is about as long as its request.
+    int reserved = error instanceof ApiException e && e.refusal() != null ? body.length : 0;
+    if (!MemoryBudget.SENDING.tryReserve(reserved)) {
+      sendProblem(request, response, new ApiProblem(503, NO_MEMORY));
+      return;
+    }
+    try {
+      sendBody(request, response, problem.code(), body);
+    } finally {
+      MemoryBudget.SENDING.release(reserved);
+    }
   }
 
   public static void send(

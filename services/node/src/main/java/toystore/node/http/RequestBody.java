@@ -61,13 +61,13 @@ public final class RequestBody {
 
   private static byte[] withRest(byte[] begin, InputStream in, int length, int maxBytes)
       throws IOException {
-    if (!MemoryBudget.tryReserve(length)) {
+    if (!MemoryBudget.RECEIVING.tryReserve(length)) {
       throw new OverloadedException("too many long bodies are being received");
     }
     try {
       return new SequenceInputStream(new ByteArrayInputStream(begin), in).readNBytes(maxBytes + 1);
     } finally {
-      MemoryBudget.release(length);
+      MemoryBudget.RECEIVING.release(length);
     }
   }
 

@@ -1,11 +1,11 @@
 package toystore.node.rpc;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.function.Predicate;
+import toystore.node.limit.Cost;
+import toystore.node.limit.FairQueue;
+import toystore.protocol.sale.ByteBudget;
 
 /**
  * The waiting items of a {@link Batcher}. The queue decides when the next batch is due (must be
@@ -30,12 +30,11 @@ final class BatchQueue<I, O> {
   private static final int MAX_STRETCH = 6;
 
   private final int maxBatch;
-  private final int maxQueued;
   private final int lanes;
   private final long baseDelayNanos;
   private final boolean prefersLarge;
   private final Predicate<I> wanted;
-  private final Queue<PendingItem<I, O>> queue = new ArrayDeque<>();
+  private final FairQueue<PendingItem<I, O>> queue;
   private int batchesInFlight;
   private int itemsInFlight;
   private long usualBatchNanos;
@@ -53,7 +52,7 @@ final class BatchQueue<I, O> {
       boolean prefersLarge,
       Predicate<I> wanted) {
     this.maxBatch = maxBatch;
-    this.maxQueued = maxQueued;
+    this.queue = new FairQueue<>(maxQueued);
     this.lanes = lanes;
     this.baseDelayNanos = maxDelay.toNanos();
     this.prefersLarge = prefersLarge;
@@ -61,12 +60,12 @@ final class BatchQueue<I, O> {
   }
 
   /**
-   * Appends an item.
+   * Adds an item.
    *
-   * @return whether the item was appended; false if the queue is full
+   * @return whether the item was added; false if too many items of about its size wait
    */
-  boolean offer(PendingItem<I, O> item) {
-    return queue.size() < maxQueued && queue.add(item);
+  boolean offer(PendingItem<I, O> item, Cost cost) {
+    return queue.offer(item, cost);
   }
 
   int size() {
@@ -74,7 +73,7 @@ final class BatchQueue<I, O> {
   }
 
   boolean isEmpty() {
-    return queue.isEmpty();
+    return queue.size() == 0;
   }
 
   /** Whether a lane should send the next batch now. */
@@ -117,7 +116,7 @@ final class BatchQueue<I, O> {
    * #dueNanos} at the latest.
    */
   boolean hasDueTime() {
-    return !queue.isEmpty() && hasFreeLane();
+    return !isEmpty() && hasFreeLane();
   }
 
   /**
@@ -137,25 +136,28 @@ final class BatchQueue<I, O> {
 
   /** Whether a batch of this number of items can be sent at once, without being queued. */
   boolean canBypass(int items) {
-    return queue.isEmpty() && hasFreeLane() && items <= maxBatch;
+    return isEmpty() && hasFreeLane() && items <= maxBatch;
   }
 
   /**
-   * Moves items from the queue to {@code batch} until the batch is full. Items that no client waits
-   * for any more are moved to {@code unwanted}.
+   * Moves items from the queue to {@code batch} until the batch is full, by their number or by a
+   * {@link ByteBudget}. Items that no client waits for any more are moved to {@code unwanted}.
    */
   void take(List<PendingItem<I, O>> batch, List<PendingItem<I, O>> unwanted) {
-    while (batch.size() < maxBatch && !queue.isEmpty()) {
-      PendingItem<I, O> first = queue.remove();
-      (wanted.test(first.item()) ? batch : unwanted).add(first);
+    ByteBudget budget = new ByteBudget();
+    while (batch.size() < maxBatch) {
+      PendingItem<I, O> next =
+          queue.poll(waiting -> wanted.test(waiting.item()), unwanted::add, budget::admits);
+      if (next == null) {
+        return;
+      }
+      batch.add(next);
     }
   }
 
   /** Removes all items from the queue and returns them. */
   List<PendingItem<I, O>> removeAll() {
-    List<PendingItem<I, O>> removed = new ArrayList<>(queue);
-    queue.clear();
-    return removed;
+    return queue.removeAll();
   }
 
   void batchStarted(int items) {

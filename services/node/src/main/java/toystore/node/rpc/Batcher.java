@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.node.failure.OverloadedException;
+import toystore.node.limit.Cost;
 
 /**
  * Sends items in batches (group commit). Items that are submitted while a batch is in flight form
@@ -37,6 +38,14 @@ public final class Batcher<I, O> implements AutoCloseable {
   @FunctionalInterface
   public interface Send<I, O> {
     List<O> send(List<I> items) throws Exception;
+
+    /**
+     * What an item costs. Items with a cost are sent in the order of a {@link
+     * toystore.node.limit.FairQueue}, in batches that are bounded in bytes too.
+     */
+    default Cost cost(I item) {
+      return Cost.NONE;
+    }
 
     /**
      * Whether few large batches are better than short waits. If so, a busy batcher waits for the
@@ -91,7 +100,8 @@ public final class Batcher<I, O> implements AutoCloseable {
    *
    * @param name the prefix of the names of the lanes' threads
    * @param maxBatch maximum number of items in a batch
-   * @param maxQueued maximum number of waiting items; further items are refused at once
+   * @param maxQueued maximum number of waiting items of about one size; further items are refused
+   *     at once
    * @param lanes maximum number of batches in flight. With one lane, no batch overtakes another
    *     one. With several lanes, a slow batch delays the batches after it only briefly
    */
@@ -144,7 +154,7 @@ public final class Batcher<I, O> implements AutoCloseable {
         answers.add(answer);
         if (closed) {
           answer.completeExceptionally(new OverloadedException(name + " is closed"));
-        } else if (!queue.offer(new PendingItem<>(item, answer, now))) {
+        } else if (!queue.offer(new PendingItem<>(item, answer, now), send.cost(item))) {
           answer.completeExceptionally(new OverloadedException("too many requests wait"));
         }
       }

@@ -138,13 +138,13 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
   }
 
   private void answerLong(DataReader in, int length) throws IOException {
-    if (!MemoryBudget.tryReserve(length)) {
+    if (!MemoryBudget.RECEIVING.tryReserve(length)) {
       throw new CloseConnectionException("no memory for a message of " + length + " bytes");
     }
     try {
       answer(in.readBytes(length));
     } finally {
-      MemoryBudget.release(length);
+      MemoryBudget.RECEIVING.release(length);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.node.limit.Cost;
 
 /** Checks when a batch is due for a sender that prefers large batches. */
 class BatchQueueTest {
@@ -18,7 +19,9 @@ class BatchQueueTest {
 
   private void add(int items, long nowNanos) {
     for (int i = 0; i < items; i++) {
-      assertThat(queue.offer(new PendingItem<>("item", new CompletableFuture<>(), nowNanos)))
+      assertThat(
+              queue.offer(
+                  new PendingItem<>("item", new CompletableFuture<>(), nowNanos), Cost.NONE))
           .isTrue();
     }
   }

@@ -1,6 +1,5 @@
 package toystore.order.checkout;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import toystore.client.Deadline;
+import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.replica.ReadGuard;
@@ -34,6 +35,7 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.SalePaths;
 import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.StockMove;
@@ -107,11 +109,14 @@ public final class SaleRoutes {
   }
 
   private Found checkout(ServerRequest request) {
-    return new Found(find(request.path().pathParameters().get("id")).view(log.nowMs()), null);
+    return new Found(
+        find(request, request.path().pathParameters().get("id")).view(log.nowMs()), null);
   }
 
-  private CheckoutRow find(String id) {
-    CheckoutRow checkout = book.checkout(InputLimits.checkoutId(id));
+  private CheckoutRow find(ServerRequest request, String text) {
+    UUID id = InputLimits.checkoutId(text);
+    CheapRead.check(request, () -> journal.bytesOf(SaleIds.number(id)));
+    CheckoutRow checkout = book.checkout(id);
     if (checkout == null) {
       throw new ApiException(404, "checkout not found");
     }
@@ -127,7 +132,7 @@ public final class SaleRoutes {
     long after =
         next == null
             ? -1
-            : next.matches("[0-9]{1,18}") ? Long.parseLong(next) : find(next).number();
+            : next.matches("[0-9]{1,18}") ? Long.parseLong(next) : find(request, next).number();
     if (customer == null && reference == null) {
       var _ = Deadline.in(timeout).await(log.journalWritten(0));
     }
@@ -137,6 +142,13 @@ public final class SaleRoutes {
             : customer != null
                 ? journal.list(SaleIndex.withCustomer(customer), after, MAX_SCANNED)
                 : book.open(after, MAX_SCANNED).stream().map(CheckoutTables.Open::number).toList();
+    // A filter can make the list look at all of them. Otherwise, one more shows that a page
+    // follows.
+    boolean filters =
+        reference != null ? customer != null || state != null : customer != null && state != null;
+    CheapRead.check(
+        request,
+        () -> journal.bytesOfPage(numbers.stream().limit(filters ? MAX_SCANNED : limit + 1)));
     List<Checkout> page = new ArrayList<>();
     ByteBudget budget = new ByteBudget();
     for (long number : numbers) {
@@ -182,6 +194,7 @@ public final class SaleRoutes {
       return new Found(List.of(), null);
     }
     List<Long> numbers = journal.list(name, RequestParameters.after(request), limit + 1);
+    CheapRead.check(request, () -> journal.bytesOfPage(numbers.stream()));
     List<Cancellation> page =
         numbers.stream()
             .limit(limit)

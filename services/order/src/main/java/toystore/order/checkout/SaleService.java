@@ -1,11 +1,11 @@
 package toystore.order.checkout;
 
-import java.util.BitSet;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,6 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;

@@ -5,8 +5,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.Journal;
+import toystore.order.journal.JournalTables;
 import toystore.order.log.FullOrders;
 import toystore.order.log.LogPrefix;
 import toystore.order.log.OrderLog;
@@ -14,6 +17,7 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
@@ -29,6 +33,8 @@ public final class FeedReader {
   public static final String NOW = "now";
 
   private static final Pattern ID = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]{16}");
+
+  private static final int MAX_EXTENSION_BYTES = 1_000;
 
   private final OrderLog log;
   private final Journal.View journal;
@@ -67,6 +73,32 @@ public final class FeedReader {
             "this store has no such event: a restore has lost it, or it belongs to another store; read the feed from its beginning");
       }
     }
+  }
+
+  /** About what a page costs, found without reading it. */
+  static int bytes(OrderLog log, @Nullable String after, int limit) {
+    OrderLog.Counts end = log.counts();
+    Matcher parts = ID.matcher(after == null ? "" : after);
+    if (!parts.matches()) {
+      // The place is found by a search among all records.
+      return ByteBudget.BYTES;
+    }
+    long order = Long.parseLong(parts.group(1));
+    long first = Long.parseLong(parts.group(2));
+    int orders = Math.clamp(end.orders() - order, 0, limit);
+    long last = Math.min(end.records(), first + Math.max(limit, JournalTables.RECORDS_PER_QUERY));
+    Journal.View journal = log.journal();
+    Stream<Long> read = LongStream.range(first - 1, last).mapToObj(n -> shownBy(journal, n));
+    return journal.bytesOfPage(read) + orders * ByteBudget.FIXED;
+  }
+
+  /** The record that has the data for the event of a record. Decodes only a short record. */
+  private static long shownBy(Journal.View journal, long number) {
+    JournalRecord small =
+        journal.bytesOf(number) < MAX_EXTENSION_BYTES ? journal.record(number) : null;
+    return small != null && small.entry() instanceof Extension extension && extension.longer()
+        ? extension.base()
+        : number;
   }
 
   private void moveTo(long orderCount, long recordCount) {

@@ -5,6 +5,7 @@ import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.util.List;
 import toystore.node.http.ApiResponses;
+import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.replica.Replica;
@@ -25,9 +26,11 @@ public record OrderFeedRoutes(
   }
 
   private JournalReads.Found events(ServerRequest request) {
-    FeedReader feed =
-        new FeedReader(replica.state(), gaps, RequestParameters.text(request, "after"));
-    List<FeedEvent> events = feed.next(RequestParameters.limit(request, FeedEvent.MAX_PAGE));
+    String after = RequestParameters.text(request, "after");
+    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
+    CheapRead.check(request, () -> FeedReader.bytes(replica.state(), after, limit));
+    FeedReader feed = new FeedReader(replica.state(), gaps, after);
+    List<FeedEvent> events = feed.next(limit);
     return new JournalReads.Found(events, feed.id());
   }
 

@@ -1,6 +1,5 @@
 package toystore.order.journal;
 
-import toystore.node.limit.KnownSizes;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.Connection;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.DatabaseWork;
+import toystore.node.limit.CostlyWork;
+import toystore.node.limit.KnownSizes;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.ByteBudget;
@@ -227,6 +229,18 @@ public final class Journal {
         // Most of a record are its lines, for which a ByteBudget counts about twice their length.
         bytes = 2 * read(c -> JournalTables.length(c, number));
         largeRecords.measured(number, bytes);
+      }
+      return bytes;
+    }
+
+    /** Like {@link #bytesOf}, for a page. A page that is not cheap counts as a full one. */
+    public int bytesOfPage(Stream<Long> numbers) {
+      int bytes = 0;
+      for (Iterator<Long> next = numbers.iterator(); next.hasNext(); ) {
+        bytes += bytesOf(next.next());
+        if (bytes > CostlyWork.CHEAP_BYTES) {
+          return Math.max(bytes, ByteBudget.BYTES);
+        }
       }
       return bytes;
     }

@@ -1,9 +1,9 @@
 package toystore.order.journal;
 
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +36,7 @@ public final class JournalTables {
   private static final RecordTable<Named> VALUES = new RecordTable<>("journal_values", Named.class);
 
   /** H2 keeps a whole result in memory, and this many of the largest records have 5 MB. */
-  private static final int RECORDS_PER_QUERY = 8;
+  public static final int RECORDS_PER_QUERY = 8;
 
   private JournalTables() {}
 

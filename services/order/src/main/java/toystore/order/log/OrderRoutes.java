@@ -10,6 +10,7 @@ import java.util.function.Function;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.access.Access;
 import toystore.node.http.ApiResponses;
+import toystore.node.http.CheapRead;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.limit.Bulkhead;
@@ -25,6 +26,7 @@ import toystore.tls.PeerRole;
 /** The endpoints with which clients and other nodes read the orders of a replica. */
 public final class OrderRoutes {
   private static final int MAX_ROWS = 2_000;
+  private static final int BYTES_PER_ORDER = 100;
 
   /** Each listing can need some megabytes of memory, and needs a connection of the read pool. */
   private static final int MAX_LISTINGS = 8;
@@ -128,7 +130,20 @@ public final class OrderRoutes {
     if (row == null) {
       throw ApiException.notFound("order not found", Long.toString(number), null);
     }
+    CheapRead.check(request, () -> bytes(request, number, 1));
     ApiResponses.sendData(request, response, view(request).apply(row));
+  }
+
+  /** About what it costs to show the orders from a number on. */
+  private int bytes(ServerRequest request, long first, int limit) {
+    int count = Math.clamp(log.head().orders() - first, 0, limit);
+    int bytes = count * BYTES_PER_ORDER;
+    return count > 0 && request.query().contains("buyers")
+        ? bytes
+            + Math.max(
+                log.journal().bytesOfPlacing(first),
+                log.journal().bytesOfPlacing(first + count - 1))
+        : bytes;
   }
 
   private void orders(ServerRequest request, ServerResponse response) throws Exception {
@@ -138,6 +153,7 @@ public final class OrderRoutes {
     replica.readGuard().awaitAllCommitted(timeout);
     long after = newest > 0 ? Math.max(-1, log.head().orders() - newest - 1) : first;
     boolean namesFirst = request.query().contains("after");
+    CheapRead.check(request, () -> bytes(request, after + 1, limit));
     byte[] listing =
         listings.run(
             () ->

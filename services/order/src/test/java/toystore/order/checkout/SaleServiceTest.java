@@ -1,7 +1,5 @@
 package toystore.order.checkout;
 
-import java.util.stream.IntStream;
-import java.util.concurrent.TimeUnit;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,7 +12,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -243,7 +243,8 @@ class SaleServiceTest {
     CheckoutRow large =
         done(new SaleRequest.Create(SaleIds.of("b"), lines, null, null, 600, null, true));
     UUID wrongId =
-        new UUID(large.id().getMostSignificantBits(), large.id().getLeastSignificantBits() ^ 1L << 50);
+        new UUID(
+            large.id().getMostSignificantBits(), large.id().getLeastSignificantBits() ^ 1L << 50);
     SaleRequest[] batch = {
       new SaleRequest.Confirm(large.id(), false),
       new SaleRequest.Release(large.id()),

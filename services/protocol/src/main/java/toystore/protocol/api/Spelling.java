@@ -26,7 +26,7 @@ public final class Spelling {
       // be excluded by comparing only the sets of letters.
       if (Math.abs(candidate.length() - typed.length()) < fewest
           && Long.bitCount(letters ^ letters(candidate)) < 2 * fewest) {
-        int edits = edits(typed, candidate);
+        int edits = edits(typed, 0, candidate, 0, fewest);
         if (edits < fewest) {
           best = name;
           fewest = edits;
@@ -45,25 +45,27 @@ public final class Spelling {
     return letters;
   }
 
-  /** The number of edits between two words (Damerau 1964; optimal string alignment). */
-  private static int edits(String a, String b) {
-    int[][] edits = new int[a.length() + 1][b.length() + 1];
-    for (int i = 0; i <= a.length(); i++) {
-      for (int j = 0; j <= b.length(); j++) {
-        if (i == 0 || j == 0) {
-          edits[i][j] = i + j;
-          continue;
-        }
-        int replaced = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        edits[i][j] = Math.min(replaced, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
-        if (i > 1
-            && j > 1
-            && a.charAt(i - 1) == b.charAt(j - 2)
-            && a.charAt(i - 2) == b.charAt(j - 1)) {
-          edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-        }
-      }
+  /**
+   * The number of edits between the rests of two words (Damerau 1964; optimal string alignment), or
+   * at least {@code tooMany}. The usual table would cost the square of a long name's length, for
+   * each of thousands of names.
+   */
+  private static int edits(String a, int i, String b, int j, int tooMany) {
+    while (i < a.length() && j < b.length() && a.charAt(i) == b.charAt(j)) {
+      i++;
+      j++;
     }
-    return edits[a.length()][b.length()];
+    if (i == a.length() || j == b.length()) {
+      return a.length() - i + b.length() - j;
+    }
+    if (tooMany <= 1) {
+      return 1;
+    }
+    int rest =
+        Math.min(
+            edits(a, i + 1, b, j + 1, tooMany - 1),
+            Math.min(edits(a, i + 1, b, j, tooMany - 1), edits(a, i, b, j + 1, tooMany - 1)));
+    boolean swapped = a.regionMatches(i + 1, b, j, 1) && a.regionMatches(i, b, j + 1, 1);
+    return 1 + (swapped ? Math.min(rest, edits(a, i + 2, b, j + 2, tooMany - 1)) : rest);
   }
 }
