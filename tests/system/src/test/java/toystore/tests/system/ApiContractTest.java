@@ -467,6 +467,25 @@ class ApiContractTest {
   }
 
   @Test
+  @DisplayName("The links to the next page lead through all products, in either view")
+  void linksLeadThroughAllProducts(TestStore store) {
+    List<String> all = store.get(store.frontEnd() + "/products").json().findValuesAsText("name");
+    for (boolean full : List.of(false, true)) {
+      List<String> names = new ArrayList<>();
+      String target = "/products?limit=" + (all.size() / 3 + 1) + (full ? "&view=full" : "");
+      while (!target.isEmpty()) {
+        TestStore.Answer page = store.get(store.frontEnd() + target);
+        assertThat(page.json().get("data")).allMatch(product -> product.has("sold") == full);
+        names.addAll(page.json().findValuesAsText("name"));
+        Matcher next = NEXT.matcher(page.header("Link"));
+        target = next.matches() ? next.group(1) : "";
+      }
+
+      assertThat(names).startsWith(all.toArray(String[]::new)).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
   @DisplayName("A tag in If-None-Match gets 304 until the resource changes")
   void tagsChangeWithTheResource(TestStore store) {
     for (String path : List.of("/products/Marbles", "/products", "/orders?newest=1")) {
