@@ -10,6 +10,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.sun.net.httpserver.HttpServer;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +33,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import toystore.config.StoreConfig;
+import toystore.config.Topology;
+import toystore.frontend.http.CrossOriginReads;
+import toystore.frontend.stream.ReopenedStreams;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.NodeServer;
+import toystore.protocol.api.ApiException;
+import toystore.tests.ports.TestPorts;
 
 /** The store's page and the console, in a real browser and with one running store. */
 @Isolated("the pages have time limits of their own, so the browser needs its share of the cores")
@@ -559,6 +569,46 @@ class WebPagesTest {
     page.navigate(siteAt("localhost"));
     assertThat(page.evaluate(statuses, store.frontEnd())).isEqualTo("no,no,no,no,no,no");
     assertThat(store.product("Tux").header("Vary")).isEqualTo("Origin");
+  }
+
+  @Test
+  @DisplayName("The EventSource of a listed site connects again after a failure with status 503")
+  void eventSourceOutlastsAFailure() {
+    StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
+    Topology.Node node = config.node("frontend");
+    NodeRoutes failing =
+        new NodeRoutes()
+            .filterFirst(new CrossOriginReads(List.of(siteAt("127.0.0.1"))))
+            .answerErrorsWith(new ReopenedStreams())
+            .get(
+                "/streams/products",
+                (_, _) -> {
+                  throw ApiException.unavailable("full");
+                });
+    String givesUp =
+        """
+        (url) => new Promise((resolve) => {
+          const source = new EventSource(url);
+          source.onerror = () => resolve(source.readyState === EventSource.CLOSED);
+        })
+        """;
+    var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    try (NodeServer _ =
+        NodeServer.start(
+            config,
+            node,
+            failing,
+            metrics,
+            () -> {
+              throw new IllegalStateException("nobody asks for the status");
+            })) {
+      Page page = browser.open(siteAt("127.0.0.1"), TestBrowser.View.LIGHT);
+      String url = config.url(node) + "/streams/products";
+      assertThat(page.evaluate(givesUp, url)).isEqualTo(false);
+
+      failing.answerErrorsWith((_, _, _) -> false);
+      assertThat(page.evaluate(givesUp, url)).as("with the status itself").isEqualTo(true);
+    }
   }
 
   @Test
