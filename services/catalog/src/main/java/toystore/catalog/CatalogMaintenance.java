@@ -32,6 +32,9 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final Duration RESOLVE_INTERVAL = Duration.ofMillis(100);
   private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
 
+  /** The order leader normally reports the outcome of a hold within 100 ms. */
+  private static final Duration RESTOCK_PATIENCE = Duration.ofMillis(500);
+
   /**
    * The time limit for a request that resolves doubtful holds. It is shorter than the time limit of
    * the order leader for deciding the holds in its log. Otherwise, the order leader could refuse
@@ -118,7 +121,7 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   private void restock() throws Exception {
-    if (service.restock(settings.restockTo())) {
+    if (service.restock(settings.restockTo(), RESTOCK_PATIENCE)) {
       restocks.increment();
     }
   }

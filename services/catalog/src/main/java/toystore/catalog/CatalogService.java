@@ -1,5 +1,7 @@
 package toystore.catalog;
 
+import toystore.client.Deadline;
+import java.time.Duration;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.Ticker;
@@ -57,7 +59,7 @@ final class CatalogService {
   /** If a restock changes more products than this, the log message says only how many. */
   private static final int MAX_NAMED = 10;
 
-  /** How long an undecided hold may keep a basket waiting before the order log must decide it. */
+  /** How long an undecided hold may keep a buyer waiting before the order log must decide it. */
   private static final long CONTENDED_MS = 1_000;
 
   private final CatalogState state;
@@ -130,7 +132,18 @@ final class CatalogService {
       onUnknownHold.run();
     }
     result.answers().forEach(this::count);
+    if (result.answers().stream().anyMatch(CatalogService::isContended)) {
+      doubtOldHolds();
+    }
     return result.answers();
+  }
+
+  private static boolean isContended(Hold.Answer answer) {
+    return answer instanceof Hold.InsufficientStock lack && lack.contended() != null;
+  }
+
+  private void doubtOldHolds() {
+    doubtBeforeMs.accumulateAndGet(proposer.timeMs() - CONTENDED_MS, Math::max);
   }
 
   private CatalogCommand.Result decide(Hold.Batch batch) throws Exception {
@@ -187,7 +200,7 @@ final class CatalogService {
     }
     if (answers.answers().stream()
         .anyMatch(answer -> answer instanceof BasketHold.Denied(SaleAnswer.Undecided _))) {
-      doubtBeforeMs.accumulateAndGet(proposer.timeMs() - CONTENDED_MS, Math::max);
+      doubtOldHolds();
     }
     return answers;
   }
@@ -330,27 +343,30 @@ final class CatalogService {
 
   private void count(Hold.Answer answer) {
     Counter counter = holdCounters.get(answer.getClass());
-    if (counter != null) {
+    if (counter != null && !isContended(answer)) {
       counter.increment();
     }
   }
 
   /**
-   * Restocks the products that are out of stock.
+   * Restocks the products that are sold out. A product is not sold out while a hold of it is open.
    *
    * @param wanted the quantity on hand afterwards; 0 restocks nothing
-   * @return whether any product was out of stock
+   * @param patience how long to wait for such holds, so that a product whose last units were just
+   *     bought need not wait for the next restock
+   * @return whether any product was sold out
    */
-  boolean restock(long wanted) throws Exception {
+  boolean restock(long wanted, Duration patience) throws Exception {
     publishMissed();
 
     if (wanted == 0) {
       return false;
     }
+    awaitLastHolds(Deadline.in(patience));
     boolean any = false;
     List<ProductRow> empty;
     do {
-      empty = state.outOfStock(MAX_RESTOCKED);
+      empty = state.outOfStock(false, MAX_RESTOCKED);
       if (!empty.isEmpty()) {
         any |= restock(wanted, empty);
       }
@@ -358,10 +374,21 @@ final class CatalogService {
     return any;
   }
 
+  private void awaitLastHolds(Deadline deadline) throws InterruptedException {
+    for (ProductRow product : state.outOfStock(true, MAX_RESTOCKED)) {
+      ProductRow now = product;
+      while (now != null && now.onHand() == 0 && now.held() > 0 && !deadline.passed()) {
+        deadline.pause(Duration.ofMillis(10));
+        now = state.product(product.name());
+      }
+    }
+  }
+
   private boolean restock(long wanted, List<ProductRow> empty) throws Exception {
     Set<String> names = empty.stream().map(ProductRow::name).collect(Collectors.toSet());
+    Boolean skipsHeld = level() >= FeatureLevel.HELD_STOCK ? true : null;
     Map<String, ProductRow> restocked =
-        commit(new CatalogCommand.Restock(proposer.timeMs(), wanted, MAX_RESTOCKED), names)
+        commit(new CatalogCommand.Restock(proposer.timeMs(), wanted, MAX_RESTOCKED, skipsHeld), names)
             .visible();
     if (restocked.size() > MAX_NAMED) {
       LOG.log(Level.INFO, "restocked {0} products to {1}", restocked.size(), wanted);

@@ -1,5 +1,11 @@
 package toystore.catalog;
 
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.StockMove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -379,7 +385,10 @@ class CatalogServiceTest {
     List<Hold.Answer> granted = service().hold(last);
     long before = Objects.requireNonNull(log).status().commitIndex();
 
-    assertThat(service().hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0));
+    assertThat(service().hold(batch("Tux", 101))).containsExactly(new Hold.InsufficientStock(0));
+    assertThat(service().doubtBeforeMs()).isZero();
+    assertThat(service().hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
+    assertThat(service().doubtBeforeMs()).as("old holds get resolved").isPositive();
     assertThat(service().hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
     assertThat(log.status().commitIndex()).isEqualTo(before);
     assertThat(service().hold(last)).isEqualTo(granted).containsExactly(new Hold.Granted(1599, 2));
@@ -520,7 +529,7 @@ class CatalogServiceTest {
     soon().until(() -> onHand() == 90);
     assertPublished(100, 1, true);
 
-    assertThat(service().restock(100)).isFalse();
+    assertThat(service().restock(100, Duration.ZERO)).isFalse();
     assertPublished(90, 2, true);
   }
 
@@ -533,13 +542,60 @@ class CatalogServiceTest {
     }
     restartWith(items);
 
-    assertThat(service().restock(7)).isTrue();
+    assertThat(service().restock(7, Duration.ZERO)).isTrue();
     assertThat(Objects.requireNonNull(state).products())
         .hasSize(2_500)
         .allMatch(product -> product.onHand() == 7);
     assertThat(Objects.requireNonNull(publisher().product("Toy 2499")).product().quantity())
         .isEqualTo(7);
-    assertThat(service().restock(7)).isFalse();
+    assertThat(service().restock(7, Duration.ZERO)).isFalse();
+  }
+
+  private void sellOut(String name) throws Exception {
+    Hold.Batch all = batch(name, 100);
+    var _ = service().hold(all);
+    settle(all);
+  }
+
+  private void settle(Hold.Batch held) throws Exception {
+    var sold = new Hold.Settled(held.holds().getFirst().holdId(), Hold.Settled.UNKNOWN);
+    var _ = service().hold(new Hold.Batch(List.of(), new Hold.Report(List.of(sold), List.of())));
+  }
+
+  private void reachLevel(int level) throws Exception {
+    var none = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null);
+    var page = new StockMove.Page(0, List.of(none), 1, FeatureLevel.asAdded(level));
+    var _ = service().baskets(new BasketHold.Batch(page, List.of(), List.of(), 0));
+  }
+
+  @ParameterizedTest(name = "level {0}")
+  @CsvSource({"1, 7", "2, 0"})
+  @DisplayName("A product whose units are only held is not refilled, once all replicas agree on it")
+  void restockSkipsHeldProducts(int level, long onHand) throws Exception {
+    reachLevel(level);
+    sellOut("Fox");
+    var _ = service().hold(batch("Tux", 100));
+
+    assertThat(service().restock(7, Duration.ZERO)).isTrue();
+    assertThat(onHand()).isEqualTo(onHand);
+    assertThat(Objects.requireNonNull(publisher().product("Fox")).product().quantity()).isEqualTo(7);
+  }
+
+  @Test
+  @DisplayName("A restock waits for the outcome of the last hold, so a sold-out product is not late")
+  void restockAwaitsTheLastHold() throws Exception {
+    reachLevel(FeatureLevel.NEWEST);
+    Hold.Batch last = batch("Tux", 100);
+    var _ = service().hold(last);
+    FutureTask<Boolean> restock = new FutureTask<>(() -> service().restock(7, LONG));
+    Thread timer = Thread.ofPlatform().daemon().start(restock);
+    soon().until(() -> restock.isDone() || timer.getState() == Thread.State.TIMED_WAITING);
+    assertThat(onHand()).isZero();
+
+    settle(last);
+
+    assertThat(restock).succeedsWithin(SOON).isEqualTo(true);
+    assertThat(onHand()).isEqualTo(7);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package toystore.catalog.state;
 
+import java.util.Map;
+import java.util.HashMap;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ final class BasketRules {
       denied(new SaleAnswer.Undecided("the hold of this request has ended"));
   private static final BasketHold.Answer CONTENDED =
       denied(new SaleAnswer.Undecided("purchases in progress hold the last units"));
+  private static final BasketHold.Answer SAME_CUSTOMER =
+      denied(new SaleAnswer.Undecided("other requests of this customer may use up a limit"));
 
   private BasketRules() {}
 
@@ -68,7 +72,7 @@ final class BasketRules {
       }
       if (product.onHand() < line.quantity()) {
         lacking.add(new Refusal.Line(line.name(), line.quantity(), product.onHand()));
-        certain |= product.onHand() + product.held() < line.quantity();
+        certain |= !product.mayCover(line.quantity());
       }
       totalCents += product.priceCents() * line.quantity();
     }
@@ -77,8 +81,36 @@ final class BasketRules {
     }
     Long expected = basket.expectedCents();
     return expected == null || expected == totalCents
-        ? null
+        ? limitObstacle(inventory, basket)
         : denied(new SaleAnswer.PriceChanged(totalCents));
+  }
+
+  private static BasketHold.@Nullable Answer limitObstacle(
+      HoldRules.Inventory inventory, BasketHold basket) {
+    List<BasketHold.Claim> claims = basket.claims();
+    if (claims == null) {
+      return null;
+    }
+    Map<Integer, BasketHold.Claim> byLine = new HashMap<>();
+    claims.forEach(claim -> byLine.put(claim.line(), claim));
+    List<Refusal.Line> over = new ArrayList<>();
+    boolean waits = false;
+    for (int i = 0; i < basket.lines().size(); i++) {
+      Basket.Line line = basket.lines().get(i);
+      long limit = requireNonNull(inventory.product(line.name())).unitsPerCustomer();
+      if (limit > 0) {
+        BasketHold.Claim claim = byLine.getOrDefault(i, new BasketHold.Claim(i, 0, 0));
+        long available = Math.max(0, limit - claim.owned());
+        if (available < line.quantity()) {
+          over.add(new Refusal.Line(line.name(), line.quantity(), available));
+        }
+        waits |= available - claim.pending() < line.quantity();
+      }
+    }
+    if (!over.isEmpty()) {
+      return denied(new SaleAnswer.OverLimit(over));
+    }
+    return waits ? SAME_CUSTOMER : null;
   }
 
   private static BasketHold.Answer denied(SaleAnswer why) {

@@ -173,9 +173,15 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param wanted how many pieces of each restocked product are on hand after the command
    * @param limit the largest number of products to restock, so that one log entry does not change
    *     too many products
+   * @param skipsHeld true if products with open holds are left alone. Otherwise null, as older
+   *     replicas expect
    */
   @CborTag(10)
-  record Restock(long timeMs, long wanted, int limit) implements CatalogCommand {
+  record Restock(long timeMs, long wanted, int limit, @Added @Nullable Boolean skipsHeld) implements CatalogCommand {
+    public Restock(long timeMs, long wanted, int limit) {
+      this(timeMs, wanted, limit, null);
+    }
+
 
     /** Reads a restock in the format of older versions, which always restocked all products. */
     private static Restock readWithoutLimit(CborReader in) throws IOException {

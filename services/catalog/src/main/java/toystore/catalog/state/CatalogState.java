@@ -263,9 +263,13 @@ public final class CatalogState implements ReplicatedState {
     return state.products().after(position, limit);
   }
 
-  /** The products of which nothing is on hand, in listing order, at most {@code limit}. */
-  public synchronized List<ProductRow> outOfStock(int limit) {
-    return state.products().outOfStock(limit);
+  /**
+   * The products that refill and have nothing on hand, in listing order, at most {@code limit}.
+   *
+   * @param held whether to return those with open holds, or those without
+   */
+  public synchronized List<ProductRow> outOfStock(boolean held, int limit) {
+    return state.products().outOfStock(product -> (product.held() > 0) == held, limit);
   }
 
   /** Whether the first import of products is still incomplete. */

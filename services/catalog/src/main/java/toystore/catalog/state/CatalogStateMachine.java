@@ -1,5 +1,6 @@
 package toystore.catalog.state;
 
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
@@ -343,7 +344,8 @@ final class CatalogStateMachine {
   private CatalogCommand.Result restock(
       CatalogCommand.Restock restock, LogPosition position, List<CatalogRowChange> changes) {
     Map<String, ProductRow> visible = new HashMap<>();
-    for (ProductRow product : products.outOfStock(restock.limit())) {
+    Predicate<ProductRow> soldOut = product -> restock.skipsHeld() == null || product.held() == 0;
+    for (ProductRow product : products.outOfStock(soldOut, restock.limit())) {
       ProductRow full = product.restockTo(restock.wanted());
       products.put(full);
       visible.put(full.name(), full);

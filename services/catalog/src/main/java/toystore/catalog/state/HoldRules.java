@@ -77,7 +77,7 @@ final class HoldRules {
       return new Hold.NeedsCustomer();
     }
     return product.onHand() < wanted.quantity()
-        ? new Hold.InsufficientStock(product.onHand())
+        ? new Hold.InsufficientStock(product.onHand(), product.mayCover(wanted.quantity()) ? true : null)
         : null;
   }
 

@@ -93,6 +93,11 @@ public record ProductRow(
     return restock == null && !retired();
   }
 
+  /** Whether this many units would be on hand if all open holds were released. */
+  boolean mayCover(int quantity) {
+    return onHand + held >= quantity;
+  }
+
   ProductRow hold(int quantity) {
     return plus(-quantity, quantity, 0, 0).changed(version + 1, shortfall);
   }

@@ -1,5 +1,6 @@
 package toystore.catalog.state;
 
+import java.util.function.Predicate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -100,9 +101,9 @@ final class ProductTable {
     return byPosition.tailMap(place, false).values().stream().limit(limit).toList();
   }
 
-  /** Returns at most {@code limit} products that are out of stock, in listing order. */
-  List<ProductRow> outOfStock(int limit) {
-    return outOfStock.stream().limit(limit).map(byPosition::get).toList();
+  /** Returns at most {@code limit} matching products that are out of stock, in listing order. */
+  List<ProductRow> outOfStock(Predicate<ProductRow> wanted, int limit) {
+    return outOfStock.stream().map(byPosition::get).filter(wanted).limit(limit).toList();
   }
 
   void clear() {

@@ -150,4 +150,38 @@ class BasketRulesTest {
 
     assertThat(tux()).isEqualTo("3 0 0 2");
   }
+
+  @ParameterizedTest(name = "{0} wanted, {1} owned, {2} pending, limit {3}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          2 | 0 | 0 | 1 | OverLimit[lines=[Line[name=Gnu, wanted=2, available=1]]]
+          2 | 2 | 0 | 3 | OverLimit[lines=[Line[name=Gnu, wanted=2, available=1]]]
+          1 | 5 | 1 | 3 | OverLimit[lines=[Line[name=Gnu, wanted=1, available=0]]]
+          3 | 3 | 0 | 3 | OutOfStock
+          1 | 1 | 2 | 3 | Undecided
+          1 | 1 | 1 | 3 | Granted
+          2 | 9 | 9 | 0 | Granted
+          """)
+  @DisplayName("A basket holds nothing if the customer's other units leave no room under a limit")
+  void checksLimitsBeforeItHolds(int wanted, long owned, long pending, long limit, String answer) {
+    inventory.put(new ProductRow("Gnu", 1, 100, 2, 2, 0, 0, 1).withRules(null, limit), false);
+    var lines = List.of(new Basket.Line("Tux", 5), new Basket.Line("Gnu", wanted));
+    List<BasketHold.Claim> claims =
+        owned == 0 ? List.of() : List.of(new BasketHold.Claim(1, owned, pending));
+
+    assertThat(BasketRules.hold(inventory, new BasketHold(HOLD, KEY, lines, true, null, claims), 1))
+        .asString()
+        .contains(answer);
+    assertThat(inventory.visibleChanges).isEqualTo(answer.equals("Granted") ? 2 : 0);
+  }
+
+  @Test
+  @DisplayName("A basket without claims, as older versions log it, is held even above a limit")
+  void leavesLimitsOfOlderEntriesToTheOrderLog() {
+    inventory.put(inventory.tux().withRules(null, 1L), false);
+
+    assertThat(hold("Tux:2", true, null)).isInstanceOf(BasketHold.Granted.class);
+  }
 }

@@ -475,13 +475,16 @@ class CatalogStateTest {
     catalog().apply(products(5));
     catalog().hold(id(1), "Tux", 5);
     catalog().hold(id(2), "Fox", 4);
-    assertThat(catalog().state.outOfStock(9)).extracting(ProductRow::name).containsExactly("Tux");
+    assertThat(catalog().state.outOfStock(true, 9)).extracting(ProductRow::name).containsExactly("Tux");
+    assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 100, 9, true)).visible()).isEmpty();
+    // The command of older versions also refills a product whose units are only held.
     CatalogCommand.Result result = catalog().apply(new CatalogCommand.Restock(NOW, 100, 9));
 
     assertThat(result.visible()).containsOnlyKeys("Tux");
     assertThat(catalog().stock("Tux")).isEqualTo(new Stock("Tux", 1599, 105, 100, 5, 0, 3));
     assertThat(catalog().stock("Fox").onHand()).isEqualTo(1);
-    assertThat(catalog().state.outOfStock(9)).isEmpty();
+    assertThat(catalog().state.outOfStock(true, 9)).isEmpty();
+    assertThat(catalog().state.outOfStock(false, 9)).isEmpty();
     assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 100, 9)).visible()).isEmpty();
   }
 

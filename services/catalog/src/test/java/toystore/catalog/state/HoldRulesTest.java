@@ -145,6 +145,9 @@ class HoldRulesTest {
     HoldRules.hold(inventory, new Hold(id(0), "Tux", 4, null), 1_000);
 
     assertThat(HoldRules.hold(inventory, new Hold(id(1), "Tux", 7, null), 1_000))
+        .as("the open hold could cover the shortage")
+        .isEqualTo(new Hold.InsufficientStock(6, true));
+    assertThat(HoldRules.hold(inventory, new Hold(id(1), "Tux", 11, null), 1_000))
         .isEqualTo(new Hold.InsufficientStock(6));
     assertThat(HoldRules.hold(inventory, new Hold(id(1), "Tux", 6, null), 1_000))
         .isInstanceOf(Hold.Granted.class);

@@ -1,5 +1,6 @@
 package toystore.order.checkout;
 
+import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -60,6 +61,7 @@ public final class SaleService {
   private static final class Attempt {
     final SaleRequest request;
     @Nullable BasketHold wanted;
+    @Nullable String customer;
     @Nullable SaleStep step;
     SaleAnswer answer = new SaleAnswer.Undecided("an equal request is in progress");
 
@@ -114,6 +116,7 @@ public final class SaleService {
       case SaleRequest.Create create ->
           want(
               attempt,
+              create.customer(),
               new BasketHold(
                   catalog.newHoldId(deadline),
                   create.keyId(),
@@ -126,6 +129,7 @@ public final class SaleService {
       case SaleRequest.Purchase purchase ->
           want(
               attempt,
+              purchase.customer(),
               new BasketHold(
                   catalog.newHoldId(deadline),
                   purchase.keyId(),
@@ -139,9 +143,16 @@ public final class SaleService {
     }
   }
 
-  private void want(Attempt attempt, BasketHold hold) {
-    if (inProgress.add(hold.keyId())) {
+  private void want(Attempt attempt, @Nullable String customer, BasketHold hold) {
+    if (!inProgress.add(hold.keyId())) {
+      return;
+    }
+    // Another request with this key may have ended since the first look.
+    if (journal.byKey(hold.keyId()) == null) {
       attempt.wanted = hold;
+      attempt.customer = customer;
+    } else {
+      inProgress.remove(hold.keyId());
     }
   }
 
@@ -154,6 +165,7 @@ public final class SaleService {
               .toList();
       want(
           attempt,
+          checkout.customer(),
           new BasketHold(
               catalog.newHoldId(deadline),
               checkout.id(),
@@ -185,8 +197,9 @@ public final class SaleService {
       return;
     }
     long askedAtMs = proposer.reachedTimeMs();
-    List<BasketHold> holds =
-        wanting.stream().map(attempt -> requireNonNull(attempt.wanted)).toList();
+    CustomerClaims claims = new CustomerClaims(book);
+    List<BasketHold> holds = new ArrayList<>();
+    wanting.forEach(each -> holds.add(claims.addTo(requireNonNull(each.wanted), each.customer)));
     List<BasketHold.Answer> answers = catalog.hold(holds, deadline);
     for (int i = 0; i < holds.size(); i++) {
       Attempt attempt = wanting.get(i);

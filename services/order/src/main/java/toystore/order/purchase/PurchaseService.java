@@ -38,6 +38,10 @@ public final class PurchaseService {
   /** The pause between attempts doubles up to 320 ms. */
   private static final int MAX_DOUBLINGS = 6;
 
+  /** The front end repeats such a purchase, so that it does not delay its batch. */
+  private static final PurchaseRequest.Answer CONTENDED =
+      new PurchaseRequest.Undecided("purchases in progress hold the last units");
+
   private final OrderLookup orders;
   private final OrderProposer proposer;
   private final HoldClient catalog;
@@ -157,6 +161,9 @@ public final class PurchaseService {
         case AwaitedResult.Value<Hold.Answer>(Hold.Granted granted) ->
             held.add(new PurchaseWithHold(pending, holds.get(i).holdId(), granted));
         case AwaitedResult.Value<Hold.Answer>(Hold.AlreadyEnded over) -> again.add(pending);
+        case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough)
+            when notEnough.contended() != null ->
+            pending.answer().complete(CONTENDED);
         case AwaitedResult.Value<Hold.Answer>(Hold.InsufficientStock notEnough) ->
             refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left()));
         case AwaitedResult.Value<Hold.Answer>(Hold.NeedsCustomer _) ->

@@ -1,5 +1,6 @@
 package toystore.order.checkout;
 
+import toystore.protocol.message.FeatureLevel;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -54,14 +55,16 @@ class SaleServiceTest {
   private final SaleService service;
   private final List<BasketHold.Batch> calls = new ArrayList<>();
   private Supplier<BasketHold.Answer> answer = () -> GRANTED;
+  private Runnable beforeHoldId = () -> {};
   private long followed;
 
-  private static final class Ids implements HoldIds {
+  private final class Ids implements HoldIds {
     @Override
     public void learnCatalogTime(Deadline deadline) {}
 
     @Override
     public UUID newHoldId() {
+      beforeHoldId.run();
       return Uuids.fresh();
     }
 
@@ -184,6 +187,51 @@ class SaleServiceTest {
     assertThat(decide(create("e", 600), create("f", 600)))
         .as("the cancellation counts for its customer")
         .hasOnlyElementsOfType(SaleAnswer.Done.class);
+  }
+
+  @Test
+  @DisplayName("Once all replicas can read it, each hold tells what its customer has and wants")
+  void tellsTheCatalogWhatACustomerHas() throws Exception {
+    CheckoutRow lapsed = done(create("a", 0));
+    decide(new SaleRequest.Confirm(lapsed.id(), true));
+    done(create("b", 600));
+    assertThat(holds()).map(BasketHold::claims).containsOnlyNulls();
+    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.NEWEST).encode()).join();
+    calls.clear();
+
+    Basket.Line tux = new Basket.Line("Tux", 3);
+    List<Basket.Line> two = List.of(new Basket.Line("Gnu", 1), tux);
+    answer = () -> new BasketHold.Denied(SOLD_OUT);
+    decide(
+        new SaleRequest.Create(SaleIds.of("c"), two, "ann", null, 600, null, false),
+        new SaleRequest.Purchase(Uuids.fresh(), tux, "bob"),
+        new SaleRequest.Purchase(Uuids.fresh(), tux, "ann"),
+        new SaleRequest.Retake(lapsed.id()),
+        new SaleRequest.Create(SaleIds.of("d"), two, null, null, 600, null, false));
+
+    assertThat(holds())
+        .map(BasketHold::claims)
+        .containsExactly(
+            List.of(new BasketHold.Claim(1, 1, 0)),
+            List.of(),
+            List.of(new BasketHold.Claim(0, 1, 3)),
+            List.of(new BasketHold.Claim(0, 1, 6)),
+            null);
+  }
+
+  @Test
+  @DisplayName("A reused key holds nothing, even if its first request ends at the last moment")
+  void reusedKeyHoldsNothing() throws Exception {
+    var held =
+        new SaleStep.Held(Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+    var first =
+        new OrderLogCommand.Sell(1, 1, List.of(new SaleStep(create("a", 600), held, null)), List.of());
+    beforeHoldId = () -> log.submit(first.encode()).join();
+
+    decide(create("a", 60));
+
+    assertThat(decide(create("a", 60))).containsExactly(SaleRules.OTHER_BODY);
+    assertThat(holds()).isEmpty();
   }
 
   @Test

@@ -318,6 +318,19 @@ class PurchaseServiceTest {
   }
 
   @Test
+  @DisplayName("A purchase stays undecided while open holds could cover its shortage")
+  void waitsForOpenHolds() {
+    answer = new Hold.InsufficientStock(3, true);
+    long before = committed();
+
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isInstanceOf(PurchaseRequest.Undecided.class);
+    assertThat(committed()).isEqualTo(before);
+
+    answer = new Hold.Granted(1599, 8);
+    assertThat(buy(TUX, Duration.ofSeconds(30))).isEqualTo(new PurchaseRequest.Placed(0, 8, false));
+  }
+
+  @Test
   @DisplayName("A refusal is ordered after the entries that are still under way")
   void commitsAFenceWhileAnotherEntryIsUnderWay() {
     gated().shut();

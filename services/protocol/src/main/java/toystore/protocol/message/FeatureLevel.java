@@ -18,6 +18,9 @@ public final class FeatureLevel {
   /** The journal has an extension without its checkout, and their number is limited. */
   public static final int SMALL_EXTENSIONS = 2;
 
+  /** The catalog checks limits before it holds, and refills no product with open holds. */
+  public static final int HELD_STOCK = SMALL_EXTENSIONS;
+
   /** The highest level that this version knows. */
   public static final int NEWEST = SMALL_EXTENSIONS;
 

@@ -1,5 +1,6 @@
 package toystore.protocol.message;
 
+import toystore.protocol.codec.Added;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -88,8 +89,19 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   @CborTag(0)
   public record Granted(long unitPriceCents, long version) implements Answer {}
 
+  /**
+   * Too few units are on hand.
+   *
+   * @param contended true if open holds could cover the shortage, so that the purchase must wait
+   *     for their outcomes; otherwise null
+   */
   @CborTag(1)
-  public record InsufficientStock(long left) implements Answer, CborRecord.Lenient {}
+  public record InsufficientStock(long left, @Added @Nullable Boolean contended)
+      implements Answer, CborRecord.Lenient {
+    public InsufficientStock(long left) {
+      this(left, null);
+    }
+  }
 
   @CborTag(2)
   public record NoSuchProduct() implements Answer, CborRecord.Lenient {}

@@ -1,5 +1,6 @@
 package toystore.protocol.sale;
 
+import toystore.protocol.codec.Added;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,29 @@ import toystore.protocol.message.Hold;
  * A request of the order leader to hold all lines of a basket, or none.
  *
  * @param keyId the key of the only record that may use this hold
+ * @param claims what the customer has or wants besides this basket; a line without a claim has
+ *     none. If null, only the order log checks limits, as older replicas expect
  */
 public record BasketHold(
     UUID holdId,
     UUID keyId,
     List<Basket.Line> lines,
     boolean hasCustomer,
-    @Nullable Long expectedCents)
+    @Nullable Long expectedCents,
+    @Added @Nullable List<Claim> claims)
     implements CborRecord {
+  public BasketHold(
+      UUID holdId, UUID keyId, List<Basket.Line> lines, boolean hasCustomer, @Nullable Long expectedCents) {
+    this(holdId, keyId, lines, hasCustomer, expectedCents, null);
+  }
+
+  /**
+   * The customer's other units of the product in one line.
+   *
+   * @param owned the units that count against a limit
+   * @param pending the units that earlier baskets of the same batch want
+   */
+  public record Claim(int line, long owned, long pending) {}
   /** The hold of one line. */
   public Hold line(int index) {
     return new Hold(
