@@ -49,8 +49,9 @@ public final class NodeErrors {
     String requested = error.path("requested").textValue();
     boolean older = reply.status() == 404 && lacksRoute.test(requested);
     if (older || reply.status() == SalePaths.NOT_UPGRADED) {
+      // An upgraded leader may have executed an earlier attempt, whose answer was lost.
       return ApiException.unavailable(
-          "this request needs all replicas upgraded, and had no effect: "
+          "this request needs all replicas upgraded: "
               + (older ? "one runs an older version" : message));
     }
     if (reply.status() == 401 || reply.status() == 403) {

@@ -14,8 +14,8 @@ import toystore.protocol.api.ApiProblem;
 import toystore.protocol.message.NodeReply;
 
 class NodeErrorsTest {
-  private static final String NOT_UPGRADED =
-      "this request needs all replicas upgraded, and had no effect: ";
+  /** Promises nothing about the effect: an upgraded leader may have executed a lost attempt. */
+  private static final String NOT_UPGRADED = "this request needs all replicas upgraded: ";
 
   @ParameterizedTest
   @DisplayName("Status 404 means an older node only if it is about the route, whatever its text")

@@ -55,7 +55,7 @@ public final class TokenLogClient {
     while (true) {
       ApiHttpClient.Response answer = askAll(null, deadline);
       if (answer != null) {
-        return Optional.of(Json.fromJson(answer.body(), TokenMessages.Listing.class).tokens());
+        return Optional.of(tokensIn(answer));
       }
       boolean mayHaveThem =
           refusals.containsValue(421)
@@ -86,11 +86,10 @@ public final class TokenLogClient {
     String state = "no order leader has confirmed the change, which may or may not take effect";
     while (true) {
       ApiHttpClient.Response answer = askAll(Json.toJson(change), deadline);
-      if (answer != null) {
-        if (!answer.ok()) {
-          throw new ToyctlException(
-              ExitCode.USAGE, name, answer.errorMessage(), "toyctl token list");
-        }
+      if (answer != null && !answer.ok()) {
+        throw new ToyctlException(ExitCode.USAGE, name, answer.errorMessage(), "toyctl token list");
+      }
+      if (answer != null && isListed(name, change, deadline)) {
         List<String> behind = Json.fromJson(answer.body(), TokenMessages.Changed.class).behind();
         if (behind.isEmpty() || !everywhere) {
           return behind;
@@ -104,6 +103,39 @@ public final class TokenLogClient {
       }
       pauseOrFail(deadline, name, state);
     }
+  }
+
+  /**
+   * A refused change leaves its id in the log. If the refusal is lost, a leader of release ad13d045
+   * confirms the repetition, so only the listing shows whether a new secret is valid.
+   *
+   * @return false if no leader answers
+   * @throws ToyctlException if the log lacks a secret of the change
+   */
+  private boolean isListed(String name, TokenChange change, Deadline deadline)
+      throws IOException, InterruptedException {
+    if (change.added().isEmpty()) {
+      return true;
+    }
+    ApiHttpClient.Response answer = askAll(null, deadline);
+    if (answer == null) {
+      return false;
+    }
+    List<String> valid = tokensIn(answer).stream().map(StoredToken::hash).toList();
+    if (change.added().stream().allMatch(token -> valid.contains(token.hash()))) {
+      return true;
+    }
+    throw new ToyctlException(
+        ExitCode.USAGE,
+        name,
+        change.ended() == null
+            ? "a token has this name already, or another command has just revoked the new one"
+            : "there is no token with this name, or another command has just changed it",
+        "toyctl token list");
+  }
+
+  private static List<StoredToken> tokensIn(ApiHttpClient.Response listing) throws IOException {
+    return Json.fromJson(listing.body(), TokenMessages.Listing.class).tokens();
   }
 
   private static void pauseOrFail(Deadline deadline, String what, String why)
