@@ -1,13 +1,12 @@
 package toystore.catalog;
 
-import toystore.client.Deadline;
-import java.time.Duration;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,6 +24,7 @@ import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.ProductRow;
+import toystore.client.Deadline;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
@@ -388,7 +388,9 @@ final class CatalogService {
     Set<String> names = empty.stream().map(ProductRow::name).collect(Collectors.toSet());
     Boolean skipsHeld = level() >= FeatureLevel.HELD_STOCK ? true : null;
     Map<String, ProductRow> restocked =
-        commit(new CatalogCommand.Restock(proposer.timeMs(), wanted, MAX_RESTOCKED, skipsHeld), names)
+        commit(
+                new CatalogCommand.Restock(proposer.timeMs(), wanted, MAX_RESTOCKED, skipsHeld),
+                names)
             .visible();
     if (restocked.size() > MAX_NAMED) {
       LOG.log(Level.INFO, "restocked {0} products to {1}", restocked.size(), wanted);

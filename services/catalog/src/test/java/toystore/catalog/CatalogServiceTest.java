@@ -1,11 +1,5 @@
 package toystore.catalog;
 
-import java.util.concurrent.FutureTask;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.StockMove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,6 +31,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.cache.CacheSessions;
 import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
@@ -61,10 +58,13 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.CacheLeaseMessages;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.StockMove;
 import toystore.tests.ports.TestPorts;
 
 /**
@@ -387,7 +387,8 @@ class CatalogServiceTest {
 
     assertThat(service().hold(batch("Tux", 101))).containsExactly(new Hold.InsufficientStock(0));
     assertThat(service().doubtBeforeMs()).isZero();
-    assertThat(service().hold(batch("Tux", 1))).containsExactly(new Hold.InsufficientStock(0, true));
+    assertThat(service().hold(batch("Tux", 1)))
+        .containsExactly(new Hold.InsufficientStock(0, true));
     assertThat(service().doubtBeforeMs()).as("old holds get resolved").isPositive();
     assertThat(service().hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
     assertThat(log.status().commitIndex()).isEqualTo(before);
@@ -578,11 +579,13 @@ class CatalogServiceTest {
 
     assertThat(service().restock(7, Duration.ZERO)).isTrue();
     assertThat(onHand()).isEqualTo(onHand);
-    assertThat(Objects.requireNonNull(publisher().product("Fox")).product().quantity()).isEqualTo(7);
+    assertThat(Objects.requireNonNull(publisher().product("Fox")).product().quantity())
+        .isEqualTo(7);
   }
 
   @Test
-  @DisplayName("A restock waits for the outcome of the last hold, so a sold-out product is not late")
+  @DisplayName(
+      "A restock waits for the outcome of the last hold, so a sold-out product is not late")
   void restockAwaitsTheLastHold() throws Exception {
     reachLevel(FeatureLevel.NEWEST);
     Hold.Batch last = batch("Tux", 100);

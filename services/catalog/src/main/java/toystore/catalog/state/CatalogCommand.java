@@ -177,11 +177,11 @@ public sealed interface CatalogCommand extends CborRecord {
    *     replicas expect
    */
   @CborTag(10)
-  record Restock(long timeMs, long wanted, int limit, @Added @Nullable Boolean skipsHeld) implements CatalogCommand {
+  record Restock(long timeMs, long wanted, int limit, @Added @Nullable Boolean skipsHeld)
+      implements CatalogCommand {
     public Restock(long timeMs, long wanted, int limit) {
       this(timeMs, wanted, limit, null);
     }
-
 
     /** Reads a restock in the format of older versions, which always restocked all products. */
     private static Restock readWithoutLimit(CborReader in) throws IOException {

@@ -1,6 +1,5 @@
 package toystore.catalog.state;
 
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;

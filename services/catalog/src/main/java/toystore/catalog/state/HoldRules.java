@@ -77,7 +77,8 @@ final class HoldRules {
       return new Hold.NeedsCustomer();
     }
     return product.onHand() < wanted.quantity()
-        ? new Hold.InsufficientStock(product.onHand(), product.mayCover(wanted.quantity()) ? true : null)
+        ? new Hold.InsufficientStock(
+            product.onHand(), product.mayCover(wanted.quantity()) ? true : null)
         : null;
   }
 

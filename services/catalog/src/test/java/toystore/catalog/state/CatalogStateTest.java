@@ -475,7 +475,9 @@ class CatalogStateTest {
     catalog().apply(products(5));
     catalog().hold(id(1), "Tux", 5);
     catalog().hold(id(2), "Fox", 4);
-    assertThat(catalog().state.outOfStock(true, 9)).extracting(ProductRow::name).containsExactly("Tux");
+    assertThat(catalog().state.outOfStock(true, 9))
+        .extracting(ProductRow::name)
+        .containsExactly("Tux");
     assertThat(catalog().apply(new CatalogCommand.Restock(NOW, 100, 9, true)).visible()).isEmpty();
     // The command of older versions also refills a product whose units are only held.
     CatalogCommand.Result result = catalog().apply(new CatalogCommand.Restock(NOW, 100, 9));

@@ -1,6 +1,5 @@
 package toystore.order.checkout;
 
-import toystore.protocol.message.FeatureLevel;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -33,6 +32,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.sale.BasketHold;
@@ -223,9 +223,11 @@ class SaleServiceTest {
   @DisplayName("A reused key holds nothing, even if its first request ends at the last moment")
   void reusedKeyHoldsNothing() throws Exception {
     var held =
-        new SaleStep.Held(Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+        new SaleStep.Held(
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
     var first =
-        new OrderLogCommand.Sell(1, 1, List.of(new SaleStep(create("a", 600), held, null)), List.of());
+        new OrderLogCommand.Sell(
+            1, 1, List.of(new SaleStep(create("a", 600), held, null)), List.of());
     beforeHoldId = () -> log.submit(first.encode()).join();
 
     decide(create("a", 60));

@@ -29,6 +29,10 @@ import toystore.tests.models.ModelState;
  *
  * <p>{@link OrderNumbering} makes the decisions of the log. A leader takes the same steps as {@code
  * PurchaseService}, and can crash between any two steps.
+ *
+ * <p>With {@link Setup#refusals}, the front end awaits one of its calls and has given up all
+ * others, which reach a leader at any time. The model takes from the stamps only what {@code
+ * LateMessageSearchTest} shows: once the awaited call has arrived, no other appends an entry.
  */
 final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.LogView {
   /** A fault to plant in the protocol, so that a test can show that the search finds it. */
@@ -38,7 +42,14 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
     NO_DEDUPLICATION,
     DUPLICATE_RELEASES_THE_HOLD_THAT_THE_ORDER_NAMES,
     PRUNED_WITHOUT_HORIZON,
-    CATALOG_FORGETS_ENDED_HOLDS
+    CATALOG_FORGETS_ENDED_HOLDS,
+    LATE_CALL_HAS_NO_STAMP,
+    LATE_CALL_IS_CHECKED_ONLY_ON_ARRIVAL,
+    LATE_ENTRY_IS_NOT_AWAITED;
+
+    boolean needsRefusals() {
+      return name().startsWith("LATE");
+    }
   }
 
   /**
@@ -47,8 +58,13 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
    * @param stock the number of units in stock at the start; each hold reserves one unit
    * @param holdsEach maximum number of holds that each leader asks for
    * @param losses whether the network can lose messages
+   * @param refusals whether others have the stock at first, and the client can be refused
    */
-  record Setup(int stock, int holdsEach, boolean losses, Fault fault) {
+  record Setup(int stock, int holdsEach, boolean losses, Fault fault, boolean refusals) {
+    Setup(int stock, int holdsEach, boolean losses, Fault fault) {
+      this(stock, holdsEach, losses, fault, false);
+    }
+
     int holds() {
       return LEADERS * holdsEach;
     }
@@ -56,6 +72,7 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
 
   static final int LEADERS = 2;
   private static final int MAX_HOLDS = 6;
+  private static final ModelCatalog.Answer[] ANSWERS = ModelCatalog.Answer.values();
   private static final UUID ORDER = new UUID(0x7000, 0);
   private static final UUID[] HOLD_IDS = new UUID[MAX_HOLDS];
   private static final LoggedOrder[] ROWS = new LoggedOrder[MAX_HOLDS];
@@ -111,12 +128,25 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
   private int settlements;
   private int releases;
 
+  /** Whether other buyers have all units. */
+  private boolean soldOut;
+
+  /** Whether the call that the front end awaits has reached a leader. */
+  private boolean awaitedArrived;
+
+  /** The leader that is answering the awaited call, as a bit mask. */
+  private int answering;
+
+  /** Whether the client was told that it has bought nothing. */
+  private boolean refused;
+
   /** The step that led to this state. */
   private final String step;
 
   PurchaseModel(Setup setup) {
     this.setup = setup;
     this.catalog = new ModelCatalog(setup.stock(), setup.holds());
+    this.soldOut = setup.refusals();
     this.step = "start";
   }
 
@@ -138,6 +168,10 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
     this.resolutions = from.resolutions;
     this.settlements = from.settlements;
     this.releases = from.releases;
+    this.soldOut = from.soldOut;
+    this.awaitedArrived = from.awaitedArrived;
+    this.answering = from.answering;
+    this.refused = from.refused;
     this.step = step;
   }
 
@@ -158,11 +192,24 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
       next.prune();
       each.accept(next);
     }
+    if (soldOut) {
+      PurchaseModel next = new PurchaseModel(this, "other buyers return their units");
+      next.soldOut = false;
+      each.accept(next);
+    }
   }
 
   private void leaderSteps(int l, Consumer<PurchaseModel> each) {
-    if (phase[l] == IDLE && made[l] < setup.holdsEach()) {
+    boolean free = phase[l] == IDLE && made[l] < setup.holdsEach();
+    if (free && (!awaitedArrived || setup.fault() == Fault.LATE_CALL_HAS_NO_STAMP)) {
       PurchaseModel next = new PurchaseModel(this, STEPS.holdRequests[l]);
+      next.ask(l);
+      each.accept(next);
+    }
+    if (free && setup.refusals() && !awaitedArrived) {
+      PurchaseModel next = new PurchaseModel(this, STEPS.awaitedCalls[l]);
+      next.awaitedArrived = true;
+      next.answering = with(0, l);
       next.ask(l);
       each.accept(next);
     }
@@ -172,7 +219,7 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
       each.accept(next);
     }
     if (phase[l] == ASKED) {
-      for (ModelCatalog.Answer answer : ModelCatalog.Answer.values()) {
+      for (ModelCatalog.Answer answer : ANSWERS) {
         if (has(answers[l], answer.code())) {
           PurchaseModel next = new PurchaseModel(this, STEPS.receives[l][answer.code()]);
           next.receive(l, answer);
@@ -185,7 +232,7 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
   private void catalogSteps(int h, Consumer<PurchaseModel> each) {
     if (has(holdRequests, h)) {
       PurchaseModel next = new PurchaseModel(this, STEPS.holds[h]);
-      ModelCatalog.Answer answer = next.catalog.hold(h);
+      ModelCatalog.Answer answer = soldOut ? ModelCatalog.Answer.NOT_ENOUGH : next.catalog.hold(h);
       int l = leaderOf(h);
       if (phase[l] == ASKED && latest(l) == h) {
         next.answers[l] = with(answers[l], answer.code());
@@ -268,25 +315,48 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
   private void idle(int l) {
     phase[l] = IDLE;
     answers[l] = 0;
+    answering = without(answering, l);
   }
 
   private void retry(int l) {
-    idle(l);
     if (made[l] < setup.holdsEach()) {
       ask(l);
+    } else {
+      idle(l);
     }
   }
 
   private void receive(int l, ModelCatalog.Answer answer) {
     switch (answer) {
-      case GRANTED -> {
-        phase[l] = PROPOSED;
-        answers[l] = 0;
-        entries = with(entries, latest(l));
-      }
-      case NOT_ENOUGH -> idle(l);
+      case GRANTED -> propose(l);
+      case NOT_ENOUGH -> refuse(l);
       case OVER -> retry(l);
     }
+  }
+
+  private void propose(int l) {
+    boolean checked =
+        setup.fault() != Fault.LATE_CALL_HAS_NO_STAMP
+            && setup.fault() != Fault.LATE_CALL_IS_CHECKED_ONLY_ON_ARRIVAL;
+    if (checked && awaitedArrived && !has(answering, l)) {
+      releases = with(releases, latest(l));
+      idle(l);
+    } else {
+      phase[l] = PROPOSED;
+      answers[l] = 0;
+      entries = with(entries, latest(l));
+    }
+  }
+
+  /** The leader first waits until each earlier entry is applied or lost for good. */
+  private void refuse(int l) {
+    if (has(answering, l)) {
+      if (setup.fault() != Fault.LATE_ENTRY_IS_NOT_AWAITED) {
+        entries = 0;
+      }
+      refused = orders == 0;
+    }
+    idle(l);
   }
 
   private void conclude(int l, int h, Outcome outcome) {
@@ -391,6 +461,9 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
     if (orders > 1) {
       return "two orders have the same order id";
     }
+    if (refused && orders > 0) {
+      return "a refused purchase has become an order";
+    }
     if (catalog.onHand() < 0
         || catalog.held() < 0
         || catalog.sold() < 0
@@ -443,6 +516,11 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
         && catalog.held() == 0;
   }
 
+  /** Whether the client was refused, and yet the catalog holds a unit for it. */
+  boolean holdsAfterRefusal() {
+    return refused && catalog.held() > 0;
+  }
+
   boolean ordered() {
     return orders > 0;
   }
@@ -453,30 +531,38 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
    */
   @Override
   public long key() {
-    return Math.min(key(0, 1), key(1, 0));
-  }
-
-  private long key(int first, int second) {
+    long one = packLeader(0);
+    long other = packLeader(1);
     Packed packed = new Packed();
     packed.add(orders, 2);
     packed.add(pruned ? 1 : 0, 1);
     packed.add(catalog.onHand(), 2);
     packed.add(catalog.sold(), 2);
-    for (int l : new int[] {first, second}) {
-      packed.add(made[l], 2);
-      packed.add(phase[l], 2);
-      packed.add(answers[l], 3);
-      for (int h = l * setup.holdsEach(); h < (l + 1) * setup.holdsEach(); h++) {
-        packed.add(catalog.status(h).code(), 2);
-        for (int set :
-            new int[] {
-              holdRequests, entries, resolutions, settlements, releases, named, tombstones, early
-            }) {
-          packed.add(has(set, h) ? 1 : 0, 1);
-        }
+    if (setup.refusals()) {
+      packed.add((soldOut ? 4 : 0) | (awaitedArrived ? 2 : 0) | (refused ? 1 : 0), 3);
+    }
+    packed.add(Math.min(one, other), leaderBits());
+    packed.add(Math.max(one, other), leaderBits());
+    return packed.key();
+  }
+
+  private int leaderBits() {
+    return 8 + 10 * setup.holdsEach();
+  }
+
+  /** The state of a leader and its holds, in {@link #leaderBits} bits. */
+  private long packLeader(int l) {
+    long bits = (long) made[l] << 6 | phase[l] << 4 | answers[l] << 1 | (answering >> l & 1);
+    int[] sets = {
+      holdRequests, entries, resolutions, settlements, releases, named, tombstones, early
+    };
+    for (int h = l * setup.holdsEach(); h < (l + 1) * setup.holdsEach(); h++) {
+      bits = bits << 2 | catalog.status(h).code();
+      for (int set : sets) {
+        bits = bits << 1 | (set >> h & 1);
       }
     }
-    return packed.key();
+    return bits;
   }
 
   /**
@@ -487,8 +573,8 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
     private long bits;
     private int used;
 
-    void add(int value, int width) {
-      if (value < 0 || value >= 1 << width) {
+    void add(long value, int width) {
+      if (value < 0 || value >= 1L << width) {
         throw new IllegalStateException(value + " does not fit " + width + " bits");
       }
       if (used + width > Long.SIZE) {
@@ -525,6 +611,7 @@ final class PurchaseModel implements ModelState<PurchaseModel>, OrderNumbering.L
 
   private static final class Steps {
     final String[] holdRequests = each(LEADERS, "leader %d asks for a hold");
+    final String[] awaitedCalls = each(LEADERS, "leader %d asks for a hold for the awaited call");
     final String[] crashes = each(LEADERS, "leader %d crashes or abandons the purchase");
     final String[][] receives = new String[LEADERS][ModelCatalog.Answer.values().length];
     final String[] holds = each(MAX_HOLDS, "the catalog is asked for hold %d");

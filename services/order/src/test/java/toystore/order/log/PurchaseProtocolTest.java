@@ -72,6 +72,31 @@ class PurchaseProtocolTest {
   }
 
   @Test
+  @DisplayName("A refused purchase never becomes an order, however late its messages arrive")
+  void refusalsAreFinal() {
+    assertRefusalsAreFinal(1);
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("A refused purchase never becomes an order, with two holds for each leader")
+  void refusalsAreFinalWithTwoHolds() {
+    assertRefusalsAreFinal(2);
+  }
+
+  private static void assertRefusalsAreFinal(int holdsEach) {
+    AtomicInteger lateHolds = new AtomicInteger();
+    BreadthFirstSearch.Result result =
+        BreadthFirstSearch.explore(
+            new PurchaseModel(new Setup(1, holdsEach, false, Fault.NONE, true)),
+            state -> lateHolds.addAndGet(state.holdsAfterRefusal() ? 1 : 0));
+    System.out.println("refusals: " + result.states() + " states explored");
+
+    assertThat(result.violation()).isNull();
+    assertThat(lateHolds).as("states in which a late message holds a unit").hasPositiveValue();
+  }
+
+  @Test
   @EnabledIfSystemProperty(named = "purchase.search", matches = "[1-3],[1-3],(true|false)")
   @DisplayName("No sequence of messages within the bounds of purchase.search violates an invariant")
   void noOrderOfMessagesWithinOtherBoundsViolatesAnInvariant() {
@@ -95,11 +120,15 @@ class PurchaseProtocolTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   @DisplayName("The search finds each planted fault")
   void theSearchFindsAPlantedFault(Fault fault) {
-    Search search = explore(new Setup(2, 2, false, fault));
+    Search search =
+        explore(
+            fault.needsRefusals()
+                ? new Setup(1, 1, false, fault, true)
+                : new Setup(2, 2, false, fault));
 
     System.out.println(
         fault + " found after " + search.states() + " states:\n" + search.violation());
-    assertThat(search.violation()).isNotNull();
+    assertThat(search.violation()).contains(fault.needsRefusals() ? "=> a refused purchase" : "=>");
   }
 
   @Test

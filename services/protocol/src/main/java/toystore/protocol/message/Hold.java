@@ -1,10 +1,10 @@
 package toystore.protocol.message;
 
-import toystore.protocol.codec.Added;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;

@@ -1,10 +1,10 @@
 package toystore.protocol.sale;
 
-import toystore.protocol.codec.Added;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.message.Hold;
@@ -25,7 +25,11 @@ public record BasketHold(
     @Added @Nullable List<Claim> claims)
     implements CborRecord {
   public BasketHold(
-      UUID holdId, UUID keyId, List<Basket.Line> lines, boolean hasCustomer, @Nullable Long expectedCents) {
+      UUID holdId,
+      UUID keyId,
+      List<Basket.Line> lines,
+      boolean hasCustomer,
+      @Nullable Long expectedCents) {
     this(holdId, keyId, lines, hasCustomer, expectedCents, null);
   }
 
@@ -36,6 +40,7 @@ public record BasketHold(
    * @param pending the units that earlier baskets of the same batch want
    */
   public record Claim(int line, long owned, long pending) {}
+
   /** The hold of one line. */
   public Hold line(int index) {
     return new Hold(

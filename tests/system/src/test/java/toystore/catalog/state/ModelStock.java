@@ -96,6 +96,14 @@ public final class ModelStock {
     followed = BasketRules.follow(inventory, followed, 0, page);
   }
 
+  /** Whether no step has changed this copy of the other stock. */
+  public boolean isSameAs(ModelStock before) {
+    return product.equals(before.product)
+        && followed == before.followed
+        && open.size() == before.open.size()
+        && ended.size() == before.ended.size();
+  }
+
   /** Everything but the version, on which no decision depends. */
   @Override
   public String toString() {

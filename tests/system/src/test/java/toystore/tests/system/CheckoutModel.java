@@ -50,13 +50,33 @@ import toystore.tests.models.ModelState;
  * <p>Requests to the catalog, releases, pages of moves and the requests of clients arrive at any
  * later time, any number of times, or never. An entry is applied once or never. A leader that
  * crashes or is deposed is an attempt that never continues, or continues late.
+ *
+ * <p>The front end awaits the attempt {@code a}, and has given up the attempts {@code A} with the
+ * same key. The model takes from the stamps only what {@code LateMessageSearchTest} shows: none of
+ * these appends an entry after the awaited one.
  */
 final class CheckoutModel
     implements ModelState<CheckoutModel>, SaleBook, JournalBook, JournalWriter.Orders {
   /**
    * The purpose of each attempt that needs a hold: a basket with the key A or B, or a Late payment.
    */
-  record Setup(String attempts, int stock, int limit) {}
+  record Setup(String attempts, int stock, int limit, Fault fault) {
+    Setup(String attempts, int stock, int limit) {
+      this(attempts, stock, limit, Fault.NONE);
+    }
+  }
+
+  /** A fault in the leader's steps, which the model takes itself. */
+  enum Fault {
+    NONE,
+    LATE_CALL_HAS_NO_STAMP,
+    REFUSAL_IGNORES_EARLIER_ENTRY
+  }
+
+  /** The catalog refuses in the first of these setups, and the log in the second. */
+  static List<Setup> refusals(Fault fault) {
+    return List.of(new Setup("BAa", 1, 0, fault), new Setup("BAa", 2, 1, fault));
+  }
 
   static final List<Setup> SETUPS =
       List.of(
@@ -83,12 +103,19 @@ final class CheckoutModel
     NEW,
     ASKED,
     GRANTED,
+    DENIED,
     LOGGED
   }
 
   private static final UUID RANDOM = new UUID(1, 2);
   private static final UUID FIRST = SaleIds.checkout(RANDOM, 1);
   private static final List<Basket.Line> LINES = List.of(new Basket.Line("Tux", 1));
+
+  private static final UUID AWAITED_KEY = new UUID(8, 'A');
+  private static final BoughtOrder BOUGHT =
+      new BoughtOrder(
+          new OrdersSince.Sale(0, Uuids.fromIdempotencyKey("from the journal"), "Tux", 1, 100, 1),
+          "ann");
 
   private final Setup setup;
   private final ModelStock stock;
@@ -99,6 +126,9 @@ final class CheckoutModel
 
   /** The final outcomes of the first checkout that clients were told. */
   private final Set<Checkout.State> told = new TreeSet<>();
+
+  /** Whether the client was told that the awaited attempt had no effect. */
+  private boolean refused;
 
   private long timeMs;
   private String step = "start";
@@ -119,6 +149,7 @@ final class CheckoutModel
     tombstones.addAll(from.tombstones);
     releases.addAll(from.releases);
     told.addAll(from.told);
+    refused = from.refused;
     timeMs = from.timeMs;
   }
 
@@ -129,7 +160,9 @@ final class CheckoutModel
           CheckoutModel next = new CheckoutModel(this);
           next.step = name;
           change.accept(next);
-          each.accept(next);
+          if (!next.isSameAs(this)) {
+            each.accept(next);
+          }
         };
     IntStream.range(0, phases.size()).forEach(attempt -> attemptSteps(attempt, may));
     for (long from = stock.followed() - 1; from < Math.min(count(), stock.followed() + 2); from++) {
@@ -138,6 +171,12 @@ final class CheckoutModel
     }
     CheckoutRow first = checkout(FIRST);
     if (first == null) {
+      return;
+    }
+    if (setup.attempts().contains("a")) {
+      // One way for the units to return is enough here. The other setups have all ways.
+      SaleStep release = new SaleStep(new SaleRequest.Release(FIRST), null, null);
+      may.accept("Release", next -> next.decide(release));
       return;
     }
     may.accept("the deadline passes", next -> next.timeMs = 1_000);
@@ -152,22 +191,29 @@ final class CheckoutModel
           next -> next.decide(new SaleStep(request, null, null)));
     }
     for (int key = 0; key < 2 && nextNumber() > 0; key++) {
-      var order =
-          new OrdersSince.Sale(0, Uuids.fromIdempotencyKey("from the journal"), "Tux", 1, 100, 1);
       SaleStep cancel =
-          new SaleStep(
-              new SaleRequest.Cancel(new UUID(9, key), 0, 1, true, null),
-              null,
-              new BoughtOrder(order, "ann"));
+          new SaleStep(new SaleRequest.Cancel(new UUID(9, key), 0, 1, true, null), null, BOUGHT);
       may.accept("cancel with key " + key, next -> next.decide(cancel));
     }
   }
 
+  /** Most steps repeat a message and change nothing. This test is much cheaper than a key. */
+  private boolean isSameAs(CheckoutModel before) {
+    return journal.size() == before.journal.size()
+        && stock.isSameAs(before.stock)
+        && phases.equals(before.phases)
+        && tombstones.size() == before.tombstones.size()
+        && releases.size() == before.releases.size()
+        && told.size() == before.told.size()
+        && timeMs == before.timeMs;
+  }
+
   private void attemptSteps(int attempt, BiConsumer<String, Consumer<CheckoutModel>> may) {
     BasketHold hold = hold(attempt);
-    CheckoutRow first = checkout(FIRST);
     boolean late = hold.keyId().equals(FIRST);
+    boolean awaited = setup.attempts().charAt(attempt) == 'a';
     if (phases.get(attempt) == Phase.NEW && late) {
+      CheckoutRow first = checkout(FIRST);
       if (first != null && mayRetake(first)) {
         may.accept(
             "a late payment asks for hold " + attempt,
@@ -178,24 +224,41 @@ final class CheckoutModel
     may.accept(
         "the catalog is asked for hold " + attempt,
         next -> {
-          if (next.stock.hold(hold) instanceof BasketHold.Granted
-              && phases.get(attempt) != Phase.LOGGED) {
+          BasketHold.Answer answer = next.stock.hold(hold);
+          if (phases.get(attempt) == Phase.LOGGED) {
+            return;
+          }
+          if (answer instanceof BasketHold.Granted) {
             next.phases.set(attempt, Phase.GRANTED);
+          } else if (awaited && answer instanceof BasketHold.Denied(SaleAnswer.OutOfStock _)) {
+            next.phases.set(attempt, Phase.DENIED);
           }
         });
-    if (phases.get(attempt) == Phase.GRANTED) {
+    SaleRequest request =
+        late
+            ? new SaleRequest.Retake(FIRST)
+            : new SaleRequest.Create(hold.keyId(), LINES, "ann", null, 1, null, false);
+    if (phases.get(attempt) == Phase.DENIED) {
+      may.accept(
+          "the log applies the entry without steps of attempt " + attempt,
+          next -> {
+            next.phases.set(attempt, Phase.LOGGED);
+            next.refused =
+                setup.fault() == Fault.REFUSAL_IGNORES_EARLIER_ENTRY
+                    || repeat(request, timeMs) == null;
+          });
+    }
+    if (phases.get(attempt) == Phase.GRANTED && !hasOutdatedStamp(attempt)) {
       var held =
           new SaleStep.Held(
               hold.holdId(), 0, RANDOM, List.of(new BasketHold.Terms(100, 1, setup.limit())));
-      SaleRequest request =
-          late
-              ? new SaleRequest.Retake(FIRST)
-              : new SaleRequest.Create(hold.keyId(), LINES, "ann", null, 1, null, false);
       may.accept(
           "the log decides attempt " + attempt,
           next -> {
             next.phases.set(attempt, Phase.LOGGED);
-            if (SaleRules.releases(held, next.decide(new SaleStep(request, held, null)))) {
+            SaleAnswer answer = next.decide(new SaleStep(request, held, null));
+            next.refused |= awaited && answer instanceof SaleAnswer.OverLimit;
+            if (SaleRules.releases(held, answer)) {
               next.releases.add(hold.holdId());
             }
           });
@@ -208,8 +271,21 @@ final class CheckoutModel
     }
   }
 
+  private boolean hasOutdatedStamp(int attempt) {
+    int awaited = setup.attempts().indexOf('a');
+    return awaited >= 0
+        && phases.get(awaited) == Phase.LOGGED
+        && setup.attempts().charAt(attempt) == 'A'
+        && setup.fault() != Fault.LATE_CALL_HAS_NO_STAMP;
+  }
+
+  /** Whether the client was refused, and yet the catalog holds a unit for a late message. */
+  boolean holdsAfterRefusal() {
+    return refused && stock.isOpen(hold(setup.attempts().indexOf('A')).holdId());
+  }
+
   private BasketHold hold(int attempt) {
-    char purpose = setup.attempts().charAt(attempt);
+    char purpose = Character.toUpperCase(setup.attempts().charAt(attempt));
     return new BasketHold(
         new UUID(attempt, 0), purpose == 'L' ? FIRST : new UUID(8, purpose), LINES, true, null);
   }
@@ -266,8 +342,11 @@ final class CheckoutModel
       return "a checkout has two outcomes";
     }
     if (made(CheckoutEntry.Reserved.class)
-        > setup.attempts().replace("L", "").chars().distinct().count()) {
+        > setup.attempts().replace("L", "").replace("a", "").chars().distinct().count()) {
       return "one key has two checkouts";
+    }
+    if (refused && byKey(AWAITED_KEY) != null) {
+      return "a refused request has a checkout";
     }
     if (timeMs == 0 && made(CheckoutEntry.Expired.class) > 0) {
       return "a reservation has expired early";
@@ -294,7 +373,14 @@ final class CheckoutModel
   @Override
   public long key() {
     String state =
-        requireNonNull(last()).hash() + stock + phases + tombstones + releases + told + timeMs;
+        requireNonNull(last()).hash()
+            + stock
+            + phases
+            + tombstones
+            + releases
+            + told
+            + refused
+            + timeMs;
     return UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).getLeastSignificantBits();
   }
 

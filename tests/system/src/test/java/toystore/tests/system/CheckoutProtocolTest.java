@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.simulation.PlantedFault;
@@ -41,6 +42,37 @@ class CheckoutProtocolTest {
     assertThat(reached)
         .map(Class::getSimpleName)
         .contains("Confirmed", "Released", "Expired", "Retaken", "Closed", "OrderCancelled");
+  }
+
+  @Test
+  @DisplayName("A refused basket never becomes a checkout, however late its messages arrive")
+  void refusalsAreFinal() {
+    for (CheckoutModel.Setup setup : CheckoutModel.refusals(CheckoutModel.Fault.NONE)) {
+      Set<Boolean> lateHolds = new HashSet<>();
+      var result =
+          BreadthFirstSearch.explore(
+              new CheckoutModel(setup), state -> lateHolds.add(state.holdsAfterRefusal()));
+      System.out.println(setup + ": " + result.states() + " states");
+
+      assertThat(result.violation()).isNull();
+      assertThat(lateHolds).contains(true);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LATE_CALL_HAS_NO_STAMP, 0",
+    "LATE_CALL_HAS_NO_STAMP, 1",
+    "REFUSAL_IGNORES_EARLIER_ENTRY, 0"
+  })
+  @DisplayName("The search finds each planted fault that lets a refused basket become a checkout")
+  void findsARefusalThatIsNotFinal(CheckoutModel.Fault fault, int setup) {
+    var result =
+        BreadthFirstSearch.explore(new CheckoutModel(CheckoutModel.refusals(fault).get(setup)));
+    System.out.println(
+        fault + " found after " + result.states() + " states:\n" + result.violation());
+
+    assertThat(result.violation()).endsWith("a refused request has a checkout");
   }
 
   static Stream<Arguments> faults() {
