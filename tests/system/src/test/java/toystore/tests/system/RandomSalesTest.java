@@ -113,7 +113,7 @@ class RandomSalesTest {
     if (kind < 2) {
       changeProduct(store);
     } else if (kind < 5) {
-      create(sales, key, 3_600);
+      create(store, sales, key, 3_600);
     } else {
       Made any = made.get(made.size() - 1 - random.nextInt(Math.min(6, made.size())));
       boolean flag = random.nextBoolean();
@@ -137,7 +137,7 @@ class RandomSalesTest {
     }
   }
 
-  private void create(Sales sales, String key, int seconds) throws Exception {
+  private void create(TestStore store, Sales sales, String key, int seconds) throws Exception {
     var cart = new SequentialShop.Cart(List.of("a +&ü", "b", key).get(random.nextInt(3)));
     Basket basket =
         Basket.of(
@@ -148,21 +148,30 @@ class RandomSalesTest {
             .forCustomer(cart.customer)
             .expiringIn(seconds);
     basket.lines().forEach(line -> cart.units.merge(line.name(), line.quantity(), Integer::sum));
+    String wanted = model.create(cart);
+    List<String> before = wanted.equals("reserved") ? null : versions(store);
     expect(
-        model.create(cart),
+        wanted,
         () -> {
           Checkout checkout = sales.create(basket, key);
           assertThat(checkout.total()).isEqualTo(BigDecimal.valueOf(cart.total * 100, 2));
           made.add(new Made(cart, basket, key, checkout.id()));
           return "reserved";
         });
+    if (before != null) {
+      assertThat(versions(store)).as("the versions after %s", wanted).isEqualTo(before);
+    }
+  }
+
+  private static List<String> versions(TestStore store) {
+    return NAMES.stream().map(name -> store.product(name).header("ETag")).toList();
   }
 
   private void expireSome(TestStore store, Sales sales, int step) throws Exception {
     int before = made.size();
     for (int attempt = 0; made.size() == before; attempt++) {
       changeProduct(store);
-      create(sales, "short-" + step + "-" + attempt, 1);
+      create(store, sales, "short-" + step + "-" + attempt, 1);
     }
     Made late = made.getLast();
     model.become(late.cart, "expired");
