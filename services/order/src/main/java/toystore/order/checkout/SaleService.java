@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.BitSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
