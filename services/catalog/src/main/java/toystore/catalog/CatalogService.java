@@ -67,6 +67,7 @@ final class CatalogService {
   private final CatalogOpening opening;
   private final ChangePublisher publisher;
   private final AccountedOrders accounted;
+  private final LookalikeCheck lookalikes;
   private volatile Runnable onUnknownHold = () -> {};
 
   /** Whether the log may have applied a command whose changes are not published yet. */
@@ -101,6 +102,7 @@ final class CatalogService {
     this.opening = opening;
     this.publisher = publisher;
     this.accounted = accounted;
+    this.lookalikes = new LookalikeCheck(state);
     this.holdCounters =
         Map.of(
             Hold.Granted.class, holds(metrics, "granted"),
@@ -429,15 +431,14 @@ final class CatalogService {
     publishMissed();
     Set<String> names =
         request.changes().stream().map(ProductChanges.Change::name).collect(Collectors.toSet());
-    CatalogCommand.Result result =
-        commit(
-            new CatalogCommand.Edit(
-                proposer.timeMs(),
-                request.id(),
-                request.user(),
-                request.changes(),
-                ownKey ? true : null),
-            names);
+    CatalogCommand.Edit edit =
+        new CatalogCommand.Edit(
+            proposer.timeMs(),
+            request.id(),
+            request.user(),
+            request.changes(),
+            ownKey ? true : null);
+    CatalogCommand.Result result = lookalikes.before(edit.changes(), () -> commit(edit, names));
     if (result.refusal() != null) {
       throw ApiException.refused(
           result.refusal(), result.reason() == null ? null : new Refusal(result.reason()));

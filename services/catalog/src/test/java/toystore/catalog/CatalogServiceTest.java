@@ -23,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +63,7 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
+import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.StockMove;
@@ -626,6 +628,31 @@ class CatalogServiceTest {
 
     assertPublished(100, 1, true);
     assertGranted(hold("Tux", 10), 2);
+  }
+
+  private void edit(ProductChanges.Action action, String... names) throws Exception {
+    List<ProductChanges.Change> changes =
+        Stream.of(names).map(name -> new ProductChanges.Change(action, name, 1599, 0)).toList();
+    var _ = service().edit(new ProductChanges(Uuids.fresh(), "ada", changes), false);
+  }
+
+  @Test
+  @DisplayName("No new product looks like another one, but stored lookalikes stay on sale")
+  void lookalikesAreRefused() throws Exception {
+    restartWith(
+        Stream.of("Day pass", "Day\u00a0pass", "Bus\u00a0pass", "Yo-yo")
+            .map(name -> new ProductCsv.Item(name, new Price(1599), 100))
+            .toList());
+
+    for (String names : List.of("Bus pass", "day  pass", "Yo\u2011yo", "A b,A\u2009b")) {
+      assertThatThrownBy(() -> edit(ProductChanges.Action.ADD, names.split(",", -1)))
+          .hasMessageContaining("look the same")
+          .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(409));
+    }
+    assertThat(Objects.requireNonNull(state).productCount()).isEqualTo(4);
+    edit(ProductChanges.Action.RETIRE, "Day pass", "Day\u00a0pass");
+    edit(ProductChanges.Action.ADD, "Day pass", "Day\u00a0pass", "Daypass");
+    assertGranted(hold("Day\u00a0pass", 10), 4);
   }
 
   @Test

@@ -254,6 +254,11 @@ public final class CatalogState implements ReplicatedState {
     return state.products().get(name);
   }
 
+  /** The name of a product that looks like this name in any letter case, or null. */
+  public synchronized @Nullable String lookalike(String name) {
+    return state.products().lookalike(name);
+  }
+
   public synchronized int productCount() {
     return state.products().size();
   }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import toystore.config.NameAppearance;
 import toystore.protocol.api.ProductName;
 
 /**
@@ -23,6 +24,9 @@ final class ProductTable {
   /** Maps {@link ProductName#ignoringCase} of each name to the name. */
   private final Map<String, String> names = new HashMap<>();
 
+  /** Likewise for {@link NameAppearance#ignoringCase}, for the few names in which it differs. */
+  private final Map<String, String> oddNames = new HashMap<>();
+
   private final NavigableMap<Integer, ProductRow> byPosition = new TreeMap<>();
   private final NavigableSet<Integer> outOfStock = new TreeSet<>();
 
@@ -33,6 +37,9 @@ final class ProductTable {
   void put(ProductRow product) {
     if (byName.put(product.name(), product) == null) {
       names.put(ProductName.ignoringCase(product.name()), product.name());
+      if (!NameAppearance.of(product.name()).equals(product.name())) {
+        oddNames.put(NameAppearance.ignoringCase(product.name()), product.name());
+      }
     }
     byPosition.put(product.place(), product);
     anyChanged |= product.version() > 1;
@@ -53,6 +60,12 @@ final class ProductTable {
    */
   @Nullable String similarName(String name) {
     return names.get(ProductName.ignoringCase(name));
+  }
+
+  /** Returns the name of a product that looks like this name in any letter case, or null. */
+  @Nullable String lookalike(String name) {
+    String look = NameAppearance.ignoringCase(name);
+    return names.getOrDefault(look, oddNames.get(look));
   }
 
   /**
@@ -109,6 +122,7 @@ final class ProductTable {
   void clear() {
     byName.clear();
     names.clear();
+    oddNames.clear();
     byPosition.clear();
     outOfStock.clear();
     anyChanged = false;
