@@ -1149,8 +1149,8 @@ components:
           schema: {$ref: "#/components/schemas/Problem"}
     ProductExists:
       description: |
-        A product to add exists, the catalog is full, or the store refuses a correction with the
-        reason `below_zero` or `version_changed`. Nothing has changed.
+        A product to add exists or looks like another one, the catalog is full, or the store refuses
+        a correction with the reason `below_zero` or `version_changed`. Nothing has changed.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -1301,7 +1301,8 @@ components:
     Price: {type: number, minimum: 0, maximum: 10000000, multipleOf: 0.01}
     Action:
       description: |
-        `add` adds a product, or sells a retired product again. `restock` adds units to the stock.
+        `add` adds a product, or sells a retired product again and adds to its old stock.
+        `restock` adds units to the stock.
         `retire` ends the sale of a product. `set` changes its `restock`, its `limit` or both.
         `adjust` corrects the stock by a difference, and `count` sets it; neither takes reserved or
         sold units.

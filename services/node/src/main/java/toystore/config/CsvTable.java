@@ -74,6 +74,10 @@ record CsvTable(
     return best;
   }
 
+  boolean has(Collection<String> names) {
+    return count(names) == names.size();
+  }
+
   private long count(Collection<String> names) {
     return names.stream().filter(name -> !columns(name).isEmpty()).count();
   }
@@ -107,24 +111,49 @@ record CsvTable(
   /**
    * Visits the rows below the header that are not empty, with the numbers of their lines.
    *
-   * @throws ConfigException with the line, if a row is malformed or the action throws an {@link
+   * @param bad gets each row that is malformed, or for which the action throws an {@link
    *     IllegalArgumentException}
    */
-  void forEachRow(ObjIntConsumer<List<String>> action) throws IOException {
-    int at = line;
-    try (CsvParser rows = parser(text, offset, separator)) {
-      for (boolean isHeader = true; rows.nextToken() != null; isHeader = false) {
-        at = line - 1 + rows.currentLocation().getLineNr();
+  void forEachRow(BadRows bad, ObjIntConsumer<List<String>> action) throws IOException {
+    Matcher lines = LINE.matcher(text).region(offset, text.length());
+    int next = line;
+    for (int number = line; next > 0 && !bad.isFull() && lines.find(); number++) {
+      if (number == next) {
+        next = visitFrom(lines.start(), number, bad, action);
+      }
+    }
+  }
+
+  /** Returns the line at which reading goes on after a malformed row, or 0 if it has ended. */
+  private int visitFrom(int index, int first, BadRows bad, ObjIntConsumer<List<String>> action)
+      throws IOException {
+    int at = first;
+    try (CsvParser rows = parser(text, index, separator)) {
+      for (boolean isHeader = index == offset;
+          !bad.isFull() && rows.nextToken() != null;
+          isHeader = false) {
+        at = first - 1 + rows.currentLocation().getLineNr();
         List<String> row = cells(rows);
-        if (!isHeader && filled(row) > 0) {
-          action.accept(row, at);
+        try {
+          if (!isHeader && filled(row) > 0) {
+            action.accept(row, at);
+          }
+        } catch (IllegalArgumentException e) {
+          bad.add(at, String.valueOf(e.getMessage()));
         }
       }
     } catch (JsonProcessingException e) {
-      throw UnicodeText.invalid(fileName, at, problem(e), e);
+      bad.add(at, problem(e));
+      return e.getLocation() == null ? 0 : Math.max(at + 1, first + e.getLocation().getLineNr());
     } catch (IllegalArgumentException e) {
-      throw UnicodeText.invalid(fileName, at, String.valueOf(e.getMessage()), e);
+      bad.add(at, String.valueOf(e.getMessage()));
     }
+    return 0;
+  }
+
+  /** A cell without the spaces at its ends; empty if the row is shorter. */
+  static String cell(List<String> row, int index) {
+    return index < row.size() ? ProductName.canonical(row.get(index)).strip() : "";
   }
 
   /** The number of cells without the empty ones at the end. */

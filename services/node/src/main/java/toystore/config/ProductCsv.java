@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Price;
@@ -23,9 +24,12 @@ public final class ProductCsv {
   /** The most units that a product starts with, or that one change adds. */
   public static final long MAX_QUANTITY = 1_000_000_000L;
 
-  /** The columns of a file. The last two are optional. */
+  /** The column of an export with the reserved units, which its quantity does not include. */
+  static final String RESERVED = "plus_reserved";
+
+  /** The columns of a file. The first three are required. */
   public static final List<String> COLUMNS =
-      List.of("name", "price", "quantity", "restock", "limit");
+      List.of("name", "price", "quantity", "restock", "limit", RESERVED);
 
   /** A file with {@link #MAX_PRODUCTS} products and the longest names is smaller than this. */
   private static final int MAX_MEBIBYTES = 64;
@@ -44,8 +48,15 @@ public final class ProductCsv {
     }
   }
 
-  /** The products of a file, and the names of the columns that were passed over. */
-  public record Content(List<Item> items, List<String> unusedColumns) {
+  /**
+   * The products of a file.
+   *
+   * @param lines maps the name of each product to the number of its line
+   * @param columns those of {@link #COLUMNS} that the file has
+   * @param warnings what was passed over, or not read as it stands
+   */
+  public record Content(
+      List<Item> items, Map<String, Integer> lines, Set<String> columns, List<String> warnings) {
     /** The products of a new store, which needs at least one. */
     public List<Item> firstProducts(String fileName) {
       if (items.isEmpty()) {
@@ -58,8 +69,8 @@ public final class ProductCsv {
   /**
    * Reads the products of a new store.
    *
-   * @throws ConfigException if the file is missing or invalid; the message names the file and the
-   *     invalid line
+   * @throws ConfigException if the file is missing or invalid; the message has a line for each of
+   *     the first bad rows
    */
   public static List<Item> read(Path file) {
     return read(file, Map.of(), MAX_QUANTITY).firstProducts(file.toString());
@@ -95,13 +106,34 @@ public final class ProductCsv {
     String text =
         UnicodeText.decode(
             UnicodeText.bytes(in, fileName, "a product file", MAX_MEBIBYTES), fileName);
-    return new ProductRows(fileName, text, titles, maxQuantity).read();
+    CsvTable table = CsvTable.find(fileName, text, ProductRows.wanted(titles));
+    try {
+      return new ProductRows(table, titles, null, maxQuantity).read();
+    } catch (ConfigException e) {
+      // An export that is a valid file with the user's titles is read as such a file.
+      boolean isPlain = titles.isEmpty() && table.has(ProductRows.wanted(titles));
+      ShopExport shop = isPlain ? null : ShopExport.find(fileName, text);
+      if (shop == null) {
+        throw e;
+      }
+      return new ProductRows(shop.table, titles, shop, maxQuantity).read();
+    }
   }
 
   /** The file that {@link #read} turns into these products, without the final line break. */
   public static String text(List<Item> items) throws IOException {
+    return text(items, Map.of());
+  }
+
+  /**
+   * Like {@link #text(List)}.
+   *
+   * @param reserved the reserved units of the products that have some. Reading adds them to the
+   *     quantity
+   */
+  public static String text(List<Item> items, Map<String, Long> reserved) throws IOException {
     boolean hasRules = items.stream().anyMatch(i -> i.restock() != null || i.limit() != null);
-    int width = hasRules ? COLUMNS.size() : 3;
+    int width = !reserved.isEmpty() ? 6 : hasRules ? 5 : 3;
     StringWriter text = new StringWriter();
     TotalsRows totals = new TotalsRows();
     try (CsvGenerator out = new CsvFactory().createGenerator(text)) {
@@ -113,7 +145,8 @@ public final class ProductCsv {
           item.price().toString(),
           Long.toString(item.quantity()),
           Objects.toString(item.restock(), ""),
-          Objects.toString(item.limit(), "")
+          Objects.toString(item.limit(), ""),
+          Long.toString(reserved.getOrDefault(item.name(), 0L))
         };
         out.writeArray(cells, 0, width);
       }

@@ -3,6 +3,7 @@ package toystore.config;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ProductCsv.Item;
 import toystore.protocol.api.ApiException;
@@ -24,48 +27,52 @@ final class ProductRows {
   private static final String NAME = "name";
   private static final String PRICE = NumberNotation.PRICE;
   private static final String QUANTITY = "quantity";
+  private static final String RESTOCK = "restock";
   private static final String LIMIT = "limit";
   private static final List<String> REQUIRED = List.of(NAME, PRICE, QUANTITY);
+
+  private static final int MAX_QUOTED = 200;
 
   private static final Pattern DIGITS = Pattern.compile("[^\\p{L}]*\\p{Nd}[^\\p{L}]*");
 
   private final CsvTable table;
+  private final Map<String, String> chosen;
+  private final @Nullable ShopExport shop;
   private final long maxQuantity;
-  private final NumberNotation numbers;
+  private final NumberNotation numbers = new NumberNotation(false);
   private final TotalsRows totals = new TotalsRows();
 
   /** Maps those of {@link ProductCsv#COLUMNS} that the file has to their indexes. */
   private final Map<String, Integer> columns = new LinkedHashMap<>();
 
   /** Maps {@link ProductName#ignoringCase} of each name to the number of its line. */
+  private final Map<String, Integer> taken = new HashMap<>();
+
   private final Map<String, Integer> lines = new HashMap<>();
+  private final List<Item> items = new ArrayList<>();
+
+  /** The indexes of the columns in which some row has a value. */
+  private final BitSet filledColumns = new BitSet();
 
   /**
    * Finds the columns.
    *
-   * @param titles what the file calls the columns for which it has other names
+   * @param chosen what the user says that the file calls some columns
+   * @param shop the format of the file, or null if each row is a product
    */
-  ProductRows(String fileName, String text, Map<String, String> titles, long maxQuantity)
-      throws IOException {
-    List<String> wanted =
-        ProductCsv.COLUMNS.stream()
-            .filter(column -> REQUIRED.contains(column) || titles.containsKey(column))
-            .map(column -> titles.getOrDefault(column, column))
-            .filter(title -> !title.isEmpty())
-            .toList();
-    this.table = CsvTable.find(fileName, text, wanted);
+  ProductRows(
+      CsvTable table, Map<String, String> chosen, @Nullable ShopExport shop, long maxQuantity) {
+    this.table = table;
+    this.chosen = chosen;
+    this.shop = shop;
     this.maxQuantity = maxQuantity;
-    this.numbers = new NumberNotation(false);
-    List<String> missing = wanted.stream().filter(title -> table.columns(title).isEmpty()).toList();
+    Map<String, String> titles = new HashMap<>(shop == null ? Map.of() : shop.titles());
+    titles.remove(RESTOCK, RESTOCK);
+    titles.putAll(chosen);
+    List<String> missing =
+        wanted(titles).stream().filter(title -> table.columns(title).isEmpty()).toList();
     if (!missing.isEmpty()) {
-      throw invalid(
-          table.line(),
-          "no column is called "
-              + String.join(" or ", missing)
-              + (titles.isEmpty()
-                  ? "; below any title, the first line must be name,price,quantity in any order,"
-                      + " unless --columns gives other names"
-                  : ""));
+      throw invalid(table.line(), "no column is called " + String.join(" or ", missing) + remedy());
     }
     for (String column : ProductCsv.COLUMNS) {
       String title = titles.getOrDefault(column, column);
@@ -83,63 +90,130 @@ final class ProductRows {
     }
   }
 
+  /** The titles of the columns that a file must have. */
+  static List<String> wanted(Map<String, String> titles) {
+    return ProductCsv.COLUMNS.stream()
+        .filter(column -> REQUIRED.contains(column) || titles.containsKey(column))
+        .map(column -> titles.getOrDefault(column, column))
+        .filter(title -> !title.isEmpty())
+        .toList();
+  }
+
+  private String remedy() {
+    if (shop != null) {
+      return " in this export of " + shop.system() + "; add it, or name another with --columns";
+    }
+    return chosen.isEmpty()
+        ? "; below any title, the first line must be name,price,quantity in any order,"
+            + " unless --columns gives other names"
+        : "";
+  }
+
   ProductCsv.Content read() throws IOException {
+    BadRows bad = new BadRows(table.fileName());
     // Sorting a sheet together with its header moves products above the header.
     table.forEachTitle(
         (row, line) -> {
           if (DIGITS.matcher(cell(row, PRICE)).matches()
               && DIGITS.matcher(cell(row, QUANTITY)).matches()) {
-            throw invalid(
+            bad.add(
                 line,
                 "this looks like a product above the names of the columns in line "
                     + table.line()
                     + "; move or delete it");
           }
         });
-    table.forEachRow(
-        (row, _) ->
-            List.of(PRICE, QUANTITY, LIMIT)
-                .forEach(column -> numbers.learn(column, cell(row, column))));
-    List<Item> items = new ArrayList<>();
-    table.forEachRow((row, line) -> items.add(item(row, line)));
-    List<String> unused =
-        IntStream.range(0, table.header().size())
-            .filter(index -> !columns.containsValue(index))
-            .mapToObj(table.header()::get)
-            .filter(title -> !title.isBlank())
-            .toList();
-    return new ProductCsv.Content(items, unused);
+    // The second pass finds the malformed rows again.
+    table.forEachRow(new BadRows(table.fileName()), (row, _) -> learn(row));
+    table.forEachRow(bad, this::add);
+    bad.requireNone();
+    return new ProductCsv.Content(items, lines, columns.keySet(), warnings());
   }
 
-  private Item item(List<String> row, int line) {
-    require(
-        lines.size() < ProductCsv.MAX_PRODUCTS,
-        "a store can have at most " + ProductCsv.MAX_PRODUCTS + " products");
+  private void learn(List<String> row) {
+    List.of(PRICE, QUANTITY, LIMIT).forEach(column -> numbers.learn(column, cell(row, column)));
+    for (int i = 0; i < row.size(); i++) {
+      if (!row.get(i).isBlank()) {
+        filledColumns.set(i);
+      }
+    }
+    if (shop != null) {
+      shop.learn(row);
+    }
+  }
+
+  private List<String> warnings() {
+    List<String> header = table.header();
+    if (shop != null) {
+      String read =
+          columns.entrySet().stream()
+              .map(column -> column.getKey() + "=" + header.get(column.getValue()))
+              .collect(Collectors.joining(", "));
+      return Stream.concat(
+              Stream.of("the file is read as an export of " + shop.system() + ", with " + read),
+              shop.warnings.lines().stream())
+          .toList();
+    }
+    // A mistyped column limit must not go unnoticed.
+    String unused =
+        IntStream.range(0, header.size())
+            .filter(i -> !columns.containsValue(i))
+            .filter(i -> !header.get(i).isBlank() || filledColumns.get(i))
+            .mapToObj(i -> header.get(i).isBlank() ? "column " + (i + 1) : header.get(i))
+            .collect(Collectors.joining(", "));
+    return unused.isEmpty() ? List.of() : List.of("these columns are not read: " + unused);
+  }
+
+  private void add(List<String> row, int line) {
     requireWidth(row);
-    String written = ProductName.canonical(cell(row, NAME));
-    boolean lacksNumber = cell(row, PRICE).isBlank() || cell(row, QUANTITY).isBlank();
-    requireNoTotals(lacksNumber && TotalsRows.isWordForTotal(written), written);
-    Price price = value(row, PRICE, text -> Price.of(numbers.read(PRICE, text)));
-    long quantity = value(row, QUANTITY, text -> whole(QUANTITY, text, maxQuantity));
-    boolean isMarked = totals.needsMark(new Item(written, price, quantity));
+    Map<String, String> cells = new HashMap<>();
+    columns.keySet().forEach(column -> cells.put(column, cell(row, column)));
+    if (shop != null && !shop.rewrite(row, cells, chosen)) {
+      return;
+    }
+    if (items.size() == ProductCsv.MAX_PRODUCTS) {
+      throw invalid(line, "a store can have at most " + ProductCsv.MAX_PRODUCTS + " products");
+    }
+    Item item = item(new Cells(cells), line);
+    items.add(item);
+    lines.put(item.name(), line);
+  }
+
+  private Item item(Cells cells, int line) {
+    String written = cells.text(NAME);
+    boolean lacksNumber = cells.text(PRICE).isEmpty() || cells.text(QUANTITY).isEmpty();
+    // The totals of an export include rows that are left out, so no sum can prove them.
+    boolean lacksProof = lacksNumber || (shop != null && !written.startsWith("'"));
+    requireNoTotals(lacksProof && TotalsRows.isWordForTotal(written), written);
+    Price price = cells.value(PRICE, text -> Price.of(numbers.read(PRICE, text)));
+    Long quantity = cells.value(QUANTITY, text -> whole(QUANTITY, text, maxQuantity));
+    boolean isMarked =
+        price != null && quantity != null && totals.needsMark(new Item(written, price, quantity));
     requireNoTotals(isMarked && !written.startsWith("'"), written);
     String name =
-        value(
-            row,
+        cells.value(
             NAME,
-            text -> unique(SpreadsheetText.unescape(isMarked ? written.substring(1) : text), line));
-    return new Item(
-        name,
-        price,
-        quantity,
-        optional(
-            row, "restock", text -> RestockPolicy.named(text.strip().toLowerCase(Locale.ROOT))),
-        optional(row, LIMIT, text -> whole(LIMIT, text, ProductCsv.MAX_QUANTITY)));
+            text -> unique(SpreadsheetText.unescape(isMarked ? text.substring(1) : text), line));
+    RestockPolicy restock =
+        cells.optional(RESTOCK, text -> RestockPolicy.named(text.toLowerCase(Locale.ROOT)));
+    Long limit = cells.optional(LIMIT, text -> whole(LIMIT, text, ProductCsv.MAX_QUANTITY));
+    long room = maxQuantity - (quantity == null ? 0 : quantity);
+    Long reserved = cells.optional(ProductCsv.RESERVED, text -> whole(QUANTITY, text, room));
+    if (name == null || price == null || quantity == null || !cells.problems.isEmpty()) {
+      // In an export, a row may have many lines, and no cell with its name.
+      boolean needsName = !written.isEmpty() && (shop != null || name == null);
+      throw new IllegalArgumentException(
+          String.join("; ", cells.problems)
+              + (needsName && written.length() <= MAX_QUOTED
+                  ? " (product '" + written + "')"
+                  : ""));
+    }
+    return new Item(name, price, quantity + (reserved == null ? 0 : reserved), restock, limit);
   }
 
   private String unique(String text, int line) {
     String name = InputLimits.checkNewName(text);
-    Integer earlier = lines.putIfAbsent(ProductName.ignoringCase(name), line);
+    Integer earlier = taken.putIfAbsent(ProductName.ignoringCase(name), line);
     require(earlier == null, "'" + name + "' is listed twice, first in line " + earlier);
     return name;
   }
@@ -194,19 +268,37 @@ final class ProductRows {
   }
 
   private String cell(List<String> row, String column) {
-    return index(column) < row.size() ? row.get(index(column)) : "";
+    return CsvTable.cell(row, index(column));
   }
 
-  private <T> @Nullable T optional(List<String> row, String column, Function<String, T> parser) {
-    return cell(row, column).isBlank() ? null : value(row, column, parser);
-  }
+  /** The cells of one row by their columns, and what is wrong with them. */
+  private final class Cells {
+    private final Map<String, String> texts;
+    private final List<String> problems = new ArrayList<>();
 
-  private <T> T value(List<String> row, String column, Function<String, T> parser) {
-    try {
-      return parser.apply(cell(row, column));
-    } catch (IllegalArgumentException | ApiException e) {
-      throw new IllegalArgumentException(
-          "column " + (index(column) + 1) + " (" + column + "): " + e.getMessage(), e);
+    Cells(Map<String, String> texts) {
+      this.texts = texts;
+    }
+
+    String text(String column) {
+      return texts.getOrDefault(column, "");
+    }
+
+    <T> @Nullable T optional(String column, Function<String, T> parser) {
+      return text(column).isEmpty() ? null : value(column, parser);
+    }
+
+    /** Null if the cell is wrong. */
+    <T> @Nullable T value(String column, Function<String, T> parser) {
+      try {
+        return parser.apply(text(column));
+      } catch (IllegalArgumentException | ApiException e) {
+        String why = String.valueOf(e.getMessage());
+        problems.add(
+            ("column " + (index(column) + 1) + " (" + column + "): ")
+                + (text(column).isEmpty() ? why.split(";", 2)[0] + ": the cell is empty" : why));
+        return null;
+      }
     }
   }
 

@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,13 +51,30 @@ final class UnicodeText {
       throw invalid(fileName, 1, "this is a workbook or an archive; save it as CSV in UTF-8", null);
     }
     CharBuffer text = CharBuffer.allocate(bytes.length);
-    boolean isInvalid =
-        charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
-    text.flip();
-    if (isInvalid) {
-      int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-      throw invalid(fileName, line, "the text is not in UTF-8; save the file as UTF-8", null);
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    CharsetDecoder decoder = charset(bytes).newDecoder();
+    BadRows bad = new BadRows(fileName);
+    int line = 1;
+    int counted = 0;
+    for (CoderResult result = decoder.decode(in, text, true);
+        result.isError() && !bad.isFull();
+        result = decoder.decode(in, text, true)) {
+      boolean isFirstInLine = counted == 0;
+      for (; counted < text.position(); counted++) {
+        char c = text.get(counted);
+        if (c == '\r' || (c == '\n' && (counted == 0 || text.get(counted - 1) != '\r'))) {
+          line++;
+          isFirstInLine = true;
+        }
+      }
+      if (isFirstInLine) {
+        bad.add(line, "the text is not in UTF-8; save the file as UTF-8");
+      }
+      in.position(in.position() + result.length());
+      counted = text.put('?').position();
     }
+    bad.requireNone();
+    text.flip();
     return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK
         ? text.subSequence(1, text.length()).toString()
         : text.toString();

@@ -1,5 +1,6 @@
 package toystore.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -110,6 +111,32 @@ class SavedProductFilesTest {
 
     assertThat(last.name()).isEqualTo(name);
     assertThat(last.price().cents()).isEqualTo(cents);
+  }
+
+  @Test
+  @DisplayName("A refusal lists the bad rows of every kind, and each bad cell of a row")
+  void badRowsAreListedTogether() {
+    String text = "K,5,1/name,price,quantity/A,,x/\"B\"s,1,2/C,1//a,1,2/\"D\"s,1,2/E,1,2/\"F,1,2";
+
+    assertThatThrownBy(() -> read(text))
+        .satisfies(
+            e ->
+                assertThat(String.valueOf(e.getMessage()).lines().map(l -> l.split(": ", 2)[0]))
+                    .containsExactly("f:1", "f:3", "f:4", "f:5", "f:7", "f:8", "f:10"))
+        .hasMessageContainingAll("the cell is empty", "'x' is not a quantity", "listed twice");
+  }
+
+  @ParameterizedTest
+  @DisplayName("A refusal lists 20 bad rows, and says that there are more")
+  @ValueSource(strings = {"A,1\n", "\"A\"s,1,2\r\n", "Bär,1,2\r"})
+  void twentyBadRowsAreListed(String row) {
+    byte[] file = ("name,price,quantity\n" + row.repeat(50)).getBytes(ISO_8859_1);
+
+    assertThatThrownBy(() -> ProductCsv.read(new ByteArrayInputStream(file), "f"))
+        .message()
+        .hasLineCount(21)
+        .contains("\nf:21: ")
+        .endsWith("more bad rows follow");
   }
 
   @Test

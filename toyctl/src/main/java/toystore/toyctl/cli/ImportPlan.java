@@ -4,29 +4,35 @@ import static toystore.toyctl.cli.StockCommands.with;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import toystore.config.ConfigException;
 import toystore.config.ProductCsv;
 import toystore.config.ProductCsv.Item;
-import toystore.protocol.api.ProductName;
+import toystore.config.ProductWarnings;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Json;
-import toystore.toyctl.cluster.ExitCode;
-import toystore.toyctl.cluster.ToyctlException;
 
 /** Decides which changes make the products of a store as a file describes them. */
 final class ImportPlan {
   /** The most changes in one request. Fewer are sent if they would pass the limit of a body. */
   private static final int PART = 200;
 
+  static final int MOST_NAMED = 20;
+
   private static final int ENVELOPE_BYTES = 500;
   private static final String QUANTITY = "quantity";
   private static final String PRICE = "price";
 
-  /** A product of the store. Its rules are null if the file has none. */
-  record Known(Item product, boolean retired) {}
+  /**
+   * What decides the changes, apart from the file and the products.
+   *
+   * @param storeRefills whether the store restocks sold-out products at all
+   */
+  record Mode(boolean setsQuantities, boolean storeRefills) {}
 
   /**
    * One difference between the store and the file, for people.
@@ -56,7 +62,8 @@ final class ImportPlan {
     }
   }
 
-  private final boolean setsQuantities;
+  private final Mode mode;
+  private final ProductWarnings warnings = new ProductWarnings(MOST_NAMED);
   private final List<Difference> differences = new ArrayList<>();
 
   /** The changes of each changed product, with the fields of the API. */
@@ -65,54 +72,51 @@ final class ImportPlan {
   /**
    * Compares a file with a store.
    *
-   * @throws ToyctlException for what the catalog would refuse only in the middle of the import
+   * @throws ConfigException for what the catalog would refuse only in the middle of the import
    */
-  ImportPlan(String file, List<Item> items, Collection<Known> store, boolean setsQuantities) {
-    this.setsQuantities = setsQuantities;
-    Map<String, Known> exact = new HashMap<>();
-    Map<String, String> similar = new HashMap<>();
-    for (Known known : store) {
-      exact.put(known.product().name(), known);
-      similar.put(ProductName.ignoringCase(known.product().name()), known.product().name());
-    }
-    for (Item item : items) {
-      Known known = exact.get(item.name());
-      String other = similar.get(ProductName.ignoringCase(item.name()));
-      if (known == null && other != null) {
-        throw refusal(
-            file,
-            "the store has the product '%s', whose name differs from '%s' only in upper and lower case"
-                .formatted(other, item.name()));
-      }
+  ImportPlan(String file, ProductCsv.Content content, Map<String, StoredProduct> store, Mode mode) {
+    this.mode = mode;
+    Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
+    for (Item item : ImportedNames.resolve(file, content, store.keySet(), warnings)) {
+      StoredProduct known = unlisted.remove(item.name());
       List<Map<String, Object>> needed =
-          known == null || known.retired() ? add(item, known) : update(item, known.product());
+          known == null || known.retired() ? add(item, known) : update(item, known);
       if (!needed.isEmpty()) {
         changes.add(needed);
       }
+      if (known != null) {
+        warnOfEmptyRules(item, known.product(), content.columns());
+      }
+      if (item.restock() == RestockPolicy.AUTO && !mode.storeRefills()) {
+        warnings.add("restock auto has no effect while catalog.restock-to is 0", item.name());
+      }
     }
+    // A deleted row retires nothing, and an edited name renames nothing.
+    unlisted.values().stream()
+        .filter(known -> !known.retired())
+        .forEach(
+            k -> warnings.add("products that the file lacks stay on sale", k.product().name()));
     if (store.size() + count(Kind.ADD) > ProductCsv.MAX_PRODUCTS) {
-      throw refusal(
-          file,
+      throw new ConfigException(
           "a store can have at most %s products, retired ones included; it has %s, and the file adds %s"
               .formatted(ProductCsv.MAX_PRODUCTS, store.size(), count(Kind.ADD)));
     }
   }
 
-  private static ToyctlException refusal(String file, String why) {
-    return new ToyctlException(
-        ExitCode.USAGE, file, why + "; nothing was changed", "toyctl product list");
-  }
-
   /** A retired product has kept its stock, and the action add adds to that. */
-  private List<Map<String, Object>> add(Item item, @Nullable Known retired) {
-    long missing = item.quantity() - (retired == null ? 0 : retired.product().quantity());
+  private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
+    long wanted = wantedOnHand(item, retired);
+    long missing = retired == null ? wanted : missing(retired, wanted);
     long first = Math.clamp(missing, 0, ProductCsv.MAX_QUANTITY);
     differences.add(
         new Difference(
             item.name(),
             retired == null ? Kind.ADD : Kind.SELL_AGAIN,
-            retired == null ? null : offer(retired.product()),
-            offer(item) + (rules(item).isEmpty() ? "" : ", " + rules(item))));
+            retired == null ? null : offer(retired.product().quantity(), retired.product()),
+            offer(wanted, item) + (rules(item).isEmpty() ? "" : ", " + rules(item))));
+    if (retired != null) {
+      warnings.add("the file puts retired products on sale again", item.name());
+    }
     List<Map<String, Object>> needed = new ArrayList<>();
     needed.add(
         withRules(item, with(change("add", item, PRICE, item.price().amount()), QUANTITY, first)));
@@ -120,7 +124,8 @@ final class ImportPlan {
     return needed;
   }
 
-  private List<Map<String, Object>> update(Item item, Item now) {
+  private List<Map<String, Object>> update(Item item, StoredProduct known) {
+    Item now = known.product();
     List<Map<String, Object>> needed = new ArrayList<>();
     if (!item.price().equals(now.price())) {
       differ(item, Kind.PRICE, now.price(), item.price());
@@ -131,11 +136,67 @@ final class ImportPlan {
       differ(item, Kind.RULES, rules(now), rules(item));
       needed.add(withRules(item, Map.of("action", "set", "name", item.name())));
     }
-    if (item.quantity() != now.quantity()) {
-      differ(item, setsQuantities ? Kind.QUANTITY : Kind.IGNORED, now.quantity(), item.quantity());
-      changeStock(item, setsQuantities ? item.quantity() - now.quantity() : 0, needed);
+    if (mode.setsQuantities()) {
+      long wanted = wantedOnHand(item, known);
+      if (wanted != now.quantity()) {
+        differ(item, Kind.QUANTITY, now.quantity(), wanted);
+        changeStock(item, missing(known, wanted), needed);
+      }
+    } else if (item.quantity() != now.quantity() + known.reserved()) {
+      differ(item, Kind.IGNORED, now.quantity() + known.reserved(), item.quantity());
+      warnings.add(
+          "products on sale keep their stock",
+          item.name(),
+          ("has " + now.quantity())
+              + (known.reserved() == 0 ? "" : " and " + known.reserved() + " reserved")
+              + (", not the file's " + item.quantity()));
     }
     return needed;
+  }
+
+  /** Reserved units may come back, so the quantity of the file includes them. */
+  private long wantedOnHand(Item item, @Nullable StoredProduct known) {
+    long reserved = known == null ? 0 : known.reserved();
+    long wanted = Math.max(0, item.quantity() - reserved);
+    if (reserved > item.quantity()) {
+      warnings.add(
+          "reservations stay valid, and their units are on sale again if they end",
+          item.name(),
+          "has " + reserved + " reserved, but the file has " + item.quantity());
+    } else if (reserved > 0) {
+      warnings.add(
+          "the file's quantity includes the reserved units",
+          item.name(),
+          "has " + reserved + " reserved, so " + wanted + " can be bought");
+    }
+    RestockPolicy restock =
+        item.restock() == null && known != null ? known.product().restock() : item.restock();
+    if (wanted == 0 && restock != RestockPolicy.NEVER && mode.storeRefills()) {
+      warnings.add("sold-out products refill themselves, unless restock is never", item.name());
+    }
+    return wanted;
+  }
+
+  /** The units to add, or to remove if the number is negative. */
+  private static long missing(StoredProduct known, long wanted) {
+    long units = wanted - known.product().quantity();
+    return units > 0 ? units + known.shortfall() : units;
+  }
+
+  private void warnOfEmptyRules(Item item, Item now, Set<String> columns) {
+    if (columns.contains("restock")
+        && item.restock() == null
+        && now.restock() == RestockPolicy.NEVER
+        && mode.storeRefills()) {
+      warnings.add("an empty restock changes nothing, but auto would", item.name(), "keeps never");
+    }
+    if (columns.contains("limit")
+        && item.limit() == null
+        && now.limit() != null
+        && now.limit() > 0) {
+      warnings.add(
+          "an empty limit changes nothing, but 0 would", item.name(), "keeps " + now.limit());
+    }
   }
 
   /** A difference, unlike a count, does not bring back units that are sold during the import. */
@@ -162,8 +223,8 @@ final class ImportPlan {
     differences.add(new Difference(item.name(), kind, from.toString(), to.toString()));
   }
 
-  private static String offer(Item item) {
-    return item.quantity() + " at " + item.price();
+  private static String offer(long onHand, Item item) {
+    return onHand + " at " + item.price();
   }
 
   private static String rules(Item item) {
@@ -174,6 +235,11 @@ final class ImportPlan {
 
   List<Difference> differences() {
     return differences;
+  }
+
+  /** Where the store will differ from what a person may expect of the file. */
+  List<String> warnings() {
+    return warnings.lines();
   }
 
   int count(Kind kind) {

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import toystore.config.NameAppearance;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ProductChanges;
@@ -48,11 +49,17 @@ final class ProductChangeCommands {
       return false;
     }
 
+    /** What may surprise the user about the changed product. */
+    List<String> warnings(ProductChanges.State product) {
+      return List.of();
+    }
+
     @Override
     public Integer call() throws InterruptedException {
       ThrowingStoreClient store = context.store();
       ProductChanges.State product = store.changeProduct(name, fields(), context.timeout());
       context.output().outcome(product, () -> text(product));
+      warnings(product).forEach(context.output()::warn);
       FullProduct full =
           setsRules() && context.output().isVerbose()
               ? store.ifKnown(context.timeout(), sales -> sales.product(name))
@@ -74,7 +81,9 @@ final class ProductChangeCommands {
   }
 
   /** {@code toyctl product add} */
-  @Command(name = ADD, description = "Adds a product, or sells a retired product again.")
+  @Command(
+      name = ADD,
+      description = "Adds a product, or sells a retired product again, with its old stock too.")
   static final class AddCommand extends ChangeCommand {
     @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price.")
     private BigDecimal price = BigDecimal.ZERO;
@@ -82,7 +91,7 @@ final class ProductChangeCommands {
     @Option(
         names = "--quantity",
         paramLabel = "N",
-        description = "Units to put in stock (default: 0).")
+        description = "Units to put in stock, besides those of a retired product (default: 0).")
     private long quantity;
 
     @Mixin private final StockCommands.Rules rules = new StockCommands.Rules();
@@ -99,6 +108,19 @@ final class ProductChangeCommands {
     @Override
     boolean setsRules() {
       return true;
+    }
+
+    @Override
+    List<String> warnings(ProductChanges.State product) {
+      // Only a new product has the first version.
+      if (product.version() > 1) {
+        return List.of(
+            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; 'toyctl product adjust' corrects the stock"
+                .formatted(product.name(), quantity, Math.max(0, product.quantity() - quantity)));
+      }
+      return NameAppearance.hasStrayCharacter(product.name())
+          ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(product.name()) + "'")
+          : List.of();
     }
   }
 

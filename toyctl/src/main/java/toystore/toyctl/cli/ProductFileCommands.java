@@ -5,49 +5,35 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import toystore.client.Deadline;
 import toystore.client.Sales;
+import toystore.config.ConfigException;
 import toystore.config.ProductCsv;
 import toystore.config.ProductCsv.Item;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FullProduct;
-import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
-import toystore.protocol.message.Stock;
 import toystore.toyctl.cli.ImportPlan.Difference;
 import toystore.toyctl.cli.ImportPlan.Kind;
-import toystore.toyctl.cli.ImportPlan.Known;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.verify.StockReader;
 
 /** The commands that import and export a product file. */
 final class ProductFileCommands {
   private ProductFileCommands() {}
-
-  private static Item item(Product product) {
-    return new Item(product.name(), product.price(), product.quantity());
-  }
-
-  private static Item item(FullProduct p) {
-    return new Item(p.name(), p.price(), p.quantity(), p.restock(), p.limit());
-  }
 
   /** {@code toyctl product import} */
   @Command(
@@ -56,7 +42,8 @@ final class ProductFileCommands {
         "Adds the products of a file, and changes the prices and rules of products that exist.",
         "The file has the columns name, price and quantity in any order, like config/catalog.csv,"
             + " and may have restock (auto or never) and limit. A retired product is sold again,"
-            + " with the quantity of the file."
+            + " with the quantity of the file. Exports of Shopify and WooCommerce are read as they"
+            + " are."
       })
   static final class ImportCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -72,8 +59,8 @@ final class ProductFileCommands {
     @Option(
         names = "--set-quantities",
         description =
-            "Also set the stock of products that are on sale. Units that were sold since the file"
-                + " was written are then on sale again.")
+            "Also set the stock of products that are on sale, reserved units included. Units that"
+                + " were sold since the file was written are then on sale again.")
     private boolean setQuantities;
 
     ImportCommand(CommandContext context) {
@@ -100,53 +87,32 @@ final class ProductFileCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      List<Item> items = options.imported(file, context.output());
+      ProductCsv.Content content = options.imported(file, context.output());
       context.interruption().interruptThisThread();
       StoreConfig config = context.settings(OWN_PORTS);
-      ThrowingStoreClient store = context.store(config);
-      StockReader catalog = new StockReader(config, context.nodeClient(config));
-      ImportPlan plan =
-          new ImportPlan(file.toString(), items, known(items, store, catalog), setQuantities);
-      if (!dryRun) {
-        send(store, plan.requests(config.http().maxBodyBytes()));
+      ImportPlan plan = plan(content, config);
+      // An import that stops in the middle needs its warnings too.
+      plan.warnings().forEach(context.output()::warn);
+      if (plan.count(Kind.IGNORED) > 0) {
+        context.output().hint(again(true) + " --dry-run");
       }
-      report(plan, items.size());
+      if (!dryRun) {
+        send(context.store(config), plan.requests(config.http().maxBodyBytes()));
+      }
+      report(plan, content.items().size());
       return ExitCode.OK;
     }
 
-    private List<Known> known(List<Item> items, ThrowingStoreClient store, StockReader catalog)
+    private ImportPlan plan(ProductCsv.Content content, StoreConfig config)
         throws InterruptedException {
-      List<Item> onSale =
-          items.stream().anyMatch(item -> item.restock() != null || item.limit() != null)
-              ? store.sales("product import", null, context.timeout(), Sales::products).stream()
-                  .map(ProductFileCommands::item)
-                  .toList()
-              : store.products(context.timeout()).stream().map(ProductFileCommands::item).toList();
-      List<Known> known = new ArrayList<>();
-      Set<String> names = new HashSet<>();
-      for (Item product : onSale) {
-        known.add(new Known(product, false));
-        names.add(product.name());
+      Map<String, StoredProduct> store =
+          StoredProduct.read(context, config, content.items(), setQuantities);
+      var mode = new ImportPlan.Mode(setQuantities, config.catalog().restockTo() > 0);
+      try {
+        return new ImportPlan(file.toString(), content, store, mode);
+      } catch (ConfigException e) {
+        throw ProductFileOptions.invalid("nothing was changed", "toyctl product list", e);
       }
-      if (items.stream().allMatch(item -> names.contains(item.name()))) {
-        return known;
-      }
-      // Front ends do not show retired products.
-      Stock.Report report = catalog.read(Deadline.in(context.timeout()));
-      if (report == null) {
-        context
-            .output()
-            .warn(
-                "no catalog answers this host; if the file has retired products, their old stock"
-                    + " is added to the quantity of the file");
-        return known;
-      }
-      for (Stock s : report.stock()) {
-        if (s.retired() && !names.contains(s.name())) {
-          known.add(new Known(new Item(s.name(), new Price(s.priceCents()), s.onHand()), true));
-        }
-      }
-      return known;
     }
 
     /** If a request fails, the changes of the earlier ones remain. */
@@ -206,23 +172,6 @@ final class ProductFileCommands {
       } else {
         context.output().outcome(imported, imported::text);
       }
-      plan.differences().stream()
-          .filter(difference -> difference.change() == Kind.IGNORED)
-          .findFirst()
-          .ifPresent(first -> warnOfIgnored(first, imported.quantitiesIgnored()));
-    }
-
-    private void warnOfIgnored(Difference first, int count) {
-      context
-          .output()
-          .warn(
-              "products on sale keep their stock: '%s' has %s, not the file's %s%s"
-                  .formatted(
-                      first.name(),
-                      first.from(),
-                      first.to(),
-                      count == 1 ? "" : ", and " + (count - 1) + " more differ"));
-      context.output().hint(again(true) + " --dry-run");
     }
   }
 
@@ -241,11 +190,17 @@ final class ProductFileCommands {
     public Integer call() throws IOException, InterruptedException {
       ThrowingStoreClient store = context.store();
       List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
-      // A store that uses no rules gets no columns for them.
+      // A store that uses no rules and has no reservations gets no columns for them.
       if (full != null
-          && full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0)) {
-        List<Item> items = full.stream().map(ProductFileCommands::item).toList();
-        context.output().dataOrCsv(items, ProductCsv.text(items));
+          && full.stream()
+              .anyMatch(
+                  p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0 || p.reserved() > 0)) {
+        List<Item> items = full.stream().map(StoredProduct::item).toList();
+        Map<String, Long> reserved =
+            full.stream()
+                .filter(p -> p.reserved() > 0)
+                .collect(Collectors.toMap(FullProduct::name, FullProduct::reserved));
+        context.output().dataOrCsv(items, ProductCsv.text(items, reserved));
         return ExitCode.OK;
       }
       List<Product> products = store.products(context.timeout());
@@ -254,7 +209,7 @@ final class ProductFileCommands {
             .output()
             .warn("the store has not told the restock rules and limits, so they are missing");
       }
-      List<Item> items = products.stream().map(ProductFileCommands::item).toList();
+      List<Item> items = products.stream().map(StoredProduct::item).toList();
       context.output().dataOrCsv(products, ProductCsv.text(items));
       return ExitCode.OK;
     }

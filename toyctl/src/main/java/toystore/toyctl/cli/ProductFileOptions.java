@@ -6,12 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Option;
 import toystore.config.ConfigException;
 import toystore.config.ProductCsv;
+import toystore.config.ProductWarnings;
 import toystore.protocol.api.ProductName;
 import toystore.toyctl.cli.context.CommandOutput;
-import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
@@ -36,17 +37,28 @@ final class ProductFileOptions {
     return columns.isEmpty() ? "" : " --columns " + ShellWord.quoted(String.join(",", columns));
   }
 
-  List<ProductCsv.Item> firstProducts(Path file, CommandOutput output) {
+  /**
+   * Reads the file of {@code up}.
+   *
+   * @param isNewStore if not, the store ignores the file, and may have its names already
+   */
+  List<ProductCsv.Item> firstProducts(Path file, boolean isNewStore, CommandOutput output) {
     try {
-      return read(file, ProductCsv.MAX_QUANTITY, output).firstProducts(file.toString());
+      ProductCsv.Content content = read(file, ProductCsv.MAX_QUANTITY, output);
+      if (isNewStore) {
+        ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+        var _ = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
+        warnings.lines().forEach(output::warn);
+      }
+      return content.firstProducts(file.toString());
     } catch (ConfigException e) {
       throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
     }
   }
 
-  List<ProductCsv.Item> imported(Path file, CommandOutput output) {
+  ProductCsv.Content imported(Path file, CommandOutput output) {
     try {
-      return read(file, MAX_IMPORTED, output).items();
+      return read(file, MAX_IMPORTED, output);
     } catch (ConfigException e) {
       throw invalid("nothing was imported", "toyctl product import --help", e);
     }
@@ -54,12 +66,7 @@ final class ProductFileOptions {
 
   private ProductCsv.Content read(Path file, long maxQuantity, CommandOutput output) {
     ProductCsv.Content content = ProductCsv.read(file, titles(), maxQuantity);
-    // A mistyped column limit must not go unnoticed.
-    if (!content.unusedColumns().isEmpty()) {
-      output.warn(
-          "these columns are not read: "
-              + TextTable.printable(String.join(", ", content.unusedColumns())));
-    }
+    content.warnings().forEach(warning -> output.warn(TextTable.printable(warning)));
     return content;
   }
 
@@ -91,8 +98,10 @@ final class ProductFileOptions {
         ExitCode.USAGE, "--columns", "'" + entry + "' " + why, "toyctl product import --help");
   }
 
-  private static ToyctlException invalid(String what, String remedy, ConfigException e) {
-    return new ToyctlException(
-        ExitCode.USAGE, what, TextTable.printable(ErrorText.reason(e)), remedy, e);
+  /** The refusal of a file. Each of several bad rows gets a line of its own. */
+  static ToyctlException invalid(String what, String remedy, ConfigException e) {
+    List<String> rows = String.valueOf(e.getMessage()).lines().map(TextTable::printable).toList();
+    String why = (rows.size() > 1 ? "the file has bad rows\n  " : "") + String.join("\n  ", rows);
+    return new ToyctlException(ExitCode.USAGE, what, why, remedy, e);
   }
 }

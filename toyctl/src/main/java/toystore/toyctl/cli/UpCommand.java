@@ -196,11 +196,12 @@ final class UpCommand implements Callable<Integer> {
       // Only a new store reads the shipped file.
       Path shipped = context.distribution().shippedCatalog();
       if (!cluster.hasCatalog() && Files.exists(shipped)) {
-        var _ = fileOptions.firstProducts(shipped, context.output());
+        var _ = fileOptions.firstProducts(shipped, true, context.output());
       }
       return null;
     }
-    String text = ProductCsv.text(fileOptions.firstProducts(file, context.output()));
+    String text =
+        ProductCsv.text(fileOptions.firstProducts(file, !cluster.hasCatalog(), context.output()));
     if (cluster.hasCatalog()) {
       context
           .output()

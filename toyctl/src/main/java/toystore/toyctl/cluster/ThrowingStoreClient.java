@@ -17,6 +17,7 @@ import toystore.client.StoreClient;
 import toystore.client.StoreException;
 import toystore.client.StoreResult;
 import toystore.client.UndecidedPurchaseException;
+import toystore.config.NameAppearance;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
@@ -103,9 +104,14 @@ public final class ThrowingStoreClient {
             : null;
     return new ToyctlException(
         ExitCode.FAILED,
-        "product " + name,
-        refused.message() + (similar == null ? "" : "; did you mean " + similar + "?"),
+        "product " + shown(name),
+        refused.message() + (similar == null ? "" : "; did you mean " + shown(similar) + "?"),
         similar == null ? "toyctl product list" : before + ShellWord.operand(similar) + after);
+  }
+
+  private static String shown(String name) {
+    return TextTable.printable(
+        NameAppearance.hasStrayCharacter(name) ? NameAppearance.spelled(name) : name);
   }
 
   /**
@@ -122,7 +128,8 @@ public final class ThrowingStoreClient {
       case StoreResult.Answered<List<ProductChanges.State>>(var products) -> products.getFirst();
       case StoreResult.Refused<?> refused when refused.status() == NOT_FOUND ->
           throw unknownProduct(name, "toyctl product get ", "", refused, deadline);
-      case StoreResult.Failed<?> failed -> throw changeFailure("product " + name, failed, deadline);
+      case StoreResult.Failed<?> failed ->
+          throw changeFailure("product " + shown(name), failed, deadline);
     };
   }
 

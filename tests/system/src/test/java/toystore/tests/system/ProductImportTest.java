@@ -45,6 +45,16 @@ class ProductImportTest {
       Files.writeString(file, "name,price,quantity\nSand,1,2500000000\n");
       run(store, "product import " + file);
       assertThat(store.quantities()).containsEntry("Sand", 2_500_000_000L);
+      Files.writeString(file, "name,price,quantity,restock\nStalls,20,10,never\n");
+      run(store, "product import " + file);
+      String checkout = run(store, "checkout create Stalls 4 -q").out().strip();
+      assertThat(run(store, "product import --set-quantities " + file).err())
+          .contains("'Stalls' has 4 reserved, so 6 can be bought");
+      run(store, "checkout release " + checkout);
+      assertThat(store.quantities()).containsEntry("Stalls", 10L);
+      run(store, "product retire Stalls");
+      assertThat(run(store, "product add Stalls --price 20 --quantity 5").err())
+          .contains("5 units were added to its old stock of 10");
       assertThat(store.toyctl().run("product", "price", "Kite", "1e999999999").err())
           .contains("price must be from 0 to 10000000");
       store.assertExact();

@@ -1,0 +1,98 @@
+package toystore.config;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shopify's product file. The rows of one product have the same handle, and only the first has the
+ * title and the status. Each row is a variant, or only a further picture.
+ */
+final class ShopifyExport extends ShopExport {
+  /** Shopify has renamed its columns, and files with both kinds of names are in use. */
+  static final List<List<String>> HEADERS =
+      List.of(List.of("Handle", "Title", "Variant Price"), List.of("URL handle", "Title", "Price"));
+
+  private static final String TITLE = "Title";
+
+  private final String handle = title("Handle", "URL handle");
+  private final String price = title("Variant Price", "Price");
+  private final String stock = title("Variant Inventory Qty", "Inventory quantity", "quantity");
+
+  private final Map<String, Listing> listings = new HashMap<>();
+  private final Set<String> withVariants = new HashSet<>();
+
+  private record Listing(String title, boolean isPublished) {}
+
+  ShopifyExport(CsvTable table) {
+    super(table);
+  }
+
+  @Override
+  String system() {
+    return "Shopify";
+  }
+
+  @Override
+  Map<String, String> titles() {
+    String restock =
+        title("restock", "Variant Inventory Policy", "Continue selling when out of stock");
+    return Map.of("name", TITLE, "price", price, "quantity", stock, "restock", restock);
+  }
+
+  @Override
+  void learn(List<String> row) {
+    String key = cell(row, handle);
+    if (!key.isEmpty() && !cell(row, TITLE).isEmpty()) {
+      listings.putIfAbsent(key, listing(row));
+    }
+    if (!key.isEmpty() && isVariant(row)) {
+      withVariants.add(key);
+    }
+  }
+
+  /** An active product that the online store does not show may be sold in other ways. */
+  private Listing listing(List<String> row) {
+    String status = cell(row, "Status").toLowerCase(Locale.ROOT);
+    return new Listing(
+        cell(row, TITLE),
+        status.isEmpty()
+            ? isYesOrEmpty(cell(row, "Published", "Published on online store"))
+            : status.equals("active") || status.equals("unlisted"));
+  }
+
+  private boolean isVariant(List<String> row) {
+    return !(cell(row, price) + cell(row, stock) + options(row)).isEmpty();
+  }
+
+  private String options(List<String> row) {
+    return Stream.of("Option1 Value", "Option2 Value", "Option3 Value")
+        .map(option -> cell(row, option))
+        .filter(value -> !value.isEmpty() && !value.equalsIgnoreCase("Default Title"))
+        .collect(Collectors.joining(" / "));
+  }
+
+  @Override
+  @Nullable Offer offer(List<String> row, boolean ownPrice) {
+    String title = cell(row, TITLE);
+    if (!isVariant(row) && (title.isEmpty() || withVariants.contains(cell(row, handle)))) {
+      return null;
+    }
+    Listing listing = listings.getOrDefault(cell(row, handle), listing(row));
+    if (listing.title().isEmpty()) {
+      throw new IllegalArgumentException(
+          "the title is empty, and no row with the handle '" + cell(row, handle) + "' has one");
+    }
+    String options = options(row);
+    return new Offer(
+        (title.isEmpty() ? listing.title() : title) + (options.isEmpty() ? "" : " - " + options),
+        cell(row, price),
+        listing.isPublished());
+  }
+}
