@@ -20,6 +20,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.UnsendableTextException;
 import toystore.protocol.codec.Json;
 
 /**
@@ -93,6 +94,7 @@ public final class ApiHttpClient implements AutoCloseable {
    * Sends a POST request with a JSON body.
    *
    * @param key the value of the Idempotency-Key header, or null to send no such header
+   * @throws UnsendableTextException if the key would arrive changed
    */
   public Response post(String url, byte[] json, @Nullable String key, Duration limit)
       throws IOException, InterruptedException {
@@ -101,7 +103,7 @@ public final class ApiHttpClient implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofByteArray(json))
             .header("Content-Type", "application/json");
     if (key != null) {
-      request.header(ApiPaths.IDEMPOTENCY_KEY, key);
+      request.header(ApiPaths.IDEMPOTENCY_KEY, HeaderText.exact("an Idempotency-Key", key));
     }
     return send(request, limit);
   }

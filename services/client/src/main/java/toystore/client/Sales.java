@@ -25,6 +25,7 @@ import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.api.UnsendableTextException;
 import toystore.protocol.codec.Json;
 
 /**
@@ -33,7 +34,7 @@ import toystore.protocol.codec.Json;
  * <p>Each method repeats its request until a front end answers or the time limit has passed. It
  * throws a {@link StoreException} if the store refuses ({@link StoreException#refusal}) or does not
  * answer. Without an answer, a write may still happen: repeat it, with the same key if it has one.
- * Thread-safe.
+ * A text that cannot be sent exactly causes an {@link UnsendableTextException}. Thread-safe.
  */
 public final class Sales {
   private static final Pattern NEXT = Pattern.compile("[?&]after=([^&>]+)");
@@ -78,7 +79,7 @@ public final class Sales {
   }
 
   public Checkout checkout(String id) throws InterruptedException {
-    return get(path(id), one(Checkout.class));
+    return get(ApiPaths.checkout(id), one(Checkout.class));
   }
 
   /**
@@ -88,23 +89,20 @@ public final class Sales {
    */
   public Checkout confirm(String id, boolean retryIfExpired) throws InterruptedException {
     return send(
-        path(id) + "/confirm",
+        ApiPaths.checkout(id) + "/confirm",
         Map.of("if_expired", retryIfExpired ? "retry" : "refuse"),
         null,
         one(Checkout.class));
   }
 
   public Checkout release(String id) throws InterruptedException {
-    return send(path(id) + "/release", Map.of(), null, one(Checkout.class));
+    return send(ApiPaths.checkout(id) + "/release", Map.of(), null, one(Checkout.class));
   }
 
   /** Keeps a reservation for at least this many seconds from now, within 24 hours in all. */
   public Checkout extend(String id, int seconds, String key) throws InterruptedException {
-    return send(path(id) + "/extend", Map.of("expires_in", seconds), key, one(Checkout.class));
-  }
-
-  private static String path(String id) {
-    return ApiPaths.CHECKOUTS + "/" + ApiPaths.encode(id);
+    return send(
+        ApiPaths.checkout(id) + "/extend", Map.of("expires_in", seconds), key, one(Checkout.class));
   }
 
   /** Lists checkouts, oldest first. It needs a customer, a reference or the state reserved. */

@@ -11,6 +11,7 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.UnsendableTextException;
 
 /** What a client needs to use a store whose front ends have certificates. */
 public final class StoreAccess {
@@ -24,10 +25,11 @@ public final class StoreAccess {
    * @param token the secret that {@code toyctl token create} has printed, or null if the store
    *     permits the requests of this client without a token
    * @throws IOException if the file cannot be read or contains no certificate
+   * @throws UnsendableTextException if the token would arrive changed
    */
   public StoreAccess(Path authority, @Nullable String token) throws IOException {
+    this.token = token == null ? null : HeaderText.exact("an access token", token);
     this.tls = trusting(authority);
-    this.token = token;
   }
 
   private static SSLContext trusting(Path authority) throws IOException {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;
+import toystore.protocol.api.UnsendableTextException;
 
 /**
  * A client for programs that use a store.
@@ -31,7 +32,8 @@ import toystore.protocol.api.Restore;
  * front end fails or does not answer within 3 s, or if its host is silent for 0.8 s, the request
  * goes to the next one. All requests of a purchase have the same {@code Idempotency-Key}, so the
  * product is bought at most once. Every method throws a {@link StoreException} if the store refuses
- * the request, or if nobody answers in time.
+ * the request, or if nobody answers in time. A text that cannot be sent exactly causes an {@link
+ * UnsendableTextException}.
  *
  * <p>Any number of threads can use the same client. {@link #close} ends the requests in progress.
  */
@@ -84,6 +86,10 @@ public final class ToyStore implements AutoCloseable {
 
   private static String address(String text) {
     URI uri = URI.create(text);
+    if (uri.getRawUserInfo() != null || uri.getRawQuery() != null || uri.getRawFragment() != null) {
+      throw new IllegalArgumentException(
+          "the address of a front end must have no user, query or fragment, because these would not be sent; give a token to StoreAccess");
+    }
     if (uri.getHost() == null
         || !List.of("http", "https").contains(uri.getScheme())
         || !(uri.getRawPath().isEmpty() || uri.getRawPath().endsWith("/"))) {
@@ -186,7 +192,8 @@ public final class ToyStore implements AutoCloseable {
    * Buys a product once for each key. A program that must not buy twice, even if it crashes during
    * the purchase, stores the key first, and later repeats the purchase with the same key.
    *
-   * @param key 1 to 255 printable characters of ASCII that no other purchase has
+   * @param key 1 to 255 printable characters of ASCII that no other purchase has, with no space at
+   *     either end
    * @throws UndecidedPurchaseException if the outcome is not known
    */
   public StoreClient.Purchase buy(String name, long quantity, String key)

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -514,5 +515,29 @@ class StoreCommandsTest {
             List.of("bench", "--running", "--warm-up", "0s", "--duration", "3s", "-o", "json"));
     line.addAll(List.of(options));
     return cli.run(line.toArray(String[]::new));
+  }
+
+  @Test
+  @DisplayName("An argument that would arrive changed is a usage error, and nothing is sent")
+  void argumentsAreNeverChanged() throws IOException {
+    AtomicInteger sent = new AtomicInteger();
+    serve(
+        request -> {
+          sent.addAndGet(request.path().equals("/status") ? 0 : 1);
+          return store.handle(request);
+        });
+    Map.of(
+            List.of("buy", "Tux", "1", "--key", "k "), "begin or end with a space",
+            // A JVM decodes the byte of an accented letter of Latin-1 in this way.
+            List.of("buy", "Tux", "1", "--customer", "b\ufffdr"), "not valid UTF-8",
+            List.of("product", "get", ""), "must not be empty",
+            List.of("checkout", "confirm", ""), "must not be empty")
+        .forEach(
+            (command, reason) -> {
+              CliHarness.Result refused = cli.run(command.toArray(String[]::new));
+              assertThat(refused.err()).contains(reason);
+              assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+            });
+    assertThat(sent).hasValue(0);
   }
 }

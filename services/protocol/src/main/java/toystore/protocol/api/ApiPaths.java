@@ -161,7 +161,20 @@ public final class ApiPaths {
 
   /** The path of a product. Special characters of the name are percent-encoded. */
   public static String product(String name) {
-    return PRODUCTS + "/" + encode(name);
+    return below(PRODUCTS, name, "the name of a product");
+  }
+
+  /** The path of a checkout. */
+  public static String checkout(String id) {
+    return below(CHECKOUTS, id, "the id of a checkout");
+  }
+
+  /** With an empty segment, the path would be that of the list. */
+  private static String below(String list, String segment, String what) {
+    if (segment.isEmpty()) {
+      throw new UnsendableTextException(what + " must not be empty");
+    }
+    return list + "/" + encode(segment);
   }
 
   /**
@@ -184,8 +197,16 @@ public final class ApiPaths {
     return query.toString();
   }
 
-  /** Encodes a text for a segment of a path, or for the value of a parameter. */
+  /**
+   * Encodes a text for a segment of a path, or for the value of a parameter.
+   *
+   * @throws UnsendableTextException if the text cannot be written as UTF-8
+   */
   public static String encode(String name) {
+    if (name.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+      throw new UnsendableTextException(
+          "a name, id, customer or reference must not contain half of a surrogate pair; cut texts only between whole characters");
+    }
     return URLEncoder.encode(name, UTF_8).replace("+", "%20");
   }
 }

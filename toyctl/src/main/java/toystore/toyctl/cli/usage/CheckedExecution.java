@@ -5,6 +5,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ToyctlException;
 
 /**
  * Runs a parsed command, and shows on a terminal that the command is still running. Unknown words
@@ -29,6 +30,12 @@ final class CheckedExecution implements IExecutionStrategy {
         break;
       }
       last = last.subcommand();
+    }
+    try {
+      ArgumentEncoding.check(result.originalArgs());
+    } catch (ToyctlException e) {
+      context.output().error(e);
+      return e.exitCode();
     }
     context.output().startProgress(last.commandSpec().qualifiedName());
     try {

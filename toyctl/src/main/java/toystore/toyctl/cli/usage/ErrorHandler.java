@@ -14,6 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import toystore.config.ConfigException;
 import toystore.protocol.api.FailureText;
+import toystore.protocol.api.UnsendableTextException;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -53,6 +54,13 @@ final class ErrorHandler implements IParameterExceptionHandler, IExecutionExcept
                           context.distribution().home().resolve("config/toystore.yaml"))
                       + "   # explains every key",
                   wrong);
+          case UnsendableTextException unsent ->
+              new ToyctlException(
+                  ExitCode.USAGE,
+                  "nothing was sent",
+                  ErrorText.reason(unsent),
+                  command.getCommandSpec().qualifiedName() + " --help",
+                  unsent);
           case InterruptedException _ -> {
             Thread.currentThread().interrupt();
             yield new ToyctlException(

@@ -1,0 +1,28 @@
+package toystore.client;
+
+import toystore.protocol.api.UnsendableTextException;
+
+/**
+ * Refuses texts that a header cannot carry exactly. The JDK sends a question mark for an accented
+ * letter, and HTTP removes spaces at the ends, so two texts would arrive as one.
+ */
+final class HeaderText {
+  private HeaderText() {}
+
+  /**
+   * Returns the text. The message of the exception does not contain it, because it may be a secret.
+   *
+   * @throws UnsendableTextException if the text would arrive changed
+   */
+  static String exact(String what, String text) {
+    if (!text.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+      throw new UnsendableTextException(
+          what + " must be printable ASCII, because HTTP changes other characters (earlier clients sent a question mark for an accented letter)");
+    }
+    if (text.startsWith(" ") || text.endsWith(" ")) {
+      throw new UnsendableTextException(
+          what + " must not begin or end with a space, because HTTP removes it");
+    }
+    return text;
+  }
+}
