@@ -17,7 +17,8 @@ final class HeaderText {
   static String exact(String what, String text) {
     if (!text.chars().allMatch(c -> c >= ' ' && c <= '~')) {
       throw new UnsendableTextException(
-          what + " must be printable ASCII, because HTTP changes other characters (earlier clients sent a question mark for an accented letter)");
+          what
+              + " must be printable ASCII, because HTTP changes other characters (earlier clients sent a question mark for an accented letter)");
     }
     if (text.startsWith(" ") || text.endsWith(" ")) {
       throw new UnsendableTextException(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
+import toystore.protocol.journal.RestoreEffects;
 
 /**
  * The directory {@code recovery} in a data directory, through which {@code toyctl recover} and the
@@ -91,6 +92,14 @@ public record RecoveryFiles(Path data) {
 
   public void writeSales(Sales sales) throws IOException {
     write("sales", sales);
+  }
+
+  public RestoreEffects effects() throws IOException {
+    return read("effects", RestoreEffects.class);
+  }
+
+  public void writeEffects(RestoreEffects effects) throws IOException {
+    write("effects", effects);
   }
 
   /** What the operator must know. It includes the findings of interrupted attempts. */

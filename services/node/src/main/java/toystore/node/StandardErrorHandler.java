@@ -1,6 +1,8 @@
 package toystore.node;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.logging.ErrorManager;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -11,6 +13,7 @@ import java.util.logging.LogRecord;
  */
 public final class StandardErrorHandler extends Handler {
   private final LogEntryFormatter formatter = new LogEntryFormatter();
+  private final RepeatedWarnings repeated = RepeatedWarnings.onceIn(Duration.ofMinutes(1));
 
   @Override
   public void publish(LogRecord entry) {
@@ -18,8 +21,22 @@ public final class StandardErrorHandler extends Handler {
       return;
     }
     try {
+      OptionalLong leftOut =
+          repeated.pass(
+              entry.getLevel().getName(),
+              String.valueOf(entry.getLoggerName()),
+              String.valueOf(entry.getMessage()),
+              entry.getInstant());
+      if (leftOut.isEmpty()) {
+        return;
+      }
+      String text = formatter.format(entry);
+      if (leftOut.getAsLong() > 0) {
+        String count = " (" + leftOut.getAsLong() + " similar warnings before it were left out)";
+        text = text.replaceFirst("\n", count + "\n");
+      }
       // toyctl reads logs as UTF-8, whatever the locale of the node is.
-      System.err.writeBytes(formatter.format(entry).getBytes(StandardCharsets.UTF_8));
+      System.err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
       flush();
     } catch (RuntimeException e) {
       // The code that logs must continue, for example if the text of an exception cannot be read.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.logging.Level;
@@ -46,6 +47,40 @@ class StandardErrorHandlerTest {
     assertThat(written.toString(UTF_8))
         .containsPattern(
             "2026-12-24 15:04:05.006[-+]\\d\\d:\\d\\d INFO toystore.Shop Bär is sold out\n");
+  }
+
+  private void publish(Level level, String logger, String text, long millis) {
+    LogRecord entry = new LogRecord(level, text);
+    entry.setLoggerName(logger);
+    entry.setInstant(Instant.ofEpochMilli(millis));
+    handler.publish(entry);
+  }
+
+  @Test
+  @DisplayName("A warning that a library repeats is logged once a minute, with a count")
+  void repeatedWarningsAreCounted() {
+    for (int i = 0; i <= 1_500; i++) {
+      publish(Level.WARNING, "org.apache.ratis.X", "order-1->order-2: timeout " + i, i * 40L);
+    }
+    publish(Level.WARNING, "org.apache.ratis.X", "order-1->order-3: timeout 1", 60_001);
+    publish(Level.WARNING, "org.apache.ratis.X", "order-1->order-2: timeout 0", 0);
+    for (int i = 0; i < 2; i++) {
+      publish(Level.SEVERE, "org.apache.ratis.X", "broken", 60_002);
+      publish(Level.WARNING, "toystore.Shop", "own", 60_002);
+    }
+
+    assertThat(written.toString(UTF_8).lines())
+        .map(line -> line.split(" ", 5)[4])
+        .containsExactly(
+            "order-1->order-2: timeout 0",
+            "order-1->order-2: timeout 1500 (1499 similar warnings before it were left out)",
+            "order-1->order-3: timeout 1",
+            // The clock was set back.
+            "order-1->order-2: timeout 0",
+            "broken",
+            "own",
+            "broken",
+            "own");
   }
 
   @Test

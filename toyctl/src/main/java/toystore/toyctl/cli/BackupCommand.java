@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,9 +16,9 @@ import picocli.CommandLine.Parameters;
 import toystore.config.StoreConfig;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
-import toystore.tls.CertificateFiles;
-import toystore.tls.TokenFile;
+import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.backup.BackupCheck;
@@ -194,7 +192,7 @@ final class BackupCommand {
             backup.products(),
             backup.storeId());
       }
-      context.output().data(backups, table::render);
+      context.output().rows(Backup.class, backups, table::render);
       return ExitCode.OK;
     }
   }
@@ -253,6 +251,9 @@ final class BackupCommand {
             + " unless --config names others. The command starts no nodes."
       })
   static final class RestoreCommand implements Callable<Integer> {
+    private static final String CHANGES_LOST =
+        "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never";
+
     private final CommandContext context;
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = WHICH)
@@ -271,22 +272,13 @@ final class BackupCommand {
       this.context = context;
     }
 
-    /** The JSON output. */
-    record Restored(Backup backup, String data, List<String> replicas) {}
-
-    /**
-     * The restored log may never have seen this host's files of tokens, and then takes them over.
-     */
-    private static List<String> tokensAfterRestore(BackupFiles files, StoreConfig config)
-        throws IOException {
-      Set<String> names = new TreeSet<>(files.tokenNames());
-      if (config.security().encrypted()) {
-        new TokenFile(new CertificateFiles(config.security().certificateDirectory()).tokens())
-            .read()
-            .forEach(token -> names.add(token.name()));
-      }
-      return List.copyOf(names);
-    }
+    /** The JSON output. A restore of the catalog closes no checkouts and changes no tokens. */
+    record Restored(
+        Backup backup,
+        String data,
+        List<String> replicas,
+        List<RestoreEffects.Reservation> closedCheckouts,
+        List<String> tokens) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -295,6 +287,7 @@ final class BackupCommand {
       context.interruption().interruptThisThread();
       BackupFiles files;
       List<String> replicas;
+      RestoreReport report;
       if (catalogOnly) {
         StoreConfig config = context.settings(OWN_DIRECTORY, OWN_PORTS);
         BackupRestorer restorer =
@@ -303,29 +296,28 @@ final class BackupCommand {
         files = directory.open(context).find(name, restorer.ownBackups(client, context.timeout()));
         announce(files);
         replicas = restorer.restoreCatalog(files, data, client, context.timeout());
+        report = new RestoreReport(List.of(), List.of(), List.of(CHANGES_LOST));
       } else {
         files = directory.open(context).find(name);
         announce(files);
         Path settings =
             BackupSettings.forRestore(files, context.configFile(), context.output()::warn);
         StoreConfig config = context.newStore(settings);
-        List<String> tokens = tokensAfterRestore(files, config);
+        report =
+            RestoreReport.of(
+                files.restoreEffects(),
+                files.manifest().orders().count(),
+                config,
+                "after the backup");
         replicas =
             new BackupRestorer(config, settings, context.distribution()).restore(files, data);
-
-        if (!tokens.isEmpty()) {
-          context
-              .output()
-              .warn(
-                  "these access tokens are valid again, even if you revoked or replaced them after the backup: "
-                      + String.join(", ", tokens));
-        }
       }
+      report.print(context.output());
       Backup backup = Backup.of(files);
       context
           .output()
           .outcome(
-              new Restored(backup, data.toString(), replicas),
+              new Restored(backup, data.toString(), replicas, report.closed(), report.tokens()),
               () ->
                   "restored "
                       + (catalogOnly ? "the catalog with " : backup.orders() + " orders and ")

@@ -241,7 +241,8 @@ final class CheckoutCommand {
     @Option(
         names = "--state",
         paramLabel = "STATE",
-        description = "Only reserved, confirmed, released or expired ones.")
+        description =
+            "Only those in this state: reserved. With --customer or --reference, also confirmed, released or expired.")
     private Checkout.@Nullable State state;
 
     @Option(names = "--after", paramLabel = "ID", description = "Only those after this checkout.")
@@ -259,8 +260,22 @@ final class CheckoutCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+      if (limit < 1) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "--limit", "must be at least 1", "toyctl checkout list --help");
+      }
+      if (state != null
+          && state != Checkout.State.RESERVED
+          && customer == null
+          && reference == null) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--state " + state,
+            "needs --customer or --reference",
+            "toyctl feed   # has the changes of all checkouts");
+      }
       Sales.Page<Checkout> found = context.sales("checkout", null, this::read);
-      context.output().data(found.items(), () -> table(found.items()));
+      context.output().rows(Checkout.class, found.items(), () -> table(found.items()));
       if (found.next() != null) {
         context
             .output()

@@ -31,7 +31,7 @@ final class FeedCommand implements Callable<Integer> {
 
   @Option(
       names = "--after",
-      paramLabel = "ID",
+      paramLabel = "ID|now",
       description = "Print only the events after this one, or with 'now' only new ones.")
   private @Nullable String after;
 
@@ -60,6 +60,9 @@ final class FeedCommand implements Callable<Integer> {
   private int print(Sales sales) throws InterruptedException {
     String place = "now".equals(after) ? sales.endOfFeed() : after;
     List<FeedEvent> events = sales.events(place, FeedEvent.MAX_PAGE);
+    if (events.isEmpty() && !follow) {
+      context.output().noElements(Row.class, false);
+    }
     for (boolean first = true; follow || !events.isEmpty(); events = next(sales, place)) {
       if (events.isEmpty()) {
         Thread.sleep(PAUSE);

@@ -2,8 +2,12 @@ package toystore.toyctl.cli;
 
 import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,8 +38,8 @@ final class HealCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NODE",
-      completionCandidates = NodeNameCandidates.class,
-      description = "Name of a node, such as order-3.")
+      completionCandidates = NodeNameCandidates.Replicas.class,
+      description = "Name of a replica, such as order-3.")
   private String node = "";
 
   @Mixin private final WaitOption wait = new WaitOption("the node is ready", 120);
@@ -45,7 +49,7 @@ final class HealCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     StoreConfig config = context.settings(STARTABLE);
     Node wanted = context.localNodes(config, List.of(node)).getFirst();
     if (wanted.role() == Role.FRONTEND) {
@@ -54,12 +58,35 @@ final class HealCommand implements Callable<Integer> {
     }
     Cluster cluster = context.cluster(config);
     context.interruption().interruptThisThread();
+    List<String> before = quarantined(wanted);
     try {
       ReadyNode healed = cluster.heal(wanted, wait.deadline());
+      List<String> renamed =
+          quarantined(wanted).stream().filter(file -> !before.contains(file)).toList();
+      if (!renamed.isEmpty()) {
+        context.output().warn("damaged files were kept as " + String.join(", ", renamed));
+      }
+      if (config.nodes(wanted.role()).size() == 1) {
+        context
+            .output()
+            .warn("no other replica has the data of " + node + ", so its last changes may be lost");
+        context.output().hint("toyctl verify");
+      }
       context.output().outcome(new StartCommand.Nodes(List.of(healed)), healed::text);
     } catch (InterruptedException e) {
       throw context.interrupted(cluster, List.of(wanted), e);
     }
     return ExitCode.OK;
+  }
+
+  private List<String> quarantined(Node replica) throws IOException {
+    Path directory = context.dataDirectory().resolve(replica.name());
+    try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.of()) {
+      return files
+          .filter(file -> String.valueOf(file.getFileName()).contains(".quarantine-"))
+          .map(Path::toString)
+          .sorted()
+          .toList();
+    }
   }
 }

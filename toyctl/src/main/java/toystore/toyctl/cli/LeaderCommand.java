@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.WaitOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.change.LeadershipChange;
@@ -31,7 +32,10 @@ final class LeaderCommand {
   static final class TransferCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "NODE", description = "Name of a replica, such as order-2.")
+    @Parameters(
+        paramLabel = "NODE",
+        completionCandidates = NodeNameCandidates.Replicas.class,
+        description = "Name of a replica, such as order-2.")
     private String node = "";
 
     @Mixin private final WaitOption wait = new WaitOption("the replica leads", 30);

@@ -228,6 +228,9 @@ final class OrderCommand {
                     .toList()
                 : store.orders(last, PAGE, context.timeout());
         if (page.isEmpty()) {
+          if (first) {
+            context.output().noElements(full ? Row.class : Order.class, true);
+          }
           break;
         }
         if (last == null && number(page.getFirst()) > 0) {
@@ -299,7 +302,7 @@ final class OrderCommand {
         last = page.getLast().number();
       }
       List<Order> listed = orders.subList(0, Math.min(limit, orders.size()));
-      context.output().data(listed, () -> table(listed).render());
+      context.output().rows(Order.class, listed, () -> table(listed).render());
       if (listed.size() < orders.size()) {
         context.output().warn("the list stops after " + limit + " orders, and more orders follow");
         context

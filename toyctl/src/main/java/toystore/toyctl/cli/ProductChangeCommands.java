@@ -201,7 +201,7 @@ final class ProductChangeCommands {
                       name == null
                           || ProductName.canonical(name).equals(change.path("name").asText()))
               .toList();
-      context.output().data(changes, () -> table(changes).render());
+      context.output().rows(ProductChanges.Listed.class, changes, () -> table(changes).render());
       return ExitCode.OK;
     }
 

@@ -78,7 +78,7 @@ final class ProductCommand {
         return wide(context, Sales::products);
       }
       List<Product> products = context.store().products(context.timeout());
-      context.output().data(products, () -> table(products).render());
+      context.output().rows(Product.class, products, () -> table(products).render());
       return ExitCode.OK;
     }
   }

@@ -110,6 +110,10 @@ final class TokenCommand {
           secret,
           overlap,
           role -> context.output().data(new Created(name, role.word(), secret), () -> secret));
+      if (overlap.isPositive() && !context.output().isQuiet()) {
+        Instant until = Instant.now().plus(overlap).truncatedTo(ChronoUnit.SECONDS);
+        context.output().warn("earlier secrets can stay valid until " + until + "; see --overlap");
+      }
       return ExitCode.OK;
     }
   }
@@ -145,7 +149,7 @@ final class TokenCommand {
     public Integer call() throws IOException, InterruptedException {
       StoreTokens tokens = new StoreTokens(context);
       List<Row> rows = tokens.list().stream().map(Row::of).toList();
-      context.output().data(rows, () -> render(rows));
+      context.output().rows(Row.class, rows, () -> render(rows));
       return ExitCode.OK;
     }
 

@@ -3,6 +3,7 @@ package toystore.toyctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,20 +14,30 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.client.cluster.LoggedTokens;
 import toystore.config.RecordedSettings;
 import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
 import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.Checkout;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.SaleChain;
+import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.RequestKey;
+import toystore.protocol.token.TokenChange;
+import toystore.tls.CertificateFiles;
+import toystore.tls.TokenFile;
+import toystore.tls.TokenRole;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.backup.BackupDirectory;
 
@@ -48,6 +59,8 @@ class BackupRestoreTest {
   /** The time of the first record of the journal, in which stores differ. */
   private long begunMs = 1;
 
+  private final List<JournalEntry> journal = new ArrayList<>(List.of(new JournalEntry.Begun()));
+
   @BeforeEach
   void choosePaths() {
     cli = CliHarness.onFreePorts(directory);
@@ -67,10 +80,14 @@ class BackupRestoreTest {
         files.add(file.finish());
       }
     }
-    JournalRecord begun =
-        new JournalRecord(
-                0, new JournalRecord.Stamp(1, 1, begunMs), 0, new JournalEntry.Begun(), "")
-            .after(new RunningHash(), RunningHash.START);
+    List<JournalRecord> records = new ArrayList<>();
+    for (JournalEntry entry : journal) {
+      records.add(
+          new JournalRecord(records.size(), new JournalRecord.Stamp(1, 1, begunMs), 0, entry, "")
+              .after(
+                  new RunningHash(),
+                  records.isEmpty() ? RunningHash.START : records.getLast().hash()));
+    }
     BackupFiles.writeManifest(
         target,
         new BackupManifest(
@@ -81,7 +98,7 @@ class BackupRestoreTest {
                 orders.length(), orders.isEmpty() ? RunningHash.START : orders, 1, files),
             BackupFiles.writeProducts(target, List.of(), 0),
             ChangesFile.write(target, _ -> List.of()),
-            JournalFile.write(target, 1, _ -> List.of(begun), new SaleChain()),
+            JournalFile.write(target, records.size(), _ -> records, new SaleChain()),
             BackupFiles.writeSettings(target, settings)));
     return target;
   }
@@ -165,6 +182,60 @@ class BackupRestoreTest {
         .containsEntry("security.anonymous", "read");
     new CliHarness(moved, cli.portBase).succeeds("down", "--wipe", "--yes");
     assertThat(RememberedSettings.restored(moved)).doesNotExist();
+  }
+
+  private CheckoutRow reserve(String reference) {
+    UUID id = new UUID(0, journal.size());
+    List<CheckoutRow.Line> lines = List.of(new CheckoutRow.Line("Tux", 2, 150, 1));
+    CheckoutRow row =
+        new CheckoutRow(id, id, Checkout.State.RESERVED, false, "ada", reference, 1, 9, -1, lines);
+    journal.add(new CheckoutEntry.Reserved(new RequestKey(id, id), row));
+    return row;
+  }
+
+  @Test
+  @DisplayName("A restore names the reservations that it closes, and no others")
+  void namesClosedReservations() throws Exception {
+    CheckoutRow earlier = reserve("closed-by-an-earlier-restore");
+    journal.add(new JournalEntry.Restored());
+    journal.add(new CheckoutEntry.Expired(earlier.ended(Checkout.State.EXPIRED, true)));
+    CheckoutRow open = reserve("cart-1");
+    CheckoutRow released = reserve("cart-2");
+    journal.add(new CheckoutEntry.Released(released.ended(Checkout.State.RELEASED, false)));
+    backup("only", 1, "a");
+
+    CliHarness.Result text = cli.run("backup", "restore");
+    cli.succeeds("down", "--wipe", "--yes");
+    CliHarness.Result json = cli.run("backup", "restore", "-o", "json");
+
+    assertThat(text.err()).contains("1 reservation is closed", "order numbers from 1 on");
+    assertThat(text.out()).containsPattern(open.id() + " +3.00 +ada +cart-1\n");
+    assertThat(json.json().path("closed_checkouts").findValuesAsText("reference"))
+        .containsExactly("cart-1");
+  }
+
+  @Test
+  @DisplayName("A restore names exactly the tokens that are valid afterwards")
+  void namesValidTokens() throws Exception {
+    Path keys = directory.resolve("keys");
+    settings += "security: {certificates: '" + keys + "'}\n";
+    for (String name : List.of("ca", "catalog", "order-1")) {
+      Files.createFile(Files.createDirectories(keys).resolve(name + ".pem"));
+    }
+    TokenFile tokens = new TokenFile(new CertificateFiles(keys).tokens());
+    for (String name : List.of("shop", "revoked-in-the-log", "revoked-in-the-file")) {
+      var _ = tokens.add(name, TokenRole.BUY, "2026-12-01");
+    }
+    tokens.changes().forEach(change -> journal.add(new TokensChanged(LoggedTokens.change(change))));
+    journal.add(new TokensChanged(TokenChange.revoke(new UUID(1, 1), "revoked-in-the-log")));
+    backup("only", 1, "");
+    var _ = tokens.remove("revoked-in-the-file");
+    var _ = tokens.add("late", TokenRole.BUY, "2026-12-02");
+
+    CliHarness.Result result = cli.run("backup", "restore", "-o", "json");
+
+    assertThat(result.err()).contains("valid again", "after the backup: late, shop");
+    assertThat(result.json().path("tokens")).map(JsonNode::asText).containsExactly("late", "shop");
   }
 
   @Test

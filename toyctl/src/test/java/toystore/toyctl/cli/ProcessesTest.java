@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -229,6 +230,22 @@ class ProcessesTest {
   }
 
   @Test
+  @DisplayName("A command that waits does not say of running nodes that they do not run")
+  void runningNodesAreNotCalledStopped() throws IOException {
+    String starting = config("jvm: {common: -Dfake.starting=true}").toString();
+    var _ = cli.runWithoutPauses("start", "order-1", "--wait-timeout", "1", "--config", starting);
+    StatusClient client = new StatusClient(cli.config());
+    Duration limit = Duration.ofMinutes(1);
+    await().until(() -> client.anyStatus(cli.config().node("order-1"), limit).isPresent());
+    int port = URI.create(cli.config().url(cli.config().node("order-2"))).getPort();
+
+    try (FakeServer _ = new FakeServer(port, _ -> FakeServer.Reply.problem(503, "busy"))) {
+      assertThat(cli.runWithoutPauses("start", "order-1", "--wait-timeout", "2").err())
+          .contains("order-3 does not run; order-2 does not answer");
+    }
+  }
+
+  @Test
   @DisplayName("If other replicas do not run, heal lists these replicas and starts nothing")
   void healNamesReplicasThatDoNotRun() throws IOException {
     cli.succeeds("start", "order-3");
@@ -248,6 +265,7 @@ class ProcessesTest {
     CliHarness.Result healed = cli.run("heal", "catalog");
 
     assertThat(healed.exitCode()).as(healed.err()).isZero();
+    assertThat(healed.err()).contains("its last changes may be lost");
     assertThat(cli.runs().process("catalog")).isPresent();
   }
 

@@ -272,6 +272,28 @@ class StatusReportTest {
   }
 
   @Test
+  @DisplayName(
+      "The report does not say of a silent node or of another host's node that it does not run")
+  void onlyStoppedNodesDoNotRun() {
+    StatusReport report =
+        report(
+            s ->
+                switch (s.node().name()) {
+                  case "frontend" ->
+                      answered(s.node(), status("frontend", "frontend", "starting", 4));
+                  case "order-1" ->
+                      new NodeObservation(s.node(), false, null, false, REFUSED, null);
+                  case "order-2" ->
+                      new NodeObservation(
+                          s.node(), false, null, false, new ProbeResult.Silent("slow"), null);
+                  default -> stopped(s);
+                });
+
+    assertThat(report.reasons())
+        .contains("catalog and order-3 do not run; order-1 and order-2 do not answer");
+  }
+
+  @Test
   @DisplayName("If no node is missing, the report says what each starting node does")
   void nodesThatNeedOnlyTimeSaySo() {
     StatusReport report =

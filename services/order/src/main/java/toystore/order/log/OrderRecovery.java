@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import toystore.config.RecoveryFiles;
 import toystore.config.RecoveryFiles.Units;
 import toystore.db.log.LogPosition;
@@ -12,6 +13,7 @@ import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.LoggedOrder;
 
@@ -42,13 +44,19 @@ public final class OrderRecovery {
       log.markRestored(position);
     }
     var _ = log.persist().join();
+    RestoreEffects.Reader effects = new RestoreEffects.Reader();
     files.writeSales(
         new RecoveryFiles.Sales(
-            orders, log.journal().count(), order == null ? 0 : order.placedAtMs(), units(log)));
+            orders,
+            log.journal().count(),
+            order == null ? 0 : order.placedAtMs(),
+            units(log, effects::add)));
+    files.writeEffects(effects.effects(System.currentTimeMillis()));
   }
 
   /** Reads all orders and records page by page, and checks their running hashes. */
-  private static Map<String, Units> units(OrderLog log) throws IOException {
+  private static Map<String, Units> units(OrderLog log, Consumer<JournalRecord> reader)
+      throws IOException {
     Map<String, Units> units = new HashMap<>();
     log.archiveSummary()
         .quantities()
@@ -75,6 +83,7 @@ public final class OrderRecovery {
     while (chain.next() < log.journal().count()) {
       for (JournalRecord record : log.journal().page(chain.next(), log.journal().count())) {
         chain.add(record);
+        reader.accept(record);
       }
     }
     chain

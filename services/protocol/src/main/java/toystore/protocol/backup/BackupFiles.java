@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
+import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
-import toystore.protocol.token.StoredToken;
 
 /** The directory of one complete backup. Its file {@code README.txt} describes the format. */
 public final class BackupFiles {
@@ -143,18 +143,16 @@ public final class BackupFiles {
     }
   }
 
-  /** Reads and checks the whole journal, and returns the names of the tokens that are valid now. */
-  public List<String> tokenNames() throws IOException {
+  /** Reads and checks the whole journal, and returns what a restore does now. */
+  public RestoreEffects restoreEffects() throws IOException {
+    RestoreEffects.Reader reader = new RestoreEffects.Reader();
     BackupManifest.Journal stated = manifest.journal();
-    if (stated == null) {
-      return List.of();
+    if (stated != null) {
+      try (JournalFile file = new JournalFile(directory, stated)) {
+        file.forEach(reader::add);
+      }
     }
-    try (JournalFile file = new JournalFile(directory, stated)) {
-      return file.tokens().at(System.currentTimeMillis()).tokens().stream()
-          .map(StoredToken::name)
-          .distinct()
-          .toList();
-    }
+    return reader.effects(System.currentTimeMillis());
   }
 
   static boolean hasHash(Path path, String sha256) throws IOException {

@@ -16,12 +16,11 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.SaleChain;
-import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.token.TokenTable;
 
 /** The file of a backup with the journal: one record on each line, as JSON, compressed by gzip. */
 public final class JournalFile implements Closeable {
@@ -113,15 +112,11 @@ public final class JournalFile implements Closeable {
     return page;
   }
 
-  /** Reads and checks the rest of the file, and returns the access tokens after its records. */
-  public TokenTable tokens() throws IOException {
-    TokenTable table = TokenTable.NONE;
+  /** Reads and checks the rest of the file, and passes on each record. */
+  public void forEach(Consumer<JournalRecord> reader) throws IOException {
     for (List<JournalRecord> page = nextPage(); !page.isEmpty(); page = nextPage()) {
-      for (JournalRecord record : page) {
-        table = TokensChanged.after(table, record);
-      }
+      page.forEach(reader);
     }
-    return table;
   }
 
   /** Reads and checks the rest of the file, and returns the units in all records. */

@@ -196,7 +196,12 @@ class LastHostTest {
       assertThat(on(SURVIVOR, "recover").err())
           .contains("are lost", "127.0.0.1 and 127.0.0.3", "recover --yes");
       interruptRecovery();
-      assertThat(recover().get("orders").asLong()).isEqualTo(last + 1);
+      JsonNode recovered = recover();
+      assertThat(recovered.get("orders").asLong()).isEqualTo(last + 1);
+      assertThat(recovered.get("closed_checkouts").findValuesAsText("id"))
+          .as("also those that the interrupted call has closed")
+          .containsExactly(reserved.id());
+      assertThat(recovered.get("tokens")).map(JsonNode::asText).containsExactly("shop");
 
       assertThat(client.buy("Tux", 5, "last").orderNumber()).isEqualTo(last);
       assertThat(client.buy("Tux", 1, "archived").orderNumber()).isZero();

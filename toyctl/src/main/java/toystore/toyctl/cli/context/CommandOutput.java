@@ -153,6 +153,27 @@ public final class CommandOutput {
         });
   }
 
+  /** Like {@link #data}, for a list. The columns of CSV are the fields of the type. */
+  public void rows(Class<?> type, List<?> rows, Supplier<String> text) {
+    if (isCsv()) {
+      print(forTerminal(DataText.csv(type, rows, true)));
+    } else {
+      data(rows, text);
+    }
+  }
+
+  /**
+   * Prints what replaces {@link #elements} if there are none: the header of CSV, or the empty list
+   * of YAML. JSON has a line for each element, and so stays empty.
+   *
+   * @param csvForPeople whether people get CSV too
+   */
+  public void noElements(Class<?> type, boolean csvForPeople) {
+    if (options.output.isForPeople() ? csvForPeople : !isJson()) {
+      rows(type, List.of(), () -> DataText.csv(type, List.of(), true));
+    }
+  }
+
   /** Prints data that has its own form as CSV, which people get too. */
   public void dataOrCsv(Object data, String csv) {
     if (isCsv()) {

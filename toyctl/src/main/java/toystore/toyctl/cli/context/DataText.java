@@ -1,6 +1,7 @@
 package toystore.toyctl.cli.context;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -70,6 +71,25 @@ public final class DataText {
    * @param header whether the first line contains the names of the columns
    */
   public static String csv(Object value, boolean header) {
+    return csv(value, List.of(), header);
+  }
+
+  /**
+   * Like {@link #csv(Object, boolean)}, with a column for each field of a type, even without rows.
+   */
+  public static String csv(Class<?> type, List<?> rows, boolean header) {
+    List<String> columns =
+        Json.mapper()
+            .getSerializationConfig()
+            .introspect(Json.mapper().constructType(type))
+            .findProperties()
+            .stream()
+            .map(BeanPropertyDefinition::getName)
+            .toList();
+    return rows.isEmpty() && header ? String.join(",", columns) : csv(rows, columns, header);
+  }
+
+  private static String csv(Object value, List<String> columns, boolean header) {
     JsonNode data = tree(value);
     List<Map<String, String>> rows = new ArrayList<>();
     for (JsonNode element : data.isArray() ? data : List.of(data)) {
@@ -77,9 +97,9 @@ public final class DataText {
       addCells(row, "", element);
       rows.add(row);
     }
-    Set<String> names = new LinkedHashSet<>();
+    Set<String> names = new LinkedHashSet<>(columns);
     rows.forEach(row -> names.addAll(row.keySet()));
-    if (names.isEmpty()) {
+    if (rows.isEmpty() || names.isEmpty()) {
       return "";
     }
     CsvSchema.Builder schema = CsvSchema.builder().setUseHeader(header).setLineSeparator("\n");

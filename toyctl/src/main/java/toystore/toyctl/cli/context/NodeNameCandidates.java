@@ -1,13 +1,48 @@
 package toystore.toyctl.cli.context;
 
 import java.util.Iterator;
+import java.util.stream.Stream;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.toyctl.chaos.CrashDemo;
+import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** The names of the nodes of a store with the shipped settings, which shells complete. */
 public final class NodeNameCandidates implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {
-    return StoreConfig.load(null).nodes().stream().map(Node::name).sorted().iterator();
+    return names(true).iterator();
+  }
+
+  private static Stream<String> names(boolean withFrontEnds) {
+    return StoreConfig.load(null).nodes().stream()
+        .filter(node -> withFrontEnds || node.role() != Role.FRONTEND)
+        .map(Node::name)
+        .sorted();
+  }
+
+  /** The nodes that store data. */
+  public static final class Replicas implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return names(false).iterator();
+    }
+  }
+
+  /** All that have a log. */
+  public static final class WithSupervisor implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Stream.concat(names(true), Stream.of(RunFiles.SUPERVISOR)).iterator();
+    }
+  }
+
+  /** The nodes, and the word for whichever leads. */
+  public static final class WithLeader implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Stream.concat(names(true), Stream.of(CrashDemo.LEADER)).iterator();
+    }
   }
 }

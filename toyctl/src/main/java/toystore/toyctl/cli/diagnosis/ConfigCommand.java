@@ -41,7 +41,7 @@ public final class ConfigCommand {
           context.explainSettings().stream()
               .filter(setting -> !changed || !setting.source().equals("default"))
               .toList();
-      context.output().data(settings, () -> table(settings).render());
+      context.output().rows(StoreConfig.Setting.class, settings, () -> table(settings).render());
       return ExitCode.OK;
     }
 

@@ -1,13 +1,20 @@
 package toystore.toyctl.cli.diagnosis;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import toystore.config.Topology.Node;
 import toystore.config.logs.LogTime;
+import toystore.node.RepeatedWarnings;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -21,10 +28,16 @@ import toystore.toyctl.cluster.process.NodePorts;
     description = {
       "Shows what happened to the nodes of this host, oldest first.",
       "Events are starts, stops, crashes, elections, and problems. They come from the logs of the"
-          + " nodes, so this command also works while the store is stopped."
+          + " nodes, so this command also works while the store is stopped. Of a series of warnings from a library, only the first is shown."
     })
 public final class EventsCommand implements Callable<Integer> {
+  /** Longer than the interval at which a node logs a repeated warning. */
+  private static final Duration PAUSE = Duration.ofMinutes(5);
+
   private final CommandContext context;
+  private final Map<String, RepeatedWarnings> warnings = new HashMap<>();
+  private final Set<String> repeating = new TreeSet<>();
+  private long leftOut;
 
   @Mixin private final LogSelection selection = new LogSelection();
 
@@ -38,8 +51,26 @@ public final class EventsCommand implements Callable<Integer> {
         new ArrayList<>(
             NodePorts.local(context.settings().nodes()).stream().map(Node::name).toList());
     names.add(RunFiles.SUPERVISOR);
-    selection.print(context, names, LogLine::event, event -> text(event, names));
+    selection.print(context, names, StoreEvent.class, this::select, event -> text(event, names));
+    if (leftOut > 0 && context.output().isVerbose()) {
+      context.output().warn(leftOut + " further warnings of libraries are not shown");
+      context.output().hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
+    }
     return ExitCode.OK;
+  }
+
+  private @Nullable StoreEvent select(LogLine line) {
+    StoreEvent event = line.event();
+    if (event == null
+        || warnings
+            .computeIfAbsent(line.node(), _ -> RepeatedWarnings.againAfter(PAUSE))
+            .pass(event.level(), line.source(), event.text(), event.time())
+            .isPresent()) {
+      return event;
+    }
+    leftOut++;
+    repeating.add(line.node());
+    return null;
   }
 
   private static String text(StoreEvent event, List<String> names) {

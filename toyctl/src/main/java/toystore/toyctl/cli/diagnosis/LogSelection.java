@@ -64,7 +64,11 @@ final class LogSelection {
 
   /** Prints what the lines in the logs of these nodes contain, oldest line first. */
   <T> void print(
-      CommandContext context, List<String> nodes, Selector<T> selector, Function<T, String> text)
+      CommandContext context,
+      List<String> nodes,
+      Class<T> type,
+      Selector<T> selector,
+      Function<T, String> text)
       throws IOException, InterruptedException {
     MergedLog log = new MergedLog(context.dataDirectory(), nodes, follow, begin);
     boolean first = true;
@@ -81,6 +85,9 @@ final class LogSelection {
         context.output().endProgress();
         Thread.sleep(POLL);
       } else {
+        if (first) {
+          context.output().noElements(type, false);
+        }
         return;
       }
     }

@@ -20,6 +20,7 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.logs.LogLine;
 
 /** {@code toyctl logs} */
 @Command(
@@ -33,7 +34,7 @@ public final class LogsCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "NODE",
-      completionCandidates = NodeNameCandidates.class,
+      completionCandidates = NodeNameCandidates.WithSupervisor.class,
       description = "Names of nodes, such as order-3. The name supervisor is also possible.")
   private List<String> nodes = List.of();
 
@@ -56,6 +57,7 @@ public final class LogsCommand implements Callable<Integer> {
     selection.print(
         context,
         names,
+        LogLine.class,
         line -> pattern == null || pattern.matcher(line.text()).find() ? line : null,
         line ->
             names.size() == 1
@@ -70,7 +72,7 @@ public final class LogsCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.FAILED,
           name,
-          "there is no log " + log + ", so it has never run",
+          "there is no log " + log + "; it has not run here, or its log was deleted",
           "toyctl status");
     }
   }

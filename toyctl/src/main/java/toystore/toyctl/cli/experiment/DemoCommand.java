@@ -18,6 +18,7 @@ import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.NodeNameCandidates;
 import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -135,6 +136,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
         names = "--target",
         paramLabel = "leader|NODE",
+        completionCandidates = NodeNameCandidates.WithLeader.class,
         description = "The node to kill (default: leader).")
     private String target = CrashDemo.LEADER;
 

@@ -324,7 +324,7 @@ public final class MemberCommand {
 
     @Parameters(
         paramLabel = "NODE",
-        completionCandidates = NodeNameCandidates.class,
+        completionCandidates = NodeNameCandidates.Replicas.class,
         description = "Name of a replica, such as order-4.")
     private String name = "";
 

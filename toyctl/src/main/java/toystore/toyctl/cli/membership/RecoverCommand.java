@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,7 +21,9 @@ import toystore.config.NodeChanges;
 import toystore.config.RecoveryFiles;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
@@ -57,13 +60,17 @@ public final class RecoverCommand implements Callable<Integer> {
    *
    * @param orders null if an earlier call has recovered the store
    * @param lastOrder when the newest order was placed
+   * @param closedCheckouts null like {@code orders}
+   * @param tokens the names of the valid access tokens; null like {@code orders}
    */
   record Recovered(
       List<String> nodes,
       List<String> lost,
       @Nullable Long orders,
       @Nullable String lastOrder,
-      List<String> warnings) {
+      List<String> warnings,
+      @Nullable List<RestoreEffects.Reservation> closedCheckouts,
+      @Nullable List<String> tokens) {
     String text() {
       return (orders == null ? "the store was recovered before" : "recovered " + orders + " orders")
           + (lastOrder == null ? "" : ", the last one from " + lastOrder)
@@ -157,7 +164,18 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   private void start(StoreConfig config, LastHost.@Nullable Result result)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
+    RestoreReport report =
+        result == null
+            ? null
+            : RestoreReport.of(
+                result.effects(),
+                result.sales().orders(),
+                config,
+                "since this host was last in touch");
+    if (report != null) {
+      report.print(context.output());
+    }
     var _ = context.cluster(config).start(config.nodes(), Deadline.in(START_TIME));
     NodeChanges changes = config.topology().changes();
     Recovered recovered =
@@ -168,7 +186,11 @@ public final class RecoverCommand implements Callable<Integer> {
             result == null || result.sales().orders() == 0
                 ? null
                 : Instant.ofEpochMilli(result.sales().lastOrderMs()).toString(),
-            result == null ? List.of() : result.warnings());
+            result == null || report == null
+                ? List.of()
+                : Stream.concat(result.warnings().stream(), report.warnings().stream()).toList(),
+            report == null ? null : report.closed(),
+            report == null ? null : report.tokens());
     context.output().outcome(recovered, recovered::text);
     context
         .output()

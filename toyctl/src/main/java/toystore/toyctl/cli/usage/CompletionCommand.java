@@ -31,8 +31,8 @@ public final class CompletionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    CommandLine toyctl = spec.root().commandLine();
-    toyctl
+    CommandLine toyctl = Choices.describe(spec.root().commandLine());
+    spec.commandLine()
         .getOut()
         .println(
             switch (shell) {

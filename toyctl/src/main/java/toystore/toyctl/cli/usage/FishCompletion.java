@@ -3,7 +3,6 @@ package toystore.toyctl.cli.usage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -22,17 +21,16 @@ final class FishCompletion {
 
   static String script(CommandLine toyctl) {
     FishCompletion script = new FishCompletion(toyctl.getCommandName());
-    script.addCommand(toyctl, "__fish_use_subcommand", "true");
+    script.addCommand(toyctl, "true");
     return String.join("\n", script.lines);
   }
 
   /**
    * Adds the subcommands, options and parameters of a command.
    *
-   * @param noSubcommand the condition that the user has typed no subcommand of this command yet
    * @param inCommand the condition that the user has typed this command
    */
-  private void addCommand(CommandLine command, String noSubcommand, String inCommand) {
+  private void addCommand(CommandLine command, String inCommand) {
     CommandSpec spec = command.getCommandSpec();
     for (OptionSpec option : spec.options()) {
       boolean isGlobal =
@@ -48,17 +46,25 @@ final class FishCompletion {
         .map(FishCompletion::candidates)
         .filter(words -> !words.isEmpty())
         .forEach(words -> add(inCommand, "-a " + quoted(words), null));
+    String noSubcommand = inCommand + notTyped(Subcommands.visible(command));
     for (CommandLine subcommand : Subcommands.visibleCommands(command)) {
       String name = subcommand.getCommandName();
       add(noSubcommand, "-a " + name, description(subcommand.getCommandSpec()));
-      String typed = inCommand + "; and __fish_seen_subcommand_from " + name;
+      // The options of 'check' are not those of 'backup check'.
+      List<String> groups =
+          Subcommands.visibleCommands(command).stream()
+              .filter(other -> other.getSubcommands().containsKey(name))
+              .map(CommandLine::getCommandName)
+              .toList();
       addCommand(
-          subcommand,
-          typed
-              + "; and not __fish_seen_subcommand_from "
-              + String.join(" ", Subcommands.visible(subcommand)),
-          typed);
+          subcommand, inCommand + "; and __fish_seen_subcommand_from " + name + notTyped(groups));
     }
+  }
+
+  private static String notTyped(List<String> words) {
+    return words.isEmpty()
+        ? ""
+        : "; and not __fish_seen_subcommand_from " + String.join(" ", words);
   }
 
   private void addOption(OptionSpec option, String condition) {
@@ -73,14 +79,8 @@ final class FishCompletion {
   }
 
   private static String candidates(ArgSpec argument) {
-    List<String> words = new ArrayList<>();
-    if (argument.completionCandidates() != null) {
-      argument
-          .completionCandidates()
-          .forEach(
-              word -> words.add(argument.type().isEnum() ? word.toLowerCase(Locale.ROOT) : word));
-    }
-    return String.join(" ", words);
+    Iterable<String> words = argument.completionCandidates();
+    return words == null ? "" : String.join(" ", words);
   }
 
   private static @Nullable String description(CommandSpec spec) {

@@ -28,10 +28,11 @@ public final class HelpCommand implements Callable<Integer> {
       throw new IllegalStateException("the command line has not been parsed");
     }
     CommandLine command = spec.root().commandLine();
-    for (int i = 0; i < names.size(); i++) {
-      CommandLine next = command.getSubcommands().get(names.get(i));
+    List<String> words = List.of(String.join(" ", names).split(" ", -1));
+    for (int i = 0; i < words.size() && !names.isEmpty(); i++) {
+      CommandLine next = command.getSubcommands().get(words.get(i));
       if (next == null) {
-        throw new UnmatchedArgumentException(command, names.subList(i, names.size()));
+        throw new UnmatchedArgumentException(command, words.subList(i, words.size()));
       }
       command = next;
     }

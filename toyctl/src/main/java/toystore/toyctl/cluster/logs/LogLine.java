@@ -63,6 +63,11 @@ public record LogLine(
     }
   }
 
+  /** The name of the logger, if the line reports an {@link #event}. */
+  public String source() {
+    return text.strip().split(" ", 5)[3];
+  }
+
   /** The event that this line reports, or null if the line reports no event. */
   public @Nullable StoreEvent event() {
     String[] words = text.strip().split(" ", 5);

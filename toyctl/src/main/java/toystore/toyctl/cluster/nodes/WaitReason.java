@@ -24,10 +24,15 @@ public record WaitReason(String text, List<Node> missing) {
    * Finds out what a node waits for.
    *
    * @param status the status of the node, which is not "ready"
-   * @param running returns whether the process of a given node runs
+   * @param running returns whether a given node is known to run
+   * @param stopped returns whether a given node is known not to run
    */
   public static WaitReason of(
-      StoreConfig config, Node node, NodeStatus status, Predicate<Node> running) {
+      StoreConfig config,
+      Node node,
+      NodeStatus status,
+      Predicate<Node> running,
+      Predicate<Node> stopped) {
     List<Role> needed =
         node.role() == Role.FRONTEND ? List.of(Role.CATALOG, Role.ORDER) : List.of(node.role());
     List<String> groups = new ArrayList<>();
@@ -45,17 +50,29 @@ public record WaitReason(String text, List<Node> missing) {
       }
     }
     if (!missing.isEmpty()) {
-      List<String> names = missing.stream().map(Node::name).toList();
       return new WaitReason(
-          "waits for "
-              + enumerate(groups)
-              + "; "
-              + enumerate(names)
-              + (names.size() == 1 ? " does" : " do")
-              + " not run",
-          missing);
+          "waits for " + enumerate(groups) + "; " + absence(missing, stopped), missing);
     }
     return new WaitReason(withoutMissingNodes(node, status), List.of());
+  }
+
+  /**
+   * Says which of these nodes do not run. The others may run: they can be slow, starting, cut off,
+   * or have another certificate.
+   */
+  public static String absence(List<Node> missing, Predicate<Node> stopped) {
+    List<String> parts = new ArrayList<>();
+    for (boolean isStopped : List.of(true, false)) {
+      List<String> names =
+          missing.stream().filter(node -> stopped.test(node) == isStopped).map(Node::name).toList();
+      if (!names.isEmpty()) {
+        parts.add(
+            enumerate(names)
+                + (names.size() == 1 ? " does not " : " do not ")
+                + (isStopped ? "run" : "answer"));
+      }
+    }
+    return String.join("; ", parts);
   }
 
   private static String withoutMissingNodes(Node node, NodeStatus status) {

@@ -136,7 +136,7 @@ public final class Cluster {
     if (runs.process(node.name()).isPresent()) {
       throw running(node);
     }
-    HealPrecondition.requireOtherReplicas(config, node, client, this::exitReason, deadline);
+    HealPrecondition.requireOtherReplicas(config, node, client, runs, this::exitReason, deadline);
     List<NodeProcess> started = launch(List.of(node), null, true, deadline);
     if (started.isEmpty()) {
       throw running(node);

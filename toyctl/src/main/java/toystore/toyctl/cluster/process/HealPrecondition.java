@@ -12,6 +12,7 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
@@ -32,26 +33,32 @@ final class HealPrecondition {
       StoreConfig config,
       Node node,
       NodeClient client,
+      RunFiles runs,
       Function<String, @Nullable String> exitReason,
       Deadline deadline)
       throws InterruptedException {
     List<Node> others =
         config.nodes(node.role()).reversed().stream().filter(other -> !other.equals(node)).toList();
-    List<String> missing = new ArrayList<>();
+    List<Node> missing = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     client
         .probeAll(others, deadline.atMost(PROBE_TIMEOUT))
         .forEach(
             (other, probe) -> {
               if (probe instanceof ProbeResult.Refused) {
-                missing.add(other.name());
+                missing.add(other);
               } else if (probe instanceof ProbeResult.Silent silent) {
                 problems.add("the state of " + other.name() + " is unknown (" + silent.why() + ")");
               }
             });
+    List<Node> stopped =
+        missing.stream()
+            .filter(other -> WaitMonitor.isBeside(other, node))
+            .filter(other -> runs.process(other.name()).isEmpty())
+            .toList();
+    List<String> names = stopped.stream().map(Node::name).toList();
     if (!missing.isEmpty()) {
-      problems.addFirst(
-          WaitReason.enumerate(missing) + (missing.size() == 1 ? " does" : " do") + " not run");
+      problems.addFirst(WaitReason.absence(missing, stopped::contains));
     }
     if (!problems.isEmpty()) {
       throw new ToyctlException(
@@ -59,10 +66,10 @@ final class HealPrecondition {
           node.name() + " cannot be healed",
           String.join("; ", problems)
               + "; a node can be healed only while all other replicas run"
-              + missing.stream()
+              + names.stream()
                   .map(name -> ended(name, exitReason.apply(name)))
                   .collect(Collectors.joining()),
-          missing.isEmpty() ? "toyctl status" : "toyctl start " + String.join(" ", missing));
+          names.isEmpty() ? "toyctl status" : "toyctl start " + String.join(" ", names));
     }
   }
 

@@ -81,7 +81,8 @@ final class ReadinessWait {
       } else {
         WaitReason reason = monitor.reason(node, answer.status());
         late.add(node.name() + " " + reason.text());
-        othersMissing |= !reason.missing().isEmpty();
+        othersMissing |=
+            reason.missing().stream().anyMatch(other -> WaitMonitor.isBeside(other, node));
       }
     }
     if (!late.isEmpty()) {

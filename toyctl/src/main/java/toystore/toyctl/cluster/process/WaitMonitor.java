@@ -17,7 +17,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.nodes.WaitReason;
 
-/** Tells the user at once if nodes cannot become ready because other nodes do not run. */
+/** Tells the user at once if nodes cannot become ready because other nodes are missing. */
 final class WaitMonitor {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
@@ -41,7 +41,7 @@ final class WaitMonitor {
 
   /**
    * Finds out what a node waits for, at most once in each interval. Tells the user if the node
-   * waits for other nodes that do not run.
+   * waits for other nodes that do not run or do not answer.
    *
    * @param status the status of the node, which is not "ready"
    */
@@ -60,6 +60,7 @@ final class WaitMonitor {
 
   WaitReason reason(Node node, NodeStatus status) throws InterruptedException {
     Set<Node> running = new HashSet<>();
+    Set<Node> stopped = new HashSet<>();
     List<Node> unknown = new ArrayList<>();
     for (Node other : config.nodes()) {
       // If a run file describes a live process, the node runs, and no request is needed.
@@ -71,8 +72,15 @@ final class WaitMonitor {
             (other, probe) -> {
               if (probe instanceof ProbeResult.Answered) {
                 running.add(other);
+              } else if (probe instanceof ProbeResult.Refused && isBeside(other, node)) {
+                stopped.add(other);
               }
             });
-    return WaitReason.of(config, node, status, running::contains);
+    return WaitReason.of(config, node, status, running::contains, stopped::contains);
+  }
+
+  /** Only the nodes of the same host have run files here. Others may be about to listen. */
+  static boolean isBeside(Node other, Node node) {
+    return other.host().equals(node.host()) && NodePorts.isLocal(other);
   }
 }

@@ -18,6 +18,7 @@ import toystore.config.RecoveryFiles;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.engine.LogFiles;
@@ -135,7 +136,11 @@ public final class LastHost {
    *
    * @param config the settings of the new store
    */
-  public record Result(StoreConfig config, RecoveryFiles.Sales sales, List<String> warnings) {}
+  public record Result(
+      StoreConfig config,
+      RecoveryFiles.Sales sales,
+      RestoreEffects effects,
+      List<String> warnings) {}
 
   /**
    * Makes the new store, or completes an interrupted call. No node may run or start meanwhile.
@@ -172,7 +177,7 @@ public final class LastHost {
     for (Node replica : kept) {
       LogFiles.deletePrevious(data.resolve(replica.name()));
     }
-    Result result = new Result(recovered, files.sales(), files.warnings());
+    Result result = new Result(recovered, files.sales(), files.effects(), files.warnings());
     recovered.topology().changes().recordIn(data);
     files.delete();
     return result;

@@ -84,6 +84,11 @@ public record NodeObservation(
     return alive || untrusted() || (run == null && answer.status() != null);
   }
 
+  /** Whether the node is known not to run. A node that is silent or elsewhere may run. */
+  boolean stopped() {
+    return !alive && (run != null || (local && answer.result() instanceof ProbeResult.Refused));
+  }
+
   /** The status that the node reported, or null if the node does not run. */
   @Nullable NodeStatus status() {
     return state().isRunning() ? answer.status() : null;

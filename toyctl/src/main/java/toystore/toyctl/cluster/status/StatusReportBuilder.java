@@ -127,7 +127,9 @@ final class StatusReportBuilder {
   private String waitReason(Node node, NodeStatus status) {
     List<Node> running =
         observations.stream().filter(NodeObservation::running).map(NodeObservation::node).toList();
-    return WaitReason.of(config, node, status, running::contains).text();
+    List<Node> stopped =
+        observations.stream().filter(NodeObservation::stopped).map(NodeObservation::node).toList();
+    return WaitReason.of(config, node, status, running::contains, stopped::contains).text();
   }
 
   private @Nullable Double clockAheadS(NodeObservation observation) {

@@ -1,0 +1,72 @@
+package toystore.node;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the warnings that a library repeats. Apache Ratis warns of each message that a silent
+ * member does not answer. The store's own warnings always pass. Thread-safe.
+ */
+public final class RepeatedWarnings {
+  /** A counter, index, id or time, but not the number in a name such as order-3. */
+  private static final Pattern NUMBER = Pattern.compile("0x\\p{XDigit}+|(?<![a-z]-)\\d+");
+
+  /** The beginning of a warning says who failed at what. Details follow. */
+  private static final int COMPARED = 100;
+
+  private static final int MAX_KINDS = 256;
+
+  private record Seen(Instant since, long repetitions) {}
+
+  private final Duration interval;
+  private final boolean needsPause;
+  private final LinkedHashMap<String, Seen> kinds = new LinkedHashMap<>();
+
+  private RepeatedWarnings(Duration interval, boolean needsPause) {
+    this.interval = interval;
+    this.needsPause = needsPause;
+  }
+
+  /** Lets each kind of warning pass once in each interval. */
+  public static RepeatedWarnings onceIn(Duration interval) {
+    return new RepeatedWarnings(interval, false);
+  }
+
+  /** Lets one warning of each logger pass, and the next one only after such a pause. */
+  public static RepeatedWarnings againAfter(Duration pause) {
+    return new RepeatedWarnings(pause, true);
+  }
+
+  /**
+   * Decides about an entry of a log.
+   *
+   * @return empty if it is a repetition, or else how many of its kind were left out before it
+   */
+  public OptionalLong pass(String level, String logger, String text, Instant time) {
+    if (!level.equals("WARNING") || !logger.contains(".") || logger.startsWith("toystore.")) {
+      return OptionalLong.of(0);
+    }
+    if (needsPause) {
+      return pass(logger, time);
+    }
+    String words = NUMBER.matcher(text.lines().findFirst().orElse("")).replaceAll("");
+    return pass(logger + " " + words.substring(0, Math.min(COMPARED, words.length())), time);
+  }
+
+  private synchronized OptionalLong pass(String kind, Instant time) {
+    Seen seen = kinds.get(kind);
+    // The clock may have been set back.
+    if (seen != null && Duration.between(seen.since(), time).abs().compareTo(interval) < 0) {
+      kinds.putLast(kind, new Seen(needsPause ? time : seen.since(), seen.repetitions() + 1));
+      return OptionalLong.empty();
+    }
+    kinds.putLast(kind, new Seen(time, 0));
+    if (kinds.size() > MAX_KINDS) {
+      kinds.pollFirstEntry();
+    }
+    return OptionalLong.of(seen == null ? 0 : seen.repetitions());
+  }
+}

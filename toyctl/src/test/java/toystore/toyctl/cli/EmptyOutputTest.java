@@ -1,0 +1,74 @@
+package toystore.toyctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import toystore.protocol.api.Checkout;
+import toystore.toyctl.cli.FakeServer.Reply;
+
+/** Output without rows keeps its form. */
+class EmptyOutputTest {
+  private static final String CHECKOUT = "id,state,customer,reference,expires_in,total,lines";
+
+  @TempDir private Path directory = Path.of("");
+
+  private CliHarness cli(FakeServer frontEnd) {
+    return new CliHarness(directory.resolve("data"), frontEnd.port() - 3);
+  }
+
+  private static String out(CliHarness cli, String command) {
+    CliHarness.Result result = cli.run(command.split(" ", -1));
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    return result.out();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @DisplayName("Without rows, CSV and tables have their header, and JSON and YAML an empty list")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        // The commands without a list in JSON print one object on each line.
+        "order list          | NUMBER   | [] | number,name,quantity",
+        "order export        | number   | '' | number,name,quantity",
+        "order export --full | number   | '' | number,name,quantity,unit_price,placed_at,checkout,customer,reference",
+        "product list        | NAME     | [] | name,price,quantity",
+        "product export      | name     | [] | name,price,quantity",
+        "product history     | TIME     | [] | number,time_ms,user,action,name,price,quantity,version,",
+        "checkout list       | CHECKOUT | [] | " + CHECKOUT,
+        "backup list         | NAME     | [] | name,directory,created,store,orders,products,store_id",
+        "feed                | ''       | '' | id,type,data",
+        "events              | ''       | '' | time,node,level,text",
+        "logs catalog        | ''       | '' | time,node,text",
+      })
+  void keepsItsForm(String command, String table, String json, String csv) throws IOException {
+    try (FakeServer frontEnd = new FakeServer(0, _ -> Reply.data(List.of()))) {
+      CliHarness cli = cli(frontEnd);
+      Files.createFile(Files.createDirectories(cli.data.resolve("logs")).resolve("catalog.log"));
+
+      assertThat(out(cli, command + " -o csv")).startsWith(csv).hasLineCount(1);
+      assertThat(out(cli, command + " -o yaml")).isEqualTo("[]\n");
+      assertThat(out(cli, command + " -o json")).isEqualTo(json.isEmpty() ? "" : json + "\n");
+      assertThat(out(cli, command)).startsWith(table).hasLineCount(table.isEmpty() ? 0 : 1);
+    }
+  }
+
+  @Test
+  @DisplayName("The columns of CSV do not depend on the fields that the rows have")
+  void columnsAreFixed() throws IOException {
+    Checkout plain =
+        new Checkout("c", Checkout.State.RELEASED, null, "cart", null, BigDecimal.ONE, List.of());
+    try (FakeServer frontEnd = new FakeServer(0, _ -> Reply.data(List.of(plain)))) {
+      assertThat(out(cli(frontEnd), "checkout list --reference cart -o csv").lines())
+          .containsExactly(CHECKOUT, "c,released,,cart,,1,[]");
+    }
+  }
+}
