@@ -7,8 +7,8 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * Finds the warnings that a library repeats. Apache Ratis warns of each message that a silent
- * member does not answer. The store's own warnings always pass. Thread-safe.
+ * Finds repeated warnings in a log. Apache Ratis warns of each message that a silent member does
+ * not answer. Thread-safe.
  */
 public final class RepeatedWarnings {
   /** A counter, index, id or time, but not the number in a name such as order-3. */
@@ -30,12 +30,17 @@ public final class RepeatedWarnings {
     this.needsPause = needsPause;
   }
 
-  /** Lets each kind of warning pass once in each interval. */
+  /**
+   * Lets each kind of a library's warnings pass once in each interval, and all of the store's own.
+   */
   public static RepeatedWarnings onceIn(Duration interval) {
     return new RepeatedWarnings(interval, false);
   }
 
-  /** Lets one warning of each logger pass, and the next one only after such a pause. */
+  /**
+   * Lets the first warning of a series pass. A series comes from one logger of a library, or
+   * repeats one text of the store, until there is such a pause.
+   */
   public static RepeatedWarnings againAfter(Duration pause) {
     return new RepeatedWarnings(pause, true);
   }
@@ -46,11 +51,12 @@ public final class RepeatedWarnings {
    * @return empty if it is a repetition, or else how many of its kind were left out before it
    */
   public OptionalLong pass(String level, String logger, String text, Instant time) {
-    if (!level.equals("WARNING") || !logger.contains(".") || logger.startsWith("toystore.")) {
+    boolean isOwn = logger.startsWith("toystore.");
+    if (!level.equals("WARNING") || !logger.contains(".") || (isOwn && !needsPause)) {
       return OptionalLong.of(0);
     }
     if (needsPause) {
-      return pass(logger, time);
+      return pass(isOwn ? logger + " " + text : logger, time);
     }
     String words = NUMBER.matcher(text.lines().findFirst().orElse("")).replaceAll("");
     return pass(logger + " " + words.substring(0, Math.min(COMPARED, words.length())), time);

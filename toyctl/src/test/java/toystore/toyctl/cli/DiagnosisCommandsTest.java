@@ -117,7 +117,7 @@ class DiagnosisCommandsTest {
   }
 
   @Test
-  @DisplayName("events shows only the first of a series of warnings from a class of a library")
+  @DisplayName("events shows only the first of a series of similar warnings")
   void repeatedWarningsBuryNothing() throws IOException {
     String warning = " WARNING org.apache.ratis.grpc.server.GrpcLogAppender order-1->order-3: ";
     for (int minute = 10; minute < 40; minute++) {
@@ -128,14 +128,15 @@ class DiagnosisCommandsTest {
     log("order-1.log", "2026-12-01 11:30:00.000" + warning + "timeout 1");
     log("order-1.log", "2026-12-01 11:30:01.000 WARNING toystore.db.Disk the disk is slow");
     log("order-1.log", "2026-12-01 11:30:02.000 WARNING toystore.db.Disk the disk is slow");
+    log("order-1.log", "2026-12-01 11:30:03.000 WARNING toystore.db.Disk the disk is full");
 
     CliHarness.Result events = cli.run("events", "--since", "2026-12-01 10:05");
 
     assertThat(events.out().lines())
         .map(line -> line.substring(line.lastIndexOf(": ") + 2))
         .containsExactly(
-            "timeout 10", "something else", "timeout 1", "the disk is slow", "the disk is slow");
-    assertThat(events.err()).contains("30 further warnings", "logs order-1");
+            "timeout 10", "something else", "timeout 1", "the disk is slow", "the disk is full");
+    assertThat(events.err()).contains("31 repeated warnings", "logs order-1");
   }
 
   @Test

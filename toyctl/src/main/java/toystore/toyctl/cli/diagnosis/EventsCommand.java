@@ -28,7 +28,7 @@ import toystore.toyctl.cluster.process.NodePorts;
     description = {
       "Shows what happened to the nodes of this host, oldest first.",
       "Events are starts, stops, crashes, elections, and problems. They come from the logs of the"
-          + " nodes, so this command also works while the store is stopped. Of a series of warnings from a library, only the first is shown."
+          + " nodes, so this command also works while the store is stopped. Of a series of similar warnings, only the first is shown."
     })
 public final class EventsCommand implements Callable<Integer> {
   /** Longer than the interval at which a node logs a repeated warning. */
@@ -53,7 +53,7 @@ public final class EventsCommand implements Callable<Integer> {
     names.add(RunFiles.SUPERVISOR);
     selection.print(context, names, StoreEvent.class, this::select, event -> text(event, names));
     if (leftOut > 0 && context.output().isVerbose()) {
-      context.output().warn(leftOut + " further warnings of libraries are not shown");
+      context.output().warn(leftOut + " repeated warnings are not shown");
       context.output().hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
     }
     return ExitCode.OK;
