@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.logging.ErrorManager;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
+import toystore.config.logs.RepeatedWarnings;
 
 /**
  * Writes the log of a node to standard error. {@code config/logging.properties} names this class.

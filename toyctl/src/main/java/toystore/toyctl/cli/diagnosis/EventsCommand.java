@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import toystore.config.Topology.Node;
 import toystore.config.logs.LogTime;
-import toystore.node.RepeatedWarnings;
+import toystore.config.logs.RepeatedWarnings;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.datadir.RunFiles;

@@ -1,4 +1,4 @@
-package toystore.node;
+package toystore.config.logs;
 
 import java.time.Duration;
 import java.time.Instant;
