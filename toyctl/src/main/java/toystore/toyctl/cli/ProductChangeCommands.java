@@ -3,6 +3,7 @@ package toystore.toyctl.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -175,7 +176,12 @@ final class ProductChangeCommands {
   /** {@code toyctl product history} */
   @Command(name = "history", description = "Shows who changed which product, oldest change first.")
   static final class HistoryCommand implements Callable<Integer> {
+    /** Automatic restocks can make the history larger than memory, so it is printed in parts. */
+    private static final int PART = 2_000;
+
     private final CommandContext context;
+    private final List<JsonNode> unprinted = new ArrayList<>();
+    private boolean first = true;
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Show only this product.")
     private @Nullable String name;
@@ -191,18 +197,31 @@ final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      List<JsonNode> changes =
-          context
-              .store()
-              .productChanges(full || context.output().isVerbose(), context.timeout())
-              .stream()
-              .filter(
-                  change ->
-                      name == null
-                          || ProductName.canonical(name).equals(change.path("name").asText()))
-              .toList();
-      context.output().rows(ProductChanges.Listed.class, changes, () -> table(changes).render());
+      context
+          .store()
+          .productChanges(full || context.output().isVerbose(), context.timeout(), this::add);
+      print(true);
       return ExitCode.OK;
+    }
+
+    /** Returns whether somebody still reads the output. */
+    private boolean add(JsonNode change) {
+      if (name != null && !ProductName.canonical(name).equals(change.path("name").asText())) {
+        return true;
+      }
+      boolean read = unprinted.size() < PART || print(false);
+      unprinted.add(change);
+      return read;
+    }
+
+    private boolean print(boolean last) {
+      List<JsonNode> changes = List.copyOf(unprinted);
+      unprinted.clear();
+      context
+          .output()
+          .part(ProductChanges.Listed.class, changes, first, last, () -> table(changes).render());
+      first = false;
+      return context.output().isRead();
     }
 
     private static TextTable table(List<JsonNode> changes) {

@@ -3,12 +3,12 @@ package toystore.toyctl.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.PurchaseOutcome;
@@ -172,22 +172,31 @@ public final class ThrowingStoreClient {
         : failure(Topic.PRODUCT, what, failed, ExitCode.FAILED);
   }
 
-  /** Reads the record of all changes of products, oldest first. */
-  public List<JsonNode> productChanges(boolean full, Duration limit) throws InterruptedException {
-    Deadline deadline = Deadline.in(limit);
-    List<JsonNode> all = new ArrayList<>();
+  /**
+   * Reads the record of all changes of products, oldest first, as far as the caller consumes it.
+   *
+   * @param limit the time limit for one page
+   * @param each returns whether it wants the next change
+   */
+  public void productChanges(boolean full, Duration limit, Predicate<JsonNode> each)
+      throws InterruptedException {
+    long last = -1;
     JsonNode page;
     do {
-      long after = all.isEmpty() ? -1 : all.getLast().path("number").asLong();
+      long after = last;
       page =
           read(
               Topic.OTHER,
               "the history of products",
               (store, end) -> store.productChanges(after, CHANGES_PAGE, full, end),
-              deadline.timeLimit());
-      page.forEach(all::add);
+              limit);
+      for (JsonNode change : page) {
+        if (!each.test(change)) {
+          return;
+        }
+        last = change.path("number").asLong();
+      }
     } while (page.size() == CHANGES_PAGE);
-    return all;
   }
 
   public Order order(long number, Duration limit) throws InterruptedException {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Order;
+import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
@@ -182,6 +183,26 @@ class StoreCommandsTest {
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(result.err()).contains("did you mean " + product + "?").contains("try: " + hint);
+  }
+
+  @Test
+  @DisplayName("A long history is printed while it is read, as one document with every change")
+  void printsALongHistoryInParts() throws IOException {
+    serve(
+        request ->
+            Reply.data(
+                IntStream.range((int) request.parameter("after", -1) + 1, 3_000)
+                    .limit(request.parameter("limit", 0))
+                    .mapToObj(n -> Map.of("number", n, "name", n < 2_500 ? "Tux" : "Fox"))
+                    .toList()));
+
+    String json = cli.run("product", "history", "-o", "json").out();
+
+    assertThat(json.lines()).hasSize(2);
+    assertThat(Json.mapper().readTree(json).findValuesAsText("number"))
+        .isEqualTo(IntStream.range(0, 3_000).mapToObj(String::valueOf).toList());
+    assertThat(cli.run("product", "history", "Tux", "-o", "csv").out().lines()).hasSize(2_501);
+    assertThat(cli.run("product", "history", "Owl", "-o", "json").out()).isEqualTo("[]\n");
   }
 
   /** Serves a store that makes the first request for changes, and answers the others so. */

@@ -155,8 +155,20 @@ public final class CommandOutput {
 
   /** Like {@link #data}, for a list. The columns of CSV are the fields of the type. */
   public void rows(Class<?> type, List<?> rows, Supplier<String> text) {
+    part(type, rows, true, true, text);
+  }
+
+  /**
+   * Like {@link #rows}, for one part of a long list. The parts form one document, but each part of
+   * a table has its own header. Only a whole list may be empty.
+   */
+  public void part(
+      Class<?> type, List<?> rows, boolean first, boolean last, Supplier<String> text) {
     if (isCsv()) {
-      print(forTerminal(DataText.csv(type, rows, true)));
+      print(forTerminal(DataText.csv(type, rows, first)));
+    } else if (isJson()) {
+      String list = DataText.json(rows);
+      print((first ? "[" : ",") + list.substring(1, list.length() - 1) + (last ? "]" : ""));
     } else {
       data(rows, text);
     }
