@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -18,6 +18,7 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.node.http.CheapRead;
+import toystore.node.limit.Bulkhead;
 import toystore.node.limit.Cost;
 import toystore.node.limit.CostlyWork;
 import toystore.protocol.api.ApiException;
@@ -33,12 +34,18 @@ public final class OrderReader {
 
   private static final long PAUSE_MS = 20;
 
+  /** Otherwise a crowd would take all connections to a replica, and its calls would time out. */
+  private static final int MAX_CHEAP_READS = 16;
+
   private final NodeCaller caller;
   private final Supplier<StoreConfig> settings;
   private final Predicate<Node> silent;
   private final Duration timeout;
   private final AtomicInteger nextFirst = new AtomicInteger();
   private final CostlyWork costly = new CostlyWork("large reads");
+
+  /** One for each replica, so that a silent one blocks no calls to the others. */
+  private final Map<String, Bulkhead> cheapReads = new ConcurrentHashMap<>();
 
   /**
    * @param settings returns the present settings, whose order replicas can change
@@ -68,13 +75,14 @@ public final class OrderReader {
    */
   public <T> T readInTurn(String path, Conversion<T> conversion) throws Exception {
     Deadline deadline = Deadline.in(timeout);
-    NodeReply cheap = get(CheapRead.of(path), deadline);
+    NodeReply cheap = get(CheapRead.of(path), deadline, true);
     int bytes = CheapRead.costIn(cheap);
     return costly.run(
         new Cost(path, bytes),
         deadline,
         () ->
-            conversion.from(NodeErrors.bodyOfGet(path, bytes == 0 ? cheap : get(path, deadline))));
+            conversion.from(
+                NodeErrors.bodyOfGet(path, bytes == 0 ? cheap : get(path, deadline, false))));
   }
 
   /**
@@ -83,24 +91,29 @@ public final class OrderReader {
    * @throws ApiException with status 503 if no replica answers in time
    */
   public NodeReply get(String path) throws InterruptedException {
-    return get(path, Deadline.in(timeout));
+    return get(path, Deadline.in(timeout), false);
   }
 
-  private NodeReply get(String path, Deadline deadline) throws InterruptedException {
+  private NodeReply get(String path, Deadline deadline, boolean limited)
+      throws InterruptedException {
     List<String> urls = nextUrls();
     Throwable last = null;
     for (int i = 0; !deadline.passed(); i++) {
-      String url = urls.get(i % urls.size()) + path;
-      Duration attemptTimeout = deadline.atMost(ATTEMPT_TIMEOUT);
-      CompletableFuture<NodeReply> call = caller.call(url, null, attemptTimeout);
+      String replica = urls.get(i % urls.size());
       try {
-        NodeReply reply = call.get(attemptTimeout.toMillis() + 1, TimeUnit.MILLISECONDS);
+        NodeReply reply =
+            limited
+                ? cheapReads
+                    .computeIfAbsent(replica, _ -> new Bulkhead(MAX_CHEAP_READS, "reads"))
+                    .run(() -> attempt(replica + path, deadline))
+                : attempt(replica + path, deadline);
         if (reply.status() < 500) {
           return reply;
         }
-        last = new IOException(url + " answered " + reply.status());
-      } catch (ExecutionException | TimeoutException e) {
-        call.cancel(true);
+        last = new IOException(replica + path + " answered " + reply.status());
+      } catch (InterruptedException e) {
+        throw e;
+      } catch (Exception e) {
         last = e;
       }
       if (i % urls.size() == urls.size() - 1) {
@@ -108,6 +121,16 @@ public final class OrderReader {
       }
     }
     throw new ApiException(503, "no order replica can answer now", last);
+  }
+
+  private NodeReply attempt(String url, Deadline deadline) throws Exception {
+    Duration limit = deadline.atMost(ATTEMPT_TIMEOUT);
+    CompletableFuture<NodeReply> call = caller.call(url, null, limit);
+    try {
+      return call.get(limit.toMillis() + 1, TimeUnit.MILLISECONDS);
+    } finally {
+      call.cancel(true);
+    }
   }
 
   /** The replicas in the order in which one read asks them. Those that answer take turns. */

@@ -1,18 +1,63 @@
 package toystore.frontend.leader;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.http.NodeCaller;
 import toystore.config.StoreConfig;
+import toystore.frontend.FrontendFixtures;
+import toystore.node.http.CheapRead;
 import toystore.protocol.message.NodeReply;
 
 class OrderReaderTest {
   private final StoreConfig config = StoreConfig.load(null);
+
+  @Test
+  @DisplayName("A crowd of costly reads waits at the front end, and a cheap read passes it")
+  void cheapReadPassesCostlyOnes() throws Exception {
+    int crowd = 2 + Runtime.getRuntime().availableProcessors();
+    AtomicInteger declined = new AtomicInteger();
+    Set<String> begun = ConcurrentHashMap.newKeySet();
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    NodeCaller caller =
+        (url, _, _) -> {
+          if (url.contains("/large") && url.endsWith(CheapRead.of(""))) {
+            declined.incrementAndGet();
+            return FrontendFixtures.error(413, "wait", "600000");
+          }
+          return FrontendFixtures.reply(200, url.getBytes(UTF_8));
+        };
+    OrderReader reader = new OrderReader(caller, FrontendFixtures::patient, _ -> false);
+    try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        for (int i = 0; i < crowd; i++) {
+          String path = "/large" + i;
+          var _ =
+              clients.submit(() -> reader.readInTurn(path, _ -> begun.add(path) && ended.join()));
+        }
+        await().until(() -> declined.get() == crowd && !begun.isEmpty());
+
+        String small = reader.readInTurn("/small", body -> new String(body, UTF_8));
+
+        assertThat(small).contains("/small");
+        assertThat(begun).hasSizeLessThanOrEqualTo(crowd / 2);
+      } finally {
+        ended.complete(true);
+      }
+    }
+    assertThat(begun).hasSize(crowd);
+  }
 
   @Test
   @DisplayName("The replicas that answer take turns, and a silent one is asked only if they fail")

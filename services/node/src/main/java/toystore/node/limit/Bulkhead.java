@@ -29,7 +29,7 @@ public final class Bulkhead {
    */
   public Bulkhead(int maxConcurrent, String requests) {
     this.requests = requests;
-    this.permits = new Semaphore(maxConcurrent);
+    this.permits = new Semaphore(maxConcurrent, true);
   }
 
   /**

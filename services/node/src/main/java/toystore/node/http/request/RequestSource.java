@@ -10,6 +10,7 @@ import io.helidon.http.RequestException;
 import io.helidon.http.Status;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.ConnectionContext;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.node.limit.SlowClientTimeout;
@@ -29,6 +30,9 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   /** Of this number of consecutive queries, one is not followed by a yield. */
   private static final int YIELD_CYCLE = 8;
 
+  private static final int BYTES_PER_PAUSE = 32 << 10;
+  private static final long PAUSE_NANOS = 500_000;
+
   private final boolean secure;
   private final ResponseWriter responses;
   private final ReceivedBytes received;
@@ -39,6 +43,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
 
   private @Nullable ChunkedBody chunks;
   private boolean refused;
+  private int sincePause;
 
   /** The number of requests without a body since the last request with a body. */
   private long queries;
@@ -80,7 +85,21 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     }
   }
 
+  /**
+   * Lets other connections run between the parts of a long body, also of one that is discarded. A
+   * fast client never blocks this thread, and a yield would not do ({@link #yieldAfterQuery}).
+   */
   private byte[] nextOfBody() throws InvalidRequestException {
+    if (sincePause > BYTES_PER_PAUSE) {
+      sincePause = 0;
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
+    byte[] part = receivePart();
+    sincePause += part.length;
+    return part;
+  }
+
+  private byte[] receivePart() throws InvalidRequestException {
     if (chunks != null) {
       byte[] chunk = chunks.next();
       if (chunks.ended()) {
@@ -97,6 +116,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private byte @Nullable [] nextHead() {
     yieldAfterQuery();
     received.beginRequest();
+    sincePause = 0;
     try {
       int length = headLength();
       if (length == 0) {
