@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,8 +47,9 @@ public final class CatalogReader implements AutoCloseable {
   // A query may join a batch that waits, but not a batch that is in flight. The answer to a batch
   // in flight can describe a state from before the query began.
   private final Batcher<String, ProductReadRequest.Answer> reads;
-  private final Batcher<String, NodeReply> shortPages;
-  private final Batcher<String, NodeReply> longPages;
+  private final Batcher<String, NodeReply> fullViews;
+  private final Batcher<String, ProductPage> shortPages;
+  private final Batcher<String, ProductPage> longPages;
 
   public CatalogReader(LeaderClient catalog, StoreConfig config, MeterRegistry metrics) {
     this.catalog = catalog;
@@ -56,6 +58,13 @@ public final class CatalogReader implements AutoCloseable {
     int maxBatch = config.batch().maxSize();
     int maxQueued = config.batch().maxQueued();
     this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, LANES, new ProductBatches());
+    this.fullViews =
+        new Batcher<>(
+            "full-products",
+            MAX_PAGES,
+            maxQueued,
+            LANES,
+            paths -> fetchEach(paths, reply -> reply));
     this.shortPages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
     // With one lane, the catalog keeps a core for other requests.
     this.longPages = new Batcher<>("long-pages", MAX_PAGES, maxQueued, 1, this::fetchPages);
@@ -73,26 +82,28 @@ public final class CatalogReader implements AutoCloseable {
    * @throws ApiException with status 404 if the product {@code after} does not exist, and with
    *     status 503 if the catalog does not answer in time
    */
-  byte[] readPage(@Nullable String after, int limit) throws InterruptedException {
-    NodeReply reply = fetchPage(ApiPaths.products(after, limit), limit);
+  ProductPage readPage(@Nullable String after, int limit, boolean full)
+      throws IOException, InterruptedException {
+    String path = (full ? SalePaths.FULL : "") + ApiPaths.products(after, limit);
+    ProductPage page =
+        await((limit > SHORT_PAGE ? longPages : shortPages).submit(path), Deadline.in(timeout));
+    NodeReply reply = page.reply();
+    if (full) {
+      var _ = NodeErrors.bodyOfGet(path, reply);
+    }
     if (reply.status() == 404 && after != null) {
       throw ApiException.notFound("product not found", after, null);
     }
     if (!reply.ok()) {
       throw ApiException.unavailable("the catalog answered " + reply.status());
     }
-    return reply.body();
+    return page;
   }
 
-  /** Returns the full view of a product or of a page in JSON, which no cache keeps. */
-  byte[] readFull(String path, int products) throws IOException, InterruptedException {
+  /** Returns the full view of a product in JSON, which no cache keeps. */
+  byte[] readFull(String path) throws IOException, InterruptedException {
     String full = SalePaths.FULL + path;
-    return NodeErrors.bodyOfGet(full, fetchPage(full, products));
-  }
-
-  private NodeReply fetchPage(String path, int products) throws InterruptedException {
-    return await(
-        (products > SHORT_PAGE ? longPages : shortPages).submit(path), Deadline.in(timeout));
+    return NodeErrors.bodyOfGet(full, await(fullViews.submit(full), Deadline.in(timeout)));
   }
 
   /**
@@ -160,20 +171,28 @@ public final class CatalogReader implements AutoCloseable {
     return answers;
   }
 
-  /** Answers a batch of page queries. Queries for the same page share one call to the catalog. */
-  private List<NodeReply> fetchPages(List<String> paths) {
-    Map<String, NodeReply> replies = new HashMap<>();
-    return paths.stream()
-        .map(
-            path ->
-                replies.computeIfAbsent(
-                    path, missing -> catalog.call(missing, null, Deadline.in(timeout))))
-        .toList();
+  private List<ProductPage> fetchPages(List<String> paths) throws IOException {
+    return fetchEach(paths, ProductPage::of);
+  }
+
+  @FunctionalInterface
+  private interface Reading<T> {
+    T of(NodeReply reply) throws IOException;
+  }
+
+  /** Answers a batch of queries. Queries with the same path share one call to the catalog. */
+  private <T> List<T> fetchEach(List<String> paths, Reading<T> reading) throws IOException {
+    Map<String, T> answers = new HashMap<>();
+    for (String path : new LinkedHashSet<>(paths)) {
+      answers.put(path, reading.of(catalog.call(path, null, Deadline.in(timeout))));
+    }
+    return paths.stream().map(answers::get).toList();
   }
 
   @Override
   public void close() {
     reads.close();
+    fullViews.close();
     shortPages.close();
     longPages.close();
   }

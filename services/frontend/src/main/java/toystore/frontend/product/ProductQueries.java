@@ -1,16 +1,13 @@
 package toystore.frontend.product;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import java.util.List;
 import toystore.frontend.http.PathPrefix;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
-import toystore.protocol.codec.Json;
 
 /** Answers the queries for products. Only a single product's plain view comes from the cache. */
 public final class ProductQueries {
@@ -26,7 +23,7 @@ public final class ProductQueries {
   public void product(ServerRequest request, ServerResponse response) throws Exception {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
     if (RequestParameters.wantsFullView(request)) {
-      ApiResponses.sendTagged(request, response, catalog.readFull(ApiPaths.product(name), 1));
+      ApiResponses.sendTagged(request, response, catalog.readFull(ApiPaths.product(name)));
       return;
     }
     ProductReader.Found found = products.product(name);
@@ -42,20 +39,12 @@ public final class ProductQueries {
     String after = RequestParameters.afterName(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
     boolean full = RequestParameters.wantsFullView(request);
-    byte[] page =
-        full
-            ? catalog.readFull(ApiPaths.products(after, limit), limit)
-            : catalog.readPage(after, limit);
-    List<Named> listed = Json.mapper().readValue(page, Page.class).data();
-    if (listed.size() == limit) {
-      String next = ApiPaths.products(listed.getLast().name(), limit);
+    ProductPage page = catalog.readPage(after, limit, full);
+    if (page.count() == limit) {
+      String next = ApiPaths.products(page.last(), limit);
       PathPrefix.linkToNext(request, response, next + (full ? "&view=full" : ""));
     }
-    ApiResponses.sendTagged(request, response, page);
+    response.header(HeaderNames.ETAG, page.tag());
+    ApiResponses.sendLarge(request, response, page.reply().body());
   }
-
-  private record Page(List<Named> data) {}
-
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Named(String name) {}
 }

@@ -65,7 +65,9 @@ public record OrderQueries(
     long after = RequestParameters.after(request);
     int limit = RequestParameters.limit(request, MAX_ORDERS);
     // Without a position, a replica begins with the first order that is not archived.
-    byte[] page = read(request, "?limit=" + limit + (after < 0 ? "" : "&after=" + after));
+    String path =
+        OrderView.of(request).path("?limit=" + limit + (after < 0 ? "" : "&after=" + after));
+    Linked page = orders.readInTurn(path, json -> new Linked(json, nextPage(json, limit)));
     for (Restore restore : after < 0 ? List.<Restore>of() : restoreReader.all()) {
       if (restore.concerns(after)) {
         response
@@ -73,12 +75,12 @@ public record OrderQueries(
             .add(RESTORED, "first_order=" + restore.firstOrder() + ", time_ms=" + restore.timeMs());
       }
     }
-    String next = nextPage(page, limit);
+    String next = page.next();
     if (next != null) {
       PathPrefix.linkToNext(
           request, response, next + (RequestParameters.wantsFullView(request) ? "&view=full" : ""));
     }
-    ApiResponses.sendTagged(request, response, page);
+    ApiResponses.sendTagged(request, response, page.json());
   }
 
   /** Answers which replica placed an order, and where the order is in the Raft log. */
@@ -113,6 +115,9 @@ public record OrderQueries(
         ? null
         : ApiPaths.ORDERS + "?after=" + listed.getLast().number() + "&limit=" + limit;
   }
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Linked(byte[] json, @Nullable String next) {}
 
   private record Page(List<Numbered> data) {}
 

@@ -1,6 +1,8 @@
 package toystore.frontend.product;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -9,12 +11,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.frontend.FrontendFixtures;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.api.Price;
@@ -43,6 +48,35 @@ class CatalogReaderTest {
       return mayAnswer.thenApply(_ -> new NodeReply(200, MessageCodec.toCbor(answers), null));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Test
+  @DisplayName("A short page passes the long pages that wait for the catalog")
+  void shortPagePassesLongOnes() throws Exception {
+    StoreConfig config = FrontendFixtures.patient();
+    NodeReply page = new NodeReply(200, "{\"data\":[{\"name\":\"Tux\"}]}".getBytes(UTF_8), null);
+    NodeCaller caller =
+        (url, _, _) ->
+            url.contains("limit=900")
+                ? mayAnswer.thenApply(_ -> page)
+                : CompletableFuture.completedFuture(page);
+    LeaderClient leader =
+        new LeaderClient(caller, config, config.nodes(Role.CATALOG), LeaderObserver.NONE);
+    try (CatalogReader reader = new CatalogReader(leader, config, new SimpleMeterRegistry())) {
+      for (int i = 0; i < 4; i++) {
+        Thread client =
+            Thread.ofVirtual().start(new FutureTask<>(() -> reader.readPage(null, 900, false)));
+        await()
+            .pollInterval(Duration.ofMillis(10))
+            .until(() -> client.getState() == Thread.State.WAITING);
+      }
+
+      assertThat(reader.readPage(null, 10, false))
+          .returns(1, ProductPage::count)
+          .returns("Tux", ProductPage::last);
+    } finally {
+      mayAnswer.complete(true);
     }
   }
 
