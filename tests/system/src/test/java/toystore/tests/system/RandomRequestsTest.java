@@ -1,14 +1,15 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,8 +39,6 @@ class RandomRequestsTest {
 
   private static final int REQUESTS_PER_LISTENER = 40;
   private static final int MESSAGES_PER_LISTENER = 50;
-
-  private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
   /** Some of the paths at which nodes answer messages. */
   private static final List<String> MESSAGE_PATHS =
@@ -178,10 +177,14 @@ class RandomRequestsTest {
       for (int i = 0; i < count; i++) {
         idle.add(new Socket(InetAddress.getLoopbackAddress(), URI.create(node).getPort()));
       }
-      long begun = System.nanoTime();
       assertThat(store.get(node + "/status").status()).isEqualTo(200);
       store.buy("Tux", 1);
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(MAX_DELAY);
+
+      // The requests did not wait until the idle connections had timed out.
+      Socket newest = idle.getLast();
+      newest.setSoTimeout(1);
+      assertThatThrownBy(() -> newest.getInputStream().read())
+          .isInstanceOf(SocketTimeoutException.class);
     } finally {
       for (Socket socket : idle) {
         socket.close();
