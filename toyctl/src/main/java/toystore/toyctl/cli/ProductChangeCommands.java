@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -181,7 +183,11 @@ final class ProductChangeCommands {
 
     private final CommandContext context;
     private final List<JsonNode> unprinted = new ArrayList<>();
+    private final Set<String> columns = new LinkedHashSet<>();
     private boolean first = true;
+
+    /** The changes after this number are not printed, because they may need further columns. */
+    private long end = Long.MAX_VALUE;
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Show only this product.")
     private @Nullable String name;
@@ -197,16 +203,40 @@ final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      context
-          .store()
-          .productChanges(full || context.output().isVerbose(), context.timeout(), this::add);
-      print(true);
+      ThrowingStoreClient store = context.store();
+      boolean fullView = full || context.output().isVerbose();
+      if (context.output().isCsv()) {
+        // The header names the fields of all rows, so the history is read twice.
+        end = -1;
+        store.productChanges(fullView, context.timeout(), this::addColumns);
+      }
+      store.productChanges(fullView, context.timeout(), this::add);
+      if (unprinted.isEmpty()) {
+        context.output().rows(ProductChanges.Listed.class, List.of(), table(List.of())::render);
+      } else {
+        print(true);
+      }
       return ExitCode.OK;
     }
 
-    /** Returns whether somebody still reads the output. */
+    private boolean isSelected(JsonNode change) {
+      return name == null || ProductName.canonical(name).equals(change.path("name").asText());
+    }
+
+    private boolean addColumns(JsonNode change) {
+      if (isSelected(change)) {
+        change.fieldNames().forEachRemaining(columns::add);
+        end = change.path("number").asLong();
+      }
+      return true;
+    }
+
+    /** Returns whether further changes are wanted. */
     private boolean add(JsonNode change) {
-      if (name != null && !ProductName.canonical(name).equals(change.path("name").asText())) {
+      if (change.path("number").asLong() > end) {
+        return false;
+      }
+      if (!isSelected(change)) {
         return true;
       }
       boolean read = unprinted.size() < PART || print(false);
@@ -214,12 +244,11 @@ final class ProductChangeCommands {
       return read;
     }
 
+    /** Returns whether somebody still reads the output. */
     private boolean print(boolean last) {
       List<JsonNode> changes = List.copyOf(unprinted);
       unprinted.clear();
-      context
-          .output()
-          .part(ProductChanges.Listed.class, changes, first, last, () -> table(changes).render());
+      context.output().part(columns, changes, first, last, () -> table(changes).render());
       first = false;
       return context.output().isRead();
     }

@@ -62,13 +62,13 @@ class EmptyOutputTest {
   }
 
   @Test
-  @DisplayName("The columns of CSV do not depend on the fields that the rows have")
-  void columnsAreFixed() throws IOException {
+  @DisplayName("With rows, CSV has only the fields that they have, as in earlier releases")
+  void rowsDecideTheColumns() throws IOException {
     Checkout plain =
         new Checkout("c", Checkout.State.RELEASED, null, "cart", null, BigDecimal.ONE, List.of());
     try (FakeServer frontEnd = new FakeServer(0, _ -> Reply.data(List.of(plain)))) {
       assertThat(out(cli(frontEnd), "checkout list --reference cart -o csv").lines())
-          .containsExactly(CHECKOUT, "c,released,,cart,,1,[]");
+          .containsExactly("id,state,reference,total,lines", "c,released,cart,1,[]");
     }
   }
 }

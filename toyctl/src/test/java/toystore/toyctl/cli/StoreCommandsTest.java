@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -198,11 +199,39 @@ class StoreCommandsTest {
 
     String json = cli.run("product", "history", "-o", "json").out();
 
-    assertThat(json.lines()).hasSize(2);
+    assertThat(json.lines().count()).isOne();
+    assertThat(json).endsWith("]\n");
     assertThat(Json.mapper().readTree(json).findValuesAsText("number"))
         .isEqualTo(IntStream.range(0, 3_000).mapToObj(String::valueOf).toList());
     assertThat(cli.run("product", "history", "Tux", "-o", "csv").out().lines()).hasSize(2_501);
     assertThat(cli.run("product", "history", "Owl", "-o", "json").out()).isEqualTo("[]\n");
+  }
+
+  @Test
+  @DisplayName(
+      "The CSV of a long history has the fields of all its rows, in the order of their appearance")
+  void historyHasTheColumnsOfItsRows() throws IOException {
+    AtomicInteger size = new AtomicInteger(2_001);
+    serve(
+        request -> {
+          // After its end was read, the history grows by a change with another field.
+          int after = (int) request.parameter("after", -1);
+          List<Map<String, Object>> page = new ArrayList<>();
+          for (int n = after + 1;
+              n < size.get() && page.size() < request.parameter("limit", 0);
+              n++) {
+            page.add(new LinkedHashMap<>(Map.of("number", n)));
+            page.getLast().put(n < 2_000 ? "version" : n == 2_000 ? "price" : "reason", 7);
+          }
+          if (after + page.size() == 2_000) {
+            size.set(2_002);
+          }
+          return Reply.data(page);
+        });
+
+    assertThat(cli.run("product", "history", "-o", "csv").out().lines().toList())
+        .startsWith("number,version,price", "0,7,")
+        .endsWith("1999,7,", "2000,,7");
   }
 
   /** Serves a store that makes the first request for changes, and answers the others so. */

@@ -3,6 +3,7 @@ package toystore.toyctl.cli.context;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -153,22 +154,37 @@ public final class CommandOutput {
         });
   }
 
-  /** Like {@link #data}, for a list. The columns of CSV are the fields of the type. */
+  /**
+   * Like {@link #data}, for a list. Without rows, the columns of CSV are the fields of the type.
+   */
   public void rows(Class<?> type, List<?> rows, Supplier<String> text) {
-    part(type, rows, true, true, text);
+    if (isCsv() && rows.isEmpty()) {
+      print(DataText.header(type));
+    } else {
+      data(rows, text);
+    }
   }
 
   /**
-   * Like {@link #rows}, for one part of a long list. The parts form one document, but each part of
-   * a table has its own header. Only a whole list may be empty.
+   * Like {@link #data}, for one part of a long list. The parts form one document, which is one line
+   * in JSON, but each part of a table has its own header. No part may be empty.
+   *
+   * @param columns the columns of CSV: the fields that the rows of all parts have
    */
   public void part(
-      Class<?> type, List<?> rows, boolean first, boolean last, Supplier<String> text) {
+      Collection<String> columns,
+      List<?> rows,
+      boolean first,
+      boolean last,
+      Supplier<String> text) {
     if (isCsv()) {
-      print(forTerminal(DataText.csv(type, rows, first)));
+      print(forTerminal(DataText.csv(rows, columns, first)));
     } else if (isJson()) {
       String list = DataText.json(rows);
-      print((first ? "[" : ",") + list.substring(1, list.length() - 1) + (last ? "]" : ""));
+      out.print((first ? "[" : ",") + list.substring(1, list.length() - 1));
+      if (last) {
+        print("]");
+      }
     } else {
       data(rows, text);
     }
@@ -182,7 +198,7 @@ public final class CommandOutput {
    */
   public void noElements(Class<?> type, boolean csvForPeople) {
     if (options.output.isForPeople() ? csvForPeople : !isJson()) {
-      rows(type, List.of(), () -> DataText.csv(type, List.of(), true));
+      rows(type, List.of(), () -> DataText.header(type));
     }
   }
 

@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import toystore.config.SpreadsheetText;
 import toystore.protocol.codec.Json;
 
@@ -74,22 +76,8 @@ public final class DataText {
     return csv(value, List.of(), header);
   }
 
-  /**
-   * Like {@link #csv(Object, boolean)}, with a column for each field of a type, even without rows.
-   */
-  public static String csv(Class<?> type, List<?> rows, boolean header) {
-    List<String> columns =
-        Json.mapper()
-            .getSerializationConfig()
-            .introspect(Json.mapper().constructType(type))
-            .findProperties()
-            .stream()
-            .map(BeanPropertyDefinition::getName)
-            .toList();
-    return rows.isEmpty() && header ? String.join(",", columns) : csv(rows, columns, header);
-  }
-
-  private static String csv(Object value, List<String> columns, boolean header) {
+  /** Like {@link #csv(Object, boolean)}, with these columns first, even if no row has them. */
+  static String csv(Object value, Collection<String> columns, boolean header) {
     JsonNode data = tree(value);
     List<Map<String, String>> rows = new ArrayList<>();
     for (JsonNode element : data.isArray() ? data : List.of(data)) {
@@ -99,7 +87,7 @@ public final class DataText {
     }
     Set<String> names = new LinkedHashSet<>(columns);
     rows.forEach(row -> names.addAll(row.keySet()));
-    if (rows.isEmpty() || names.isEmpty()) {
+    if (names.isEmpty()) {
       return "";
     }
     CsvSchema.Builder schema = CsvSchema.builder().setUseHeader(header).setLineSeparator("\n");
@@ -110,6 +98,17 @@ public final class DataText {
     } catch (IOException e) {
       throw new UncheckedIOException("the data cannot be written as CSV", e);
     }
+  }
+
+  /** The first line of CSV, with a column for each field of a type. */
+  static String header(Class<?> type) {
+    return Json.mapper()
+        .getSerializationConfig()
+        .introspect(Json.mapper().constructType(type))
+        .findProperties()
+        .stream()
+        .map(BeanPropertyDefinition::getName)
+        .collect(Collectors.joining(","));
   }
 
   private static void addCells(Map<String, String> row, String name, JsonNode value) {
