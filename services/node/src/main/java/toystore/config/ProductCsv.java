@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Price;
@@ -122,35 +123,43 @@ public final class ProductCsv {
 
   /** The file that {@link #read} turns into these products, without the final line break. */
   public static String text(List<Item> items) throws IOException {
-    return text(items, Map.of());
+    return text(items, null);
   }
 
   /**
    * Like {@link #text(List)}.
    *
-   * @param reserved the reserved units of the products that have some. Reading adds them to the
-   *     quantity
+   * @param reserved the reserved units of each product, which reading adds to the quantity; null
+   *     for a file without that column
    */
-  public static String text(List<Item> items, Map<String, Long> reserved) throws IOException {
+  public static String text(List<Item> items, @Nullable Map<String, Long> reserved)
+      throws IOException {
     boolean hasRules = items.stream().anyMatch(i -> i.restock() != null || i.limit() != null);
-    int width = !reserved.isEmpty() ? 6 : hasRules ? 5 : 3;
     StringWriter text = new StringWriter();
     TotalsRows totals = new TotalsRows();
     try (CsvGenerator out = new CsvFactory().createGenerator(text)) {
-      out.writeArray(COLUMNS.toArray(String[]::new), 0, width);
+      write(out, COLUMNS.subList(0, hasRules ? 5 : 3), reserved == null ? null : RESERVED);
       for (Item item : items) {
         String name = SpreadsheetText.escape(item.name());
-        String[] cells = {
-          totals.needsMark(item) ? "'" + name : name,
-          item.price().toString(),
-          Long.toString(item.quantity()),
-          Objects.toString(item.restock(), ""),
-          Objects.toString(item.limit(), ""),
-          Long.toString(reserved.getOrDefault(item.name(), 0L))
-        };
-        out.writeArray(cells, 0, width);
+        List<String> cells =
+            List.of(
+                totals.needsMark(item) ? "'" + name : name,
+                item.price().toString(),
+                Long.toString(item.quantity()),
+                Objects.toString(item.restock(), ""),
+                Objects.toString(item.limit(), ""));
+        write(
+            out,
+            cells.subList(0, hasRules ? 5 : 3),
+            reserved == null ? null : Long.toString(reserved.getOrDefault(item.name(), 0L)));
       }
     }
     return text.toString().stripTrailing();
+  }
+
+  private static void write(CsvGenerator out, List<String> cells, @Nullable String last)
+      throws IOException {
+    String[] row = Stream.concat(cells.stream(), Stream.ofNullable(last)).toArray(String[]::new);
+    out.writeArray(row, 0, row.length);
   }
 }

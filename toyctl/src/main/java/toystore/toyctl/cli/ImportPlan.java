@@ -154,10 +154,17 @@ final class ImportPlan {
     return needed;
   }
 
-  /** Reserved units may come back, so the quantity of the file includes them. */
+  /** Reserved and held units may come back, so the quantity of the file includes them. */
   private long wantedOnHand(Item item, @Nullable StoredProduct known) {
     long reserved = known == null ? 0 : known.reserved();
-    long wanted = Math.max(0, item.quantity() - reserved);
+    long held = known == null ? 0 : known.held();
+    long wanted = Math.max(0, item.quantity() - reserved - held);
+    if (held > 0) {
+      warnings.add(
+          "the file's quantity includes the units of purchases in progress, even if these have just succeeded",
+          item.name(),
+          "has " + held + " held, so " + wanted + " can be bought");
+    }
     if (reserved > item.quantity()) {
       warnings.add(
           "reservations stay valid, and their units are on sale again if they end",

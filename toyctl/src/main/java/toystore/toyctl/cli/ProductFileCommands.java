@@ -5,10 +5,11 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,8 +19,10 @@ import toystore.client.Sales;
 import toystore.config.ConfigException;
 import toystore.config.ProductCsv;
 import toystore.config.ProductCsv.Item;
+import toystore.config.ProductWarnings;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.toyctl.cli.ImportPlan.Difference;
@@ -182,36 +185,78 @@ final class ProductFileCommands {
   static final class ExportCommand implements Callable<Integer> {
     private final CommandContext context;
 
+    @Option(
+        names = "--with-reserved",
+        description =
+            "Add the column plus_reserved with the reserved units, which an import adds to the"
+                + " quantity.")
+    private boolean withReserved;
+
     ExportCommand(CommandContext context) {
       this.context = context;
+    }
+
+    /** A product in JSON and YAML, if the user has asked for its reserved units. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record WithReserved(
+        String name,
+        Price price,
+        long quantity,
+        @Nullable RestockPolicy restock,
+        @Nullable Long limit,
+        long plusReserved) {
+      WithReserved(Item item, long reserved) {
+        this(item.name(), item.price(), item.quantity(), item.restock(), item.limit(), reserved);
+      }
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
       ThrowingStoreClient store = context.store();
-      List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
-      // A store that uses no rules and has no reservations gets no columns for them.
-      if (full != null
-          && full.stream()
-              .anyMatch(
-                  p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0 || p.reserved() > 0)) {
-        List<Item> items = full.stream().map(StoredProduct::item).toList();
-        Map<String, Long> reserved =
-            full.stream()
-                .filter(p -> p.reserved() > 0)
-                .collect(Collectors.toMap(FullProduct::name, FullProduct::reserved));
-        context.output().dataOrCsv(items, ProductCsv.text(items, reserved));
+      List<FullProduct> full =
+          withReserved
+              ? store.sales("product export", null, context.timeout(), Sales::products)
+              : store.ifKnown(context.timeout(), Sales::products);
+      if (full != null) {
+        export(full);
         return ExitCode.OK;
       }
       List<Product> products = store.products(context.timeout());
-      if (full == null) {
-        context
-            .output()
-            .warn("the store has not told the restock rules and limits, so they are missing");
-      }
+      context
+          .output()
+          .warn("the store has not told the restock rules and limits, so they are missing");
       List<Item> items = products.stream().map(StoredProduct::item).toList();
       context.output().dataOrCsv(products, ProductCsv.text(items));
       return ExitCode.OK;
+    }
+
+    private void export(List<FullProduct> full) throws IOException {
+      // A store that uses no rules gets no columns for them.
+      boolean hasRules =
+          full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0);
+      List<Item> items = new ArrayList<>();
+      List<Object> data = new ArrayList<>();
+      Map<String, Long> reserved = new HashMap<>();
+      ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+      for (FullProduct p : full) {
+        Product plain = new Product(p.name(), p.price(), p.quantity());
+        Item item = hasRules ? StoredProduct.item(p) : StoredProduct.item(plain);
+        items.add(item);
+        data.add(withReserved ? new WithReserved(item, p.reserved()) : hasRules ? item : plain);
+        reserved.put(p.name(), p.reserved());
+        if (p.reserved() > 0 && !withReserved) {
+          warnings.add(
+              "the quantities lack the reserved units, so an import with --set-quantities would"
+                  + " remove as many units from the stock, unless they are sold by then",
+              p.name(),
+              "has " + p.reserved() + " reserved");
+        }
+      }
+      context.output().dataOrCsv(data, ProductCsv.text(items, withReserved ? reserved : null));
+      for (String warning : warnings.lines()) {
+        context.output().warn(warning);
+        context.output().hint("toyctl product export --with-reserved");
+      }
     }
   }
 }

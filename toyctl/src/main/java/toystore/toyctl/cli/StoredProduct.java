@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.Sales;
+import toystore.config.NameAppearance;
 import toystore.config.ProductCsv.Item;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FullProduct;
@@ -18,18 +21,25 @@ import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.verify.OrderFence;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
  * What an import knows about a product of the store.
  *
  * @param product with the units on hand. Its rules are null if the store has not told them
- * @param reserved the units that are neither on hand nor sold, and so may come back
+ * @param reserved the units of reserved checkouts, which may come back
+ * @param held the units of purchases in progress, which may come back too
  * @param shortfall the units that the catalog takes from the next ones that are added
  */
-record StoredProduct(Item product, boolean retired, long reserved, long shortfall) {
+record StoredProduct(Item product, boolean retired, long reserved, long held, long shortfall) {
   /** An import does not wait long for the catalog if the front end's answer is nearly as good. */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(4);
+
+  /** The catalog normally learns of a sale 100 ms after the buyer. */
+  private static final Duration SETTLE_WAIT = Duration.ofSeconds(2);
 
   static Item item(Product product) {
     return new Item(product.name(), product.price(), product.quantity());
@@ -52,19 +62,24 @@ record StoredProduct(Item product, boolean retired, long reserved, long shortfal
     if (full == null) {
       store
           .products(context.timeout())
-          .forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, 0, 0)));
+          .forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, 0, 0, 0)));
     } else {
-      full.forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, p.reserved(), 0)));
+      full.forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, p.reserved(), 0, 0)));
     }
     boolean hasOthers = !items.stream().allMatch(item -> all.containsKey(item.name()));
     if (!hasOthers && !setsQuantities) {
       return all;
     }
     // Front ends show neither retired products nor the reservations of the last moment.
-    Stock.Report report =
-        new StockReader(config, context.nodeClient(config))
-            .read(Deadline.in(hasOthers ? context.timeout() : SHORT_WAIT));
+    NodeClient client = context.nodeClient(config);
+    StockReader catalog = new StockReader(config, client);
+    Stock.Report report = catalog.read(Deadline.in(hasOthers ? context.timeout() : SHORT_WAIT));
     if (report != null) {
+      List<String> unsure = unsure(report, items, setsQuantities);
+      if (!unsure.isEmpty()) {
+        long records = records(config, client);
+        report = catalog.awaitSettled(report, unsure, records, Deadline.in(SETTLE_WAIT));
+      }
       report.stock().forEach(s -> all.put(s.name(), of(s, all.get(s.name()))));
     } else if (hasOthers) {
       context
@@ -78,6 +93,28 @@ record StoredProduct(Item product, boolean retired, long reserved, long shortfal
     return all;
   }
 
+  /** The products whose stock the import sets, and whose held or reserved units may be sold. */
+  private static List<String> unsure(
+      Stock.Report report, List<Item> items, boolean setsQuantities) {
+    Set<String> listed =
+        items.stream().map(item -> NameAppearance.of(item.name())).collect(Collectors.toSet());
+    return report.stock().stream()
+        .filter(s -> (setsQuantities || s.retired()) && s.held() + s.reservedUnits() > 0)
+        .map(Stock::name)
+        .filter(name -> listed.contains(NameAppearance.of(name)))
+        .toList();
+  }
+
+  /** The length of the journal, or 0 if no order leader tells it. */
+  private static long records(StoreConfig config, NodeClient client) throws InterruptedException {
+    try {
+      return OrderFence.append(config, client, SHORT_WAIT, Deadline.in(SHORT_WAIT)).records();
+    } catch (ToyctlException _) {
+      // Products can be changed without the order log. The import names what it takes as reserved.
+      return 0;
+    }
+  }
+
   /** The front end's rule comes first, because an export has it: never, if nothing is restocked. */
   private static StoredProduct of(Stock s, @Nullable StoredProduct shown) {
     RestockPolicy own = requireNonNullElse(s.restock(), RestockPolicy.AUTO);
@@ -89,7 +126,8 @@ record StoredProduct(Item product, boolean retired, long reserved, long shortfal
             shown == null ? own : shown.product().restock(),
             requireNonNullElse(s.limit(), 0L)),
         s.retired(),
-        s.reservedUnits() + s.held(),
+        s.reservedUnits(),
+        s.held(),
         requireNonNullElse(s.shortfall(), 0L));
   }
 }

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +24,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Json;
+import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cli.FakeServer.Reply;
@@ -32,6 +35,7 @@ class ImportCommandTest {
   private static final String HEADER = "name,price,quantity\n";
   private static final String SET = "--set-quantities";
   private static final Price PRICE = new Price(2000);
+  private static final long RECORDS = 5;
 
   @TempDir private Path directory = Path.of("");
 
@@ -40,12 +44,21 @@ class ImportCommandTest {
   private final List<FakeServer> servers = new ArrayList<>();
   private CliHarness cli = new CliHarness(directory, 1);
   private volatile List<ProductChanges.State> answer = List.of();
+  private volatile RestockPolicy restock = RestockPolicy.NEVER;
+  private volatile long limit = 4;
+  private final AtomicInteger reads = new AtomicInteger();
+
+  /** The catalog's answer to the first, second and each further read. */
+  private volatile IntFunction<Stock.Report> catalog = _ -> new Stock.Report(1, stock, RECORDS);
 
   @BeforeEach
   void serve() throws IOException {
     cli = CliHarness.onFreePorts(directory);
     servers.add(new FakeServer(cli.portBase + 3, this::frontEnd));
-    servers.add(new FakeServer(cli.portBase + 1, _ -> Reply.ok(new Stock.Report(1, stock))));
+    servers.add(
+        new FakeServer(cli.portBase + 1, _ -> Reply.ok(catalog.apply(reads.incrementAndGet()))));
+    servers.add(
+        new FakeServer(cli.portBase + 2, _ -> Reply.ok(new LoggedOrder.Fence(9, 0, RECORDS))));
   }
 
   @AfterEach
@@ -71,13 +84,12 @@ class ImportCommandTest {
       return Reply.problem(404, "product not found");
     }
     return request.query().contains("view=full")
-        ? Reply.data(onSale.map(ImportCommandTest::full).toList())
+        ? Reply.data(onSale.map(this::full).toList())
         : Reply.data(onSale.map(s -> new Product(s.name(), PRICE, s.onHand())).toList());
   }
 
-  private static FullProduct full(Stock s) {
-    return new FullProduct(
-        s.name(), PRICE, s.onHand(), s.reservedUnits(), 0, RestockPolicy.NEVER, 4, 1);
+  private FullProduct full(Stock s) {
+    return new FullProduct(s.name(), PRICE, s.onHand(), s.reservedUnits(), 0, restock, limit, 1);
   }
 
   /** Adds a product that costs 20.00, has the limit 4, and does not refill itself. */
@@ -94,7 +106,7 @@ class ImportCommandTest {
 
   private CliHarness.Result imports(String text, String... options) throws IOException {
     sent.clear();
-    return cli.run(
+    return cli.runWithoutPauses(
         Stream.concat(Stream.of("product", "import", file(text)), Stream.of(options))
             .toArray(String[]::new));
   }
@@ -120,13 +132,82 @@ class ImportCommandTest {
   @DisplayName("An export keeps the stock, whether its reservations are still open or released")
   void exportCarriesReservedUnits() throws IOException {
     has("Stalls", 6, 4, false);
-    String exported = cli.run("product", "export").out();
+    String exported = cli.run("product", "export", "--with-reserved").out();
 
     assertThat(imports(exported, SET).out()).contains("1 products unchanged");
     stock.clear();
     has("Stalls", 10, 0, false);
     assertThat(imports(exported, SET).out()).contains("1 products unchanged");
     assertThat(sent).isEmpty();
+  }
+
+  @Test
+  @DisplayName("Reservations change no column of an export, but cause a warning")
+  void exportKeepsItsColumns() {
+    has("Stalls", 6, 4, false);
+    assertThat(cli.run("product", "export").out().lines())
+        .containsExactly("name,price,quantity,restock,limit", "Stalls,20.00,6,never,4");
+
+    restock = RestockPolicy.AUTO;
+    limit = 0;
+    CliHarness.Result plain = cli.run("product", "export");
+    assertThat(plain.out()).isEqualTo(HEADER + "Stalls,20.00,6\n");
+    assertThat(plain.err()).contains(SET, "'Stalls' has 4 reserved", "export --with-reserved");
+    assertThat(cli.run("product", "export", "-o", "json").json().get(0).fieldNames())
+        .toIterable()
+        .containsExactly("name", "price", "quantity");
+
+    CliHarness.Result asked = cli.run("product", "export", "--with-reserved");
+    assertThat(asked.out()).isEqualTo("name,price,quantity,plus_reserved\nStalls,20.00,6,4\n");
+    assertThat(asked.err()).isEmpty();
+    assertThat(cli.run("product", "export", "--with-reserved", "-o", "json").out())
+        .contains("\"quantity\":6,\"plus_reserved\":4}");
+  }
+
+  /** The stock of a product that had 50 units, of which 40 are on hand. */
+  private static Stock taken(String name, long held, long reserved) {
+    long sold = 10 - held - reserved;
+    return new Stock(name, 2000, 50, 40, held, sold, 1, false, reserved, null, null, null);
+  }
+
+  @Test
+  @DisplayName("Units that were sold just before an import are not taken from the file's quantity")
+  void importWaitsForPurchases() throws IOException {
+    has("Tux", 40, 0, false);
+    catalog =
+        read ->
+            new Stock.Report(
+                1, List.of(taken("Tux", read < 3 ? 10 : 0, 0), taken("Busy", 1, 0)), RECORDS);
+
+    assertThat(imports(HEADER + "Tux,20,100\n", SET).err()).doesNotContain("Tux");
+    assertThat(sent).containsExactly("restock Tux 60");
+    assertThat(reads).as("no wait for a product that the file lacks").hasValue(3);
+  }
+
+  @Test
+  @DisplayName("A checkout that was confirmed just before an import does not count as reserved")
+  void importWaitsForTheJournal() throws IOException {
+    has("Tux", 40, 10, false);
+    catalog =
+        read ->
+            read < 3
+                ? new Stock.Report(1, List.of(taken("Tux", 0, 10)), RECORDS - 1)
+                : new Stock.Report(2, List.of(taken("Tux", 0, 0)), RECORDS);
+
+    assertThat(imports(HEADER + "Tux,20,100\n", SET).err()).isEmpty();
+    assertThat(sent).containsExactly("restock Tux 60");
+  }
+
+  @Test
+  @DisplayName("A product that always has holds never gets more than the file says, with a warning")
+  void busyProductStaysWithinTheFile() throws IOException {
+    has("Tux", 40, 0, false);
+    catalog = _ -> new Stock.Report(1, List.of(taken("Tux", 3, 0)), RECORDS);
+
+    assertThat(imports(HEADER + "Tux,20,100\n", SET).err())
+        .contains("purchases in progress", "'Tux' has 3 held, so 97 can be bought")
+        .doesNotContain("reserv");
+    assertThat(sent).containsExactly("restock Tux 57");
   }
 
   @ParameterizedTest

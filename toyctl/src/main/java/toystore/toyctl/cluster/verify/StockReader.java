@@ -1,9 +1,14 @@
 package toystore.toyctl.cluster.verify;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -94,6 +99,28 @@ public final class StockReader {
       }
     }
     return last;
+  }
+
+  /**
+   * Waits until each of these products was without holds once, so that its earlier purchases are
+   * settled. Unlike {@link #readWithoutHolds}, it does not stop because clients are buying.
+   *
+   * @param records the number of records of the journal that the stock should reflect
+   * @return the last stock that was read, also if the deadline has passed
+   */
+  public Stock.Report awaitSettled(
+      Stock.Report first, Collection<String> products, long records, Deadline deadline)
+      throws InterruptedException {
+    Set<String> unsettled = new HashSet<>(products);
+    Stock.Report last = first;
+    while (true) {
+      last.stock().stream().filter(s -> s.held() == 0).map(Stock::name).forEach(unsettled::remove);
+      if ((unsettled.isEmpty() && last.records() >= records) || deadline.passed()) {
+        return last;
+      }
+      deadline.pause(POLL);
+      last = requireNonNullElse(read(deadline), last);
+    }
   }
 
   static long held(Stock.Report report) {
