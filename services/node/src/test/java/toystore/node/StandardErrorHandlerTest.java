@@ -84,6 +84,18 @@ class StandardErrorHandlerTest {
   }
 
   @Test
+  @DisplayName("Warnings about different nodes are no repetitions, wherever the text names them")
+  void otherNodesAreNoRepetition() {
+    for (String node : new String[] {"order-2", "order-3", "order-21", "order-2"}) {
+      publish(Level.WARNING, "org.apache.ratis.X", "failed ".repeat(20) + node, 0);
+    }
+
+    assertThat(written.toString(UTF_8).lines())
+        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+        .containsExactly("order-2", "order-3", "order-21");
+  }
+
+  @Test
   @DisplayName("If an entry cannot be formatted, the handler reports this and the caller continues")
   void formatFailureIsReported() {
     LogRecord entry = new LogRecord(Level.WARNING, "failed");

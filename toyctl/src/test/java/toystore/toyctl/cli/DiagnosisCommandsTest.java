@@ -1,8 +1,11 @@
 package toystore.toyctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -20,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.Invocation;
 import toystore.toyctl.cluster.logs.StoreEvent;
 
 /** Tests the commands that read logs and settings, and the scripts and pages that toyctl writes. */
@@ -137,6 +143,45 @@ class DiagnosisCommandsTest {
         .containsExactly(
             "timeout 10", "something else", "timeout 1", "the disk is slow", "the disk is full");
     assertThat(events.err()).contains("31 repeated warnings", "logs order-1");
+  }
+
+  @ParameterizedTest
+  @DisplayName(
+      "A series of warnings about one node hides none about another, and every format tells of it")
+  @CsvSource({"order-3, order-2, json", "west, east, csv"})
+  void warningsAboutOtherNodesAppear(String silent, String other, String format)
+      throws IOException {
+    String warning = ":00.000 WARNING org.apache.ratis.X order-1@group-3A17->";
+    log("order-1.log", "2026-12-01 10:10" + warning + silent + "-EntryAppender: first");
+    log("order-1.log", "2026-12-01 10:11" + warning + silent + "-EntryAppender: second");
+    log("order-1.log", "2026-12-01 10:12" + warning + other + "-EntryAppender: third");
+
+    CliHarness.Result events = cli.run("events", "-q", "-o", format);
+
+    assertThat(events.out()).contains("first", "third").doesNotContain("second");
+    assertThat(events.err()).contains("not shown", "logs order-1");
+  }
+
+  @Test
+  @DisplayName("events --follow tells at once that it leaves out warnings")
+  void followTellsOfRepetitions() throws IOException {
+    log("order-1.log", "2026-12-01 10:00:05.000 WARNING toystore.db.Disk the disk is slow");
+    StringWriter err = new StringWriter();
+    List<String> args = List.of("events", "-f", "--data", cli.data.toString());
+    try (Interruption interruption = new Interruption()) {
+      PrintWriter out = new PrintWriter(new StringWriter());
+      Invocation invocation =
+          new Invocation(
+              out, new PrintWriter(err, true), CliHarness::fakeNodes, args, interruption);
+      Thread command = Thread.ofVirtual().start(() -> ToyctlMain.run(invocation));
+      try {
+        await()
+            .atMost(Duration.ofSeconds(30))
+            .untilAsserted(() -> assertThat(err.toString()).contains("not shown", "logs order-1"));
+      } finally {
+        command.interrupt();
+      }
+    }
   }
 
   @Test

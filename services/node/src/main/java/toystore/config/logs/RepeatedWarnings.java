@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.OptionalLong;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -13,6 +14,11 @@ import java.util.regex.Pattern;
 public final class RepeatedWarnings {
   /** A counter, index, id or time, but not the number in a name such as order-3. */
   private static final Pattern NUMBER = Pattern.compile("0x\\p{XDigit}+|(?<![a-z]-)\\d+");
+
+  /** A usual name of a replica, or any name beside the arrow with which Ratis joins two members. */
+  private static final Pattern NODE =
+      Pattern.compile(
+          "\\b(order|catalog)(-\\d+)?\\b|(?<=->)[a-z][a-z0-9-]{0,30}(?<!-)|\\b[a-z][a-z0-9-]{0,30}(?=->)");
 
   /** The beginning of a warning says who failed at what. Details follow. */
   private static final int COMPARED = 100;
@@ -38,8 +44,8 @@ public final class RepeatedWarnings {
   }
 
   /**
-   * Lets the first warning of a series pass. A series comes from one logger of a library, or
-   * repeats one text of the store, until there is such a pause.
+   * Lets the first warning of a series pass. A series comes from one logger of a library and names
+   * the same nodes, or repeats one text of the store, until there is such a pause.
    */
   public static RepeatedWarnings againAfter(Duration pause) {
     return new RepeatedWarnings(pause, true);
@@ -55,11 +61,13 @@ public final class RepeatedWarnings {
     if (!level.equals("WARNING") || !logger.contains(".") || (isOwn && !needsPause)) {
       return OptionalLong.of(0);
     }
-    if (needsPause) {
-      return pass(isOwn ? logger + " " + text : logger, time);
+    if (isOwn) {
+      return pass(logger + " " + text, time);
     }
-    String words = NUMBER.matcher(text.lines().findFirst().orElse("")).replaceAll("");
-    return pass(logger + " " + words.substring(0, Math.min(COMPARED, words.length())), time);
+    String line = text.lines().findFirst().orElse("");
+    String kind = logger + NODE.matcher(line).results().map(MatchResult::group).distinct().toList();
+    String words = needsPause ? "" : NUMBER.matcher(line).replaceAll("");
+    return pass(kind + words.substring(0, Math.min(COMPARED, words.length())), time);
   }
 
   private synchronized OptionalLong pass(String kind, Instant time) {

@@ -52,11 +52,15 @@ public final class EventsCommand implements Callable<Integer> {
             NodePorts.local(context.settings().nodes()).stream().map(Node::name).toList());
     names.add(RunFiles.SUPERVISOR);
     selection.print(context, names, StoreEvent.class, this::select, event -> text(event, names));
-    if (leftOut > 0 && context.output().isVerbose()) {
-      context.output().warn(leftOut + " repeated warnings are not shown");
-      context.output().hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
+    if (leftOut > 0 && !selection.follows()) {
+      tellOfLeftOut(leftOut + " repeated warnings are not shown");
     }
     return ExitCode.OK;
+  }
+
+  private void tellOfLeftOut(String text) {
+    context.output().warn(text);
+    context.output().hint("toyctl logs " + String.join(" ", repeating) + " --grep WARNING");
   }
 
   private @Nullable StoreEvent select(LogLine line) {
@@ -69,7 +73,9 @@ public final class EventsCommand implements Callable<Integer> {
       return event;
     }
     leftOut++;
-    repeating.add(line.node());
+    if (repeating.add(line.node()) && selection.follows()) {
+      tellOfLeftOut("repeated warnings of " + line.node() + " are not shown");
+    }
     return null;
   }
 

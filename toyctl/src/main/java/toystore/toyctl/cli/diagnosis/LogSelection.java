@@ -56,6 +56,11 @@ final class LogSelection {
     @Nullable T select(LogLine line);
   }
 
+  /** Whether {@link #print} goes on until the user ends the command. */
+  boolean follows() {
+    return follow;
+  }
+
   /** Returns a name, followed by spaces up to the length of the longest name. */
   static String column(String name, List<String> names) {
     int width = names.stream().mapToInt(String::length).max().orElse(0);
