@@ -23,12 +23,12 @@ public final class StoreAccess {
    *
    * @param authority the file {@code ca.pem} of the store
    * @param token the secret that {@code toyctl token create} has printed, or null if the store
-   *     permits the requests of this client without a token
+   *     permits the requests of this client without a token. White space at its ends is ignored
    * @throws IOException if the file cannot be read or contains no certificate
    * @throws UnsendableTextException if the token would arrive changed
    */
   public StoreAccess(Path authority, @Nullable String token) throws IOException {
-    this.token = token == null ? null : HeaderText.exact("an access token", token);
+    this.token = token == null ? null : HeaderText.exact("an access token", token.strip());
     this.tls = trusting(authority);
   }
 

@@ -60,7 +60,8 @@ public final class ToyStore implements AutoCloseable {
   /**
    * Creates a client for front ends that have certificates.
    *
-   * @param frontEnds the addresses of the front ends, for example {@code https://10.0.0.1:12503}
+   * @param frontEnds the addresses of the front ends, for example {@code https://10.0.0.1:12503}. A
+   *     user, query or fragment in an address is not sent
    * @param access the certificate of the store and the access token, or null for front ends without
    *     certificates
    * @throws IllegalArgumentException if an address is invalid, or if there is none
@@ -86,10 +87,6 @@ public final class ToyStore implements AutoCloseable {
 
   private static String address(String text) {
     URI uri = URI.create(text);
-    if (uri.getRawUserInfo() != null || uri.getRawQuery() != null || uri.getRawFragment() != null) {
-      throw new IllegalArgumentException(
-          "the address of a front end must have no user, query or fragment, because these would not be sent; give a token to StoreAccess");
-    }
     if (uri.getHost() == null
         || !List.of("http", "https").contains(uri.getScheme())
         || !(uri.getRawPath().isEmpty() || uri.getRawPath().endsWith("/"))) {

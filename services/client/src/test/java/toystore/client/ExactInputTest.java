@@ -9,14 +9,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.api.Basket;
 import toystore.protocol.codec.Json;
 
@@ -27,11 +33,12 @@ class ExactInputTest {
   private final TestFrontEnds frontEnds = new TestFrontEnds();
   private final List<URI> addresses = new CopyOnWriteArrayList<>();
   private final List<JsonNode> bodies = new CopyOnWriteArrayList<>();
+  private final String address;
   private final ToyStore store;
   private final Sales sales;
 
   ExactInputTest() throws IOException {
-    String address =
+    address =
         frontEnds.start(
             exchange -> {
               addresses.add(exchange.getRequestURI());
@@ -134,7 +141,7 @@ class ExactInputTest {
   @Test
   @DisplayName("A token that would arrive changed is refused, and the error does not reveal it")
   void refusesTokensThatHttpChanges() {
-    for (String token : List.of("s3crét", "s3cr\n", "s3cr ")) {
+    for (String token : List.of("s3crét", "s3cr\net")) {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> new StoreAccess(Path.of("ca.pem"), token))
           .withMessageContaining("access token")
@@ -143,12 +150,29 @@ class ExactInputTest {
   }
 
   @Test
-  @DisplayName("An address with parts that would not be sent is refused")
-  void refusesAddressesWithUnusedParts() {
-    for (String rest : List.of("127.0.0.1:1/?shop=2", "127.0.0.1:1#shop", "ada:s3cr@127.0.0.1:1")) {
-      assertThatIllegalArgumentException()
-          .isThrownBy(() -> ToyStore.connect("http://" + rest))
-          .withMessageNotContaining("s3cr");
+  @DisplayName("A token is sent without the white space at its ends")
+  void stripsTokens(@TempDir Path directory) throws IOException, GeneralSecurityException {
+    // Any certificate will do, such as one that the JDK trusts.
+    var trusted = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trusted.init((KeyStore) null);
+    var any = ((X509TrustManager) trusted.getTrustManagers()[0]).getAcceptedIssuers()[0];
+    Path authority = Files.write(directory.resolve("ca.pem"), any.getEncoded());
+
+    for (String token : List.of(" s3cr ", "s3cr\t", "s3cr\r\n")) {
+      assertThat(new StoreAccess(authority, token).authorization()).isEqualTo("Bearer s3cr");
+    }
+  }
+
+  @Test
+  @DisplayName("The user, query and fragment of an address are ignored")
+  void ignoresUnusedPartsOfAddresses() {
+    for (String given :
+        List.of(address + "/?shop=2", address + "#shop", address.replace("//", "//ada:pw@"))) {
+      addresses.clear();
+      try (ToyStore other = ToyStore.connect(given)) {
+        send(() -> other.product("Tux"));
+      }
+      assertThat(addresses).containsExactly(URI.create("/products/Tux"));
     }
   }
 }
