@@ -17,6 +17,8 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
 
   private static final Pattern NO = Pattern.compile("(?i)0([.,]0+)?|false|no|deny");
 
+  private static final Pattern ZERO = Pattern.compile("0([.,]0+)?");
+
   final CsvTable table;
 
   /** These name all their products, because nothing else shows which ones were left out. */
@@ -59,6 +61,11 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
    */
   abstract @Nullable Offer offer(List<String> row, boolean ownPrice);
 
+  /** Whether the shop counts the units of this row. If not, its 0 does not mean "sold out". */
+  boolean tracksStock(List<String> row) {
+    return true;
+  }
+
   /**
    * Rewrites the cells of a row as a plain product file would have them.
    *
@@ -78,7 +85,11 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
       cells.put("price", offer.price());
     }
     String stock = cells.getOrDefault("quantity", "");
-    String lack = lack(offer, stock, cells.getOrDefault("price", ""));
+    String stockTitle = chosen.get("quantity");
+    boolean isShopsStock =
+        stockTitle == null || stockTitle.equalsIgnoreCase(titles().get("quantity"));
+    boolean isPlaceholder = isShopsStock && !tracksStock(row) && ZERO.matcher(stock).matches();
+    String lack = lack(offer, isPlaceholder ? "" : stock, cells.getOrDefault("price", ""));
     if (lack != null) {
       warnings.add("left out, because they " + lack, offer.name());
       return false;

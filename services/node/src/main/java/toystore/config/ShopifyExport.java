@@ -24,6 +24,7 @@ final class ShopifyExport extends ShopExport {
   private final String handle = title("Handle", "URL handle");
   private final String price = title("Variant Price", "Price");
   private final String stock = title("Variant Inventory Qty", "Inventory quantity", "quantity");
+  private final String tracker = title("Variant Inventory Tracker", "Inventory tracker");
 
   private final Map<String, Listing> listings = new HashMap<>();
   private final Set<String> withVariants = new HashSet<>();
@@ -65,6 +66,11 @@ final class ShopifyExport extends ShopExport {
         status.isEmpty()
             ? isYesOrEmpty(cell(row, "Published", "Published on online store"))
             : status.equals("active") || status.equals("unlisted"));
+  }
+
+  @Override
+  boolean tracksStock(List<String> row) {
+    return !has(tracker) || !cell(row, tracker).isEmpty();
   }
 
   private boolean isVariant(List<String> row) {

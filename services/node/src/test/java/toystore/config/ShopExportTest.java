@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,6 +52,25 @@ class ShopExportTest {
             "Wool sock - Large / Red: 0 at 6.50, auto",
             "Wool cap: 4 at 12.00, never",
             "Wool sock - Small / Red: 3 at 6.00, never");
+  }
+
+  @ParameterizedTest
+  @DisplayName("The 0 of a variant whose stock Shopify does not track is no stock figure")
+  @ValueSource(
+      strings = {
+        "Handle,Title,Variant Inventory Tracker,Variant Inventory Qty,Variant Price",
+        "URL handle,Title,Inventory tracker,Inventory quantity,Price"
+      })
+  void untrackedStock(String header, @TempDir Path directory) throws IOException {
+    String text = header + "\na,Sold out,shopify,0,1\nb,Untracked,,0,1\nc,Counted,,3,1\n";
+
+    ProductCsv.Content content =
+        ProductCsv.read(Files.writeString(directory.resolve("f"), text), Map.of(), 9);
+
+    assertThat(content.items()).map(ProductCsv.Item::name).containsExactly("Sold out", "Counted");
+    assertThat(content.warnings()).anyMatch(line -> line.endsWith("no stock figure: 'Untracked'"));
+    assertThat(read("Handle,Title,Variant Inventory Qty,Variant Price\na,No column,0,1"))
+        .hasSize(1);
   }
 
   @Test
