@@ -62,6 +62,11 @@ public final class FairQueue<T> {
   /** The most bytes up to which any class has been served. An idle class saves no credit. */
   private long served;
 
+  private @Nullable SizeClass<T> lastServed;
+
+  /** The class of an item that was next and did not fit. No later item may pass it. */
+  private @Nullable SizeClass<T> reserved;
+
   /** Each class has a limit of its own, so that large items leave room for small ones. */
   public FairQueue(int maxPerClass) {
     this.maxPerClass = maxPerClass;
@@ -97,6 +102,9 @@ public final class FairQueue<T> {
   }
 
   private SizeClass<T> next() {
+    if (reserved != null) {
+      return reserved;
+    }
     SizeClass<T> next = classes.getFirst();
     for (SizeClass<T> other : classes.subList(1, classes.size())) {
       if (other.size > 0
@@ -108,7 +116,9 @@ public final class FairQueue<T> {
   }
 
   /**
-   * Removes the wanted item whose turn it is.
+   * Removes the wanted item whose turn it is. An item that does not fit stays next, unless its
+   * class has just been served. Otherwise a trickle of small items would keep it out of every
+   * batch.
    *
    * @param dropped receives the unwanted items before it, which use up no turn
    * @param fits whether the caller takes an item of this many bytes
@@ -120,11 +130,14 @@ public final class FairQueue<T> {
       Waiting<T> first = next.first();
       boolean serves = wanted.test(first.item());
       if (serves && !fits.test(first.bytes())) {
+        reserved = next.equals(lastServed) ? null : next;
         break;
       }
+      reserved = null;
       next.removeFirst(serves);
       size--;
       if (serves) {
+        lastServed = next;
         next.served += first.bytes();
         served = Math.max(served, next.served);
         return first.item();

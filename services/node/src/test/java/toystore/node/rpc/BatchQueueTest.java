@@ -3,6 +3,8 @@ package toystore.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -98,5 +100,44 @@ class BatchQueueTest {
 
     assertThat(queue.isDue(9 + DELAY)).isFalse();
     assertThat(queue.isDue(10 + DELAY)).isTrue();
+  }
+
+  private void offer(String item, int bytes) {
+    assertThat(
+            queue.offer(
+                new PendingItem<>(item, new CompletableFuture<>(), 0), new Cost(item, bytes)))
+        .isTrue();
+  }
+
+  private List<String> take() {
+    List<PendingItem<String, String>> batch = new ArrayList<>();
+    queue.take(batch, new ArrayList<>());
+    return batch.stream().map(PendingItem::item).toList();
+  }
+
+  @Test
+  @DisplayName("Items that fill a batch alone take turns with a trickle of small ones")
+  void itemThatDidNotFitOpensTheNextBatch() {
+    IntStream.range(0, 50).forEach(i -> offer("large " + i, 600_000));
+    List<String> batches = new ArrayList<>();
+
+    for (int i = 0; i < 5; i++) {
+      offer("small " + i, 200);
+      batches.add(String.join(", ", take()));
+    }
+
+    assertThat(batches)
+        .containsExactly("small 0", "large 0", "small 1, small 2", "large 1", "small 3, small 4");
+  }
+
+  @Test
+  @DisplayName("A small item that arrives during the batch of a large one is in the next batch")
+  void largeItemsDoNotReserveBatchAfterBatch() {
+    IntStream.range(0, 50).forEach(i -> offer("large " + i, 600_000));
+    assertThat(take()).containsExactly("large 0");
+
+    offer("small", 200);
+
+    assertThat(take()).containsExactly("small");
   }
 }
