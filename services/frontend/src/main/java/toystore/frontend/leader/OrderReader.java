@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.http.NodeCaller;
 import toystore.config.Role;
@@ -32,6 +35,11 @@ public final class OrderReader {
   /** If a replica does not answer within this time, the reader asks the next replica. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
+  /**
+   * After an attempt has timed out, its replica is asked last for this time, or until it answers.
+   */
+  private static final Duration AVOIDED_FOR = Duration.ofSeconds(5);
+
   private static final long PAUSE_MS = 20;
 
   /** Otherwise a crowd would take all connections to a replica, and its calls would time out. */
@@ -46,6 +54,11 @@ public final class OrderReader {
 
   /** One for each replica, so that a silent one blocks no calls to the others. */
   private final Map<String, Bulkhead> cheapReads = new ConcurrentHashMap<>();
+
+  /** Otherwise each of the costly reads that wait would spend its turn on a silent replica. */
+  private final Map<String, Deadline> avoided = new ConcurrentHashMap<>();
+
+  private record Answer(String replica, NodeReply reply) {}
 
   /**
    * @param settings returns the present settings, whose order replicas can change
@@ -71,18 +84,20 @@ public final class OrderReader {
 
   /**
    * Like {@link #read}, for a client's query that may be costly. It then waits here for its turn,
-   * where it occupies no connection to a replica. The turn includes the conversion.
+   * where it occupies no connection to a replica. The turn includes the conversion. The replica
+   * that has told the cost is asked first, because it is known to answer.
    */
   public <T> T readInTurn(String path, Conversion<T> conversion) throws Exception {
     Deadline deadline = Deadline.in(timeout);
-    NodeReply cheap = get(CheapRead.of(path), deadline, true);
-    int bytes = CheapRead.costIn(cheap);
+    Answer cheap = get(CheapRead.of(path), nextUrls(null), deadline, true);
+    int bytes = CheapRead.costIn(cheap.reply());
     return costly.run(
         new Cost(path, bytes),
         deadline,
-        () ->
-            conversion.from(
-                NodeErrors.bodyOfGet(path, bytes == 0 ? cheap : get(path, deadline, false))));
+        () -> {
+          Answer whole = bytes == 0 ? cheap : get(path, nextUrls(cheap.replica()), deadline, false);
+          return conversion.from(NodeErrors.bodyOfGet(path, whole.reply()));
+        });
   }
 
   /**
@@ -91,12 +106,11 @@ public final class OrderReader {
    * @throws ApiException with status 503 if no replica answers in time
    */
   public NodeReply get(String path) throws InterruptedException {
-    return get(path, Deadline.in(timeout), false);
+    return get(path, nextUrls(null), Deadline.in(timeout), false).reply();
   }
 
-  private NodeReply get(String path, Deadline deadline, boolean limited)
+  private Answer get(String path, List<String> urls, Deadline deadline, boolean limited)
       throws InterruptedException {
-    List<String> urls = nextUrls();
     Throwable last = null;
     for (int i = 0; !deadline.passed(); i++) {
       String replica = urls.get(i % urls.size());
@@ -105,10 +119,10 @@ public final class OrderReader {
             limited
                 ? cheapReads
                     .computeIfAbsent(replica, _ -> new Bulkhead(MAX_CHEAP_READS, "reads"))
-                    .run(() -> attempt(replica + path, deadline))
-                : attempt(replica + path, deadline);
+                    .run(() -> attempt(replica, path, deadline))
+                : attempt(replica, path, deadline);
         if (reply.status() < 500) {
-          return reply;
+          return new Answer(replica, reply);
         }
         last = new IOException(replica + path + " answered " + reply.status());
       } catch (InterruptedException e) {
@@ -123,25 +137,40 @@ public final class OrderReader {
     throw new ApiException(503, "no order replica can answer now", last);
   }
 
-  private NodeReply attempt(String url, Deadline deadline) throws Exception {
+  private NodeReply attempt(String replica, String path, Deadline deadline) throws Exception {
     Duration limit = deadline.atMost(ATTEMPT_TIMEOUT);
-    CompletableFuture<NodeReply> call = caller.call(url, null, limit);
+    // The caller has its own timer and its own exception, so the time tells a timeout.
+    Deadline slow = Deadline.in(ATTEMPT_TIMEOUT.dividedBy(2));
+    CompletableFuture<NodeReply> call = caller.call(replica + path, null, limit);
     try {
-      return call.get(limit.toMillis() + 1, TimeUnit.MILLISECONDS);
+      NodeReply reply = call.get(limit.toMillis() + 1, TimeUnit.MILLISECONDS);
+      avoided.remove(replica);
+      return reply;
+    } catch (ExecutionException | TimeoutException e) {
+      if (slow.passed()) {
+        avoided.put(replica, Deadline.in(AVOIDED_FOR));
+      }
+      throw e;
     } finally {
       call.cancel(true);
     }
   }
 
-  /** The replicas in the order in which one read asks them. Those that answer take turns. */
-  private List<String> nextUrls() {
+  /**
+   * The replicas in the order in which one read asks them. Those that answer take turns, unless one
+   * of them is preferred.
+   */
+  private List<String> nextUrls(@Nullable String preferred) {
     StoreConfig config = settings.get();
     List<String> answering = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (Node node : config.nodes(Role.ORDER)) {
-      (silent.test(node) ? others : answering).add(config.url(node));
+      String url = config.url(node);
+      Deadline until = avoided.get(url);
+      (silent.test(node) || (until != null && !until.passed()) ? others : answering).add(url);
     }
-    Collections.rotate(answering, nextFirst.getAndDecrement());
+    int first = answering.indexOf(preferred);
+    Collections.rotate(answering, first < 0 ? nextFirst.getAndDecrement() : -first);
     answering.addAll(others);
     return answering;
   }

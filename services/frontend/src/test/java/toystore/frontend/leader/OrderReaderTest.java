@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -76,5 +77,59 @@ class OrderReaderTest {
     assertThat(asked).hasSize(2).doesNotHaveDuplicates().doesNotContain(silent);
     assertThat(reader.get("/new").ok()).isTrue();
     assertThat(asked).hasSize(5).endsWith(silent + "/new");
+  }
+
+  @Test
+  @DisplayName("A costly read asks the replica that has told its cost")
+  void costlyReadStaysWithItsReplica() throws Exception {
+    List<String> asked = new ArrayList<>();
+    NodeCaller caller =
+        (url, _, _) -> {
+          asked.add(url);
+          return url.endsWith(CheapRead.of(""))
+              ? FrontendFixtures.error(413, "wait", "600000")
+              : FrontendFixtures.reply(200, url.getBytes(UTF_8));
+        };
+    OrderReader reader = new OrderReader(caller, FrontendFixtures::patient, _ -> false);
+
+    String answered = reader.readInTurn("/large", body -> new String(body, UTF_8));
+
+    assertThat(asked).containsExactly(CheapRead.of(answered), answered);
+  }
+
+  @Test
+  @DisplayName("A replica that falls silent delays one of the costly reads that wait, not each")
+  void replicaThatTimedOutIsAskedLast() throws Exception {
+    String silent = config.url(config.node("order-2"));
+    int turns = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    int crowd = 3 * (turns + 2);
+    AtomicInteger declined = new AtomicInteger();
+    AtomicInteger unanswered = new AtomicInteger();
+    CompletableFuture<Boolean> allWait = new CompletableFuture<>();
+    NodeCaller caller =
+        (url, _, _) -> {
+          if (url.endsWith(CheapRead.of(""))) {
+            if (declined.incrementAndGet() == crowd) {
+              allWait.complete(true);
+            }
+            return FrontendFixtures.error(413, "wait", "600000");
+          }
+          if (allWait.join() && url.startsWith(silent)) {
+            unanswered.incrementAndGet();
+            return new CompletableFuture<>();
+          }
+          return FrontendFixtures.reply(200, new byte[1]);
+        };
+    OrderReader reader = new OrderReader(caller, FrontendFixtures::patient, _ -> false);
+    List<Future<byte[]>> reads = new ArrayList<>();
+
+    try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < crowd; i++) {
+        reads.add(clients.submit(() -> reader.readInTurn("/large", body -> body)));
+      }
+    }
+
+    assertThat(reads).allSatisfy(read -> assertThat(read.resultNow()).hasSize(1));
+    assertThat(unanswered).hasValueBetween(1, turns);
   }
 }
