@@ -29,6 +29,7 @@ import toystore.frontend.stream.OpenStream.Silence;
 import toystore.frontend.stream.StreamRequest.Topic;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.http.ApiResponses;
+import toystore.node.limit.CostlyWork;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Restore;
 
@@ -267,11 +268,17 @@ public final class EventStreams implements AutoCloseable {
 
   /** Returns a route that streams the events of a source from the place that the client names. */
   public Handler paged(PagedStream.Source source, int pageSize) {
-    PagedStream pages = new PagedStream(source, pageSize, memory, this::awaitFreeMemory);
+    PagedStream pages =
+        new PagedStream(
+            source,
+            pageSize,
+            memory,
+            this::awaitFreeMemory,
+            new CostlyWork("readers of long pages"));
     return (request, response) -> {
       StreamRequest.requireEventsAccepted(request);
-      String after = pages.check(StreamRequest.place(request));
-      open(request, response, stream -> pages.send(stream, after));
+      PagedStream.Start start = pages.check(StreamRequest.place(request));
+      open(request, response, stream -> pages.send(stream, start));
     };
   }
 

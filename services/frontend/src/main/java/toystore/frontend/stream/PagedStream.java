@@ -7,6 +7,8 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -36,6 +38,9 @@ public final class PagedStream {
   /** An event whose id is a place at which a client can resume. */
   public record Event(String id, String name, Object data) {}
 
+  /** The place at which a client begins, and about how large its first page is. */
+  record Start(@Nullable String place, int likelyBytes) {}
+
   private record Encoded(EventMemory.Events events, int count, String next) {}
 
   private final Source source;
@@ -47,10 +52,15 @@ public final class PagedStream {
   private final Semaphore reads = new Semaphore(2, true);
 
   /** Readers that are far behind must not delay those that are up to date. */
-  private final CostlyWork longPages = new CostlyWork("readers of long pages");
+  private final CostlyWork longPages;
 
   PagedStream(
-      Source source, int pageSize, EventMemory memory, EarlierOrders.FreeMemory freeMemory) {
+      Source source,
+      int pageSize,
+      EventMemory memory,
+      EarlierOrders.FreeMemory freeMemory,
+      CostlyWork longPages) {
+    this.longPages = longPages;
     this.source = source;
     this.pageSize = pageSize;
     this.memory = memory;
@@ -58,23 +68,27 @@ public final class PagedStream {
   }
 
   /**
-   * Checks the place of a client while an error can still be sent. Returns it, with an id for
-   * "now".
+   * Checks the place of a client while an error can still be sent, and replaces "now" with an id. A
+   * check keeps no event, so it needs no free memory. Only a place without an id needs a search.
    */
-  @Nullable String check(@Nullable String after) throws Exception {
-    Encoded first = read(after, 1, ByteBudget.BYTES);
-    return "now".equals(after) ? first.next() : after;
+  Start check(@Nullable String after) throws Exception {
+    boolean now = "now".equals(after);
+    Page first =
+        inTurn(after, now || after == null ? ByteBudget.BYTES : 0, () -> source.read(after, 1));
+    String place = now ? first.next() : after;
+    boolean atEnd = first.events().isEmpty() && first.next().equals(place);
+    return new Start(place, atEnd ? 0 : ByteBudget.BYTES);
   }
 
   /** Sends all events after a place until the stream ends. */
-  void send(OpenStream stream, @Nullable String after) throws IOException, InterruptedException {
-    String place = after;
-    int lastBytes = ByteBudget.BYTES;
+  void send(OpenStream stream, Start start) throws IOException, InterruptedException {
+    String place = start.place();
+    int lastBytes = start.likelyBytes();
     OpenStream.Silence silence = OpenStream.Silence.OF_PROGRAM;
     Deadline sign = Deadline.in(silence.after());
-    if (after != null) {
+    if (place != null) {
       // This is no event, but a client that loses the stream before its first one resumes here.
-      stream.write(("id: " + after + "\n\n").getBytes(UTF_8));
+      stream.write(("id: " + place + "\n\n").getBytes(UTF_8));
     }
     while (stream.queue().ended() == null && stream.isPermitted()) {
       Encoded page = next(stream, place, lastBytes);
@@ -108,7 +122,7 @@ public final class PagedStream {
   private @Nullable Encoded next(OpenStream stream, @Nullable String after, int likelyBytes)
       throws InterruptedException {
     try {
-      return read(after, pageSize, likelyBytes);
+      return read(after, likelyBytes);
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -121,24 +135,43 @@ public final class PagedStream {
     }
   }
 
-  private Encoded read(@Nullable String after, int limit, int likelyBytes) throws Exception {
-    Cost cost = new Cost(String.valueOf(after), likelyBytes);
-    return longPages.run(cost, Deadline.in(MAX_WAIT), () -> read(after, limit));
+  /** Waits for memory without a turn. Others can use it up before the turn comes. */
+  private Encoded read(@Nullable String after, int likelyBytes) throws Exception {
+    Optional<Encoded> page;
+    do {
+      freeMemory.await();
+      page =
+          inTurn(
+              after,
+              likelyBytes,
+              () ->
+                  memory.isFull()
+                      ? Optional.empty()
+                      : Optional.of(encode(source.read(after, pageSize))));
+    } while (page.isEmpty());
+    return page.get();
   }
 
-  private Encoded read(@Nullable String after, int limit) throws Exception {
-    reads.acquire();
-    try {
-      freeMemory.await();
-      Page page = source.read(after, limit);
-      List<byte[]> parts = new ArrayList<>();
-      for (Event event : page.events()) {
-        parts.add(("id: " + event.id() + "\n").getBytes(UTF_8));
-        parts.add(SseEvent.of(event.name(), event.data()));
-      }
-      return new Encoded(memory.events(SseEvent.join(parts)), page.events().size(), page.next());
-    } finally {
-      reads.release();
+  private <T> T inTurn(@Nullable String after, int likelyBytes, Callable<T> read) throws Exception {
+    return longPages.run(
+        new Cost(String.valueOf(after), likelyBytes),
+        Deadline.in(MAX_WAIT),
+        () -> {
+          reads.acquire();
+          try {
+            return read.call();
+          } finally {
+            reads.release();
+          }
+        });
+  }
+
+  private Encoded encode(Page page) {
+    List<byte[]> parts = new ArrayList<>();
+    for (Event event : page.events()) {
+      parts.add(("id: " + event.id() + "\n").getBytes(UTF_8));
+      parts.add(SseEvent.of(event.name(), event.data()));
     }
+    return new Encoded(memory.events(SseEvent.join(parts)), page.events().size(), page.next());
   }
 }

@@ -30,7 +30,7 @@ public final class CostlyWork {
     this(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), requests);
   }
 
-  CostlyWork(int maxConcurrent, String requests) {
+  public CostlyWork(int maxConcurrent, String requests) {
     this.free = maxConcurrent;
     this.requests = requests;
   }
