@@ -21,6 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ChangePublisher;
+import toystore.catalog.state.BasketRules;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.ProductRow;
@@ -40,7 +41,6 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.KeyIds;
-import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.StockMove;
 
 /**
@@ -200,8 +200,7 @@ final class CatalogService {
       // The call is late, or the order replicas got older files.
       onUnknownHold.run();
     }
-    if (answers.answers().stream()
-        .anyMatch(answer -> answer instanceof BasketHold.Denied(SaleAnswer.Undecided _))) {
+    if (answers.answers().stream().anyMatch(BasketRules::isContended)) {
       doubtOldHolds();
     }
     return answers;

@@ -56,6 +56,7 @@ import toystore.db.raft.BuiltinLogEngine;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Basket;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.CacheLeaseMessages;
@@ -66,6 +67,7 @@ import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.StockMove;
 import toystore.tests.ports.TestPorts;
 
@@ -395,6 +397,37 @@ class CatalogServiceTest {
     assertThat(service().hold(batch("Nothing", 1))).containsExactly(new Hold.NoSuchProduct());
     assertThat(log.status().commitIndex()).isEqualTo(before);
     assertThat(service().hold(last)).isEqualTo(granted).containsExactly(new Hold.Granted(1599, 2));
+  }
+
+  /** Asks for units of Tux as an order leader that knows all holds. */
+  private BasketHold.Answer basket(int quantity, BasketHold.Claim... claims) throws Exception {
+    List<Basket.Line> lines = List.of(new Basket.Line("Tux", quantity));
+    BasketHold hold =
+        new BasketHold(Uuids.fresh(), Uuids.fresh(), lines, true, null, List.of(claims));
+    StockMove.Page none = new StockMove.Page(0, List.of(), 0);
+    return service()
+        .baskets(new BasketHold.Batch(none, List.of(), List.of(hold), Long.MAX_VALUE))
+        .answers()
+        .getFirst();
+  }
+
+  @Test
+  @DisplayName("A basket puts old holds in doubt if it waits for units, not for its own customer")
+  void onlyContendedUnitsPutHoldsInDoubt() throws Exception {
+    restartWith(List.of(new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L)));
+    assertThat(basket(2)).isInstanceOf(BasketHold.Granted.class);
+
+    assertUndecided(basket(1, new BasketHold.Claim(0, 0, 2)));
+    assertThat(service().doubtBeforeMs()).isZero();
+    assertUndecided(basket(2));
+    assertThat(service().doubtBeforeMs()).isPositive();
+  }
+
+  private static void assertUndecided(BasketHold.Answer answer) {
+    assertThat(answer)
+        .isInstanceOfSatisfying(
+            BasketHold.Denied.class,
+            denied -> assertThat(denied.why()).isInstanceOf(SaleAnswer.Undecided.class));
   }
 
   @Test

@@ -24,7 +24,7 @@ import toystore.protocol.sale.StockMove;
  * The catalog's decisions about baskets, and how its stock follows the journal of the order log
  * (docs/design/checkout.md). Like {@link HoldRules}, they use neither storage nor network.
  */
-final class BasketRules {
+public final class BasketRules {
   private static final BasketHold.Answer ENDED =
       denied(new SaleAnswer.Undecided("the hold of this request has ended"));
   private static final BasketHold.Answer CONTENDED =
@@ -33,6 +33,11 @@ final class BasketRules {
       denied(new SaleAnswer.Undecided("other requests of this customer may use up a limit"));
 
   private BasketRules() {}
+
+  /** Whether a basket waits for open holds. No other undecided answer depends on them. */
+  public static boolean isContended(BasketHold.Answer answer) {
+    return answer.equals(CONTENDED);
+  }
 
   /** Holds each line under a hold of its own, or none. A repetition has no further effect. */
   static BasketHold.Answer hold(HoldRules.Inventory inventory, BasketHold basket, long timeMs) {
