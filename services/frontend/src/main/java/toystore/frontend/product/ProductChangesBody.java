@@ -102,8 +102,9 @@ final class ProductChangesBody {
    */
   private static long priceCents(BigDecimal price) {
     double nearest = price.doubleValue();
+    boolean inRange = Double.isFinite(nearest) && (nearest != 0 || price.signum() == 0);
     try {
-      return Price.of(Double.isFinite(nearest) ? BigDecimal.valueOf(nearest) : price).cents();
+      return Price.of(inRange ? BigDecimal.valueOf(nearest) : price).cents();
     } catch (IllegalArgumentException e) {
       throw new ApiException(400, String.valueOf(e.getMessage()), e);
     }

@@ -63,6 +63,9 @@ class ProductChangesBodyTest {
           {"action":"sell","name":"Tux"}                               | action must be add
           {"action":"price","name":"Tux"}                              | price must be a number
           {"action":"price","name":"Tux","price":1.234}                | two decimal places
+          {"action":"price","name":"Tux","price":1e-20}                | two decimal places
+          {"action":"price","name":"Tux","price":1e-400}               | two decimal places
+          {"action":"add","name":"Owl","price":-1e-400,"quantity":1}   | two decimal places
           {"action":"price","name":"Tux","price":-1}                   | price must be from 0
           {"action":"price","name":"Tux","price":1,"quantity":1}       | unknown field
           {"action":"restock","name":"Tux","quantity":0}               | from 1 to 1000000000

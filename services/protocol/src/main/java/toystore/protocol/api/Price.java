@@ -12,6 +12,8 @@ public record Price(long cents) {
    */
   public static final long MAX_CENTS = 1_000_000_000L;
 
+  private static final String TOO_PRECISE = "price must have at most two decimal places: ";
+
   public Price {
     if (cents < 0 || cents > MAX_CENTS) {
       throw new IllegalArgumentException("price must be from 0 to " + MAX_CENTS / 100);
@@ -25,15 +27,18 @@ public record Price(long cents) {
   @JsonCreator
   public static Price of(BigDecimal amount) {
     // Check the magnitude first, because setScale would expand 1e999999999 to a billion digits.
-    if (Math.abs((long) amount.precision() - amount.scale()) > 12 || amount.precision() > 20) {
+    long magnitude = (long) amount.precision() - amount.scale();
+    if (magnitude < -12 && amount.signum() != 0) {
+      throw new IllegalArgumentException(TOO_PRECISE + amount);
+    }
+    if (Math.abs(magnitude) > 12 || amount.precision() > 20) {
       throw new IllegalArgumentException("price must be from 0 to " + MAX_CENTS / 100);
     }
     try {
       return new Price(
           amount.setScale(2, RoundingMode.UNNECESSARY).movePointRight(2).longValueExact());
     } catch (ArithmeticException e) {
-      throw new IllegalArgumentException(
-          "price must have at most two decimal places: " + amount, e);
+      throw new IllegalArgumentException(TOO_PRECISE + amount, e);
     }
   }
 

@@ -35,7 +35,7 @@ class PriceTest {
 
   @ParameterizedTest
   @DisplayName("A fraction of a cent is rejected, not rounded")
-  @ValueSource(strings = {"1.999", "0.001", "1e-9"})
+  @ValueSource(strings = {"1.999", "0.001", "1e-9", "1e-400"})
   void fractionOfCentIsRejected(String amount) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Price.of(new BigDecimal(amount)))
