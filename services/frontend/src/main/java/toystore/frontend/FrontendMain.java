@@ -98,7 +98,7 @@ public final class FrontendMain {
     OrderReader orderReader = new OrderReader(caller, node::config, nodes::isSilent);
     RestoreReader restores = new RestoreReader(orderReader);
     Duration timeout = config.http().requestDeadline();
-    StoreReader store = new StoreReader(nodes, orderReader, restores, catalog, timeout);
+    StoreReader store = new StoreReader(nodes, orderReader, restores, catalog, steps, timeout);
     Meters.gauge(
         node.metrics(),
         "toystore.can.buy",
@@ -143,8 +143,7 @@ public final class FrontendMain {
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
     }
-    node.serve(
-        all, () -> status(node, readiness, orders, cache, steps.addedTo(requests.successful())));
+    node.serve(all, () -> status(node, readiness, orders, cache, requests));
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", streams);
     if (cache != null) {
@@ -176,7 +175,7 @@ public final class FrontendMain {
       PurchaseReadiness readiness,
       LeaderClient orders,
       @Nullable ProductCache cache,
-      NodeDetails.Purchases purchases) {
+      PurchaseMetrics requests) {
     return NodeStatus.withoutLog(
             node.name(),
             "frontend",
@@ -195,6 +194,6 @@ public final class FrontendMain {
                 null,
                 cache == null ? null : cache.describe(node.config().cache().size()),
                 null,
-                purchases));
+                requests.successful()));
   }
 }

@@ -13,6 +13,7 @@ import toystore.client.cluster.StatusClient;
 import toystore.client.http.NodeCaller;
 import toystore.client.http.SilentNodePolicy;
 import toystore.config.StoreConfig;
+import toystore.frontend.checkout.CheckoutMetrics;
 import toystore.frontend.leader.OrderReader;
 import toystore.frontend.purchase.RestoreReader;
 import toystore.frontend.stream.StreamSources;
@@ -31,6 +32,7 @@ record StoreReader(
     OrderReader orders,
     RestoreReader restoreReader,
     LeaderClient catalog,
+    CheckoutMetrics checkouts,
     Duration timeout)
     implements StreamSources {
   /** How long each node may take to report its status. A page shows a failure within 2 s. */
@@ -88,11 +90,11 @@ record StoreReader(
 
   @Override
   public ClusterState cluster() throws Exception {
-    return nodes.read();
+    return nodes.read().withCheckouts(checkouts.successful());
   }
 
   @Override
   public ClusterState glanceAtCluster() throws Exception {
-    return nodes.glance();
+    return nodes.glance().withCheckouts(checkouts.successful());
   }
 }

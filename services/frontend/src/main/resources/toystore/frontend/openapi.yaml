@@ -1584,6 +1584,7 @@ components:
                         type: [object, "null"]
                         required: [count, total_ms]
                         properties: {count: {type: integer}, total_ms: {type: number}}
+                      checkouts: {$ref: "#/components/schemas/CheckoutCounters"}
         - description: What has happened to the nodes.
           type: object
           required: [event, data]
@@ -1732,12 +1733,20 @@ components:
       properties:
         can_buy: {type: boolean}
         reason: {description: "What is missing, or null if people can buy.", type: [string, "null"]}
+    CheckoutCounters:
+      description: |
+        The new checkouts and confirms that have succeeded at this front end since its start, and
+        the sum of their times.
+      type: object
+      required: [count, total_ms]
+      properties: {count: {type: integer}, total_ms: {type: number}}
     Cluster:
       type: object
       required: [cluster, observer, time_ms, verdict, health, groups, nodes]
       properties:
         cluster: {description: The name of the store., type: string}
         observer: {description: The node that asked all nodes., type: string}
+        checkouts: {$ref: "#/components/schemas/CheckoutCounters"}
         time_ms: {$ref: "#/components/schemas/Time"}
         verdict: {$ref: "#/components/schemas/Verdict"}
         health:

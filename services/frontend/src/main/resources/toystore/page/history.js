@@ -18,6 +18,10 @@ export const orderReplicas = (cluster) => cluster.nodes.filter(({group}) => grou
 const meanLatency = (before, now) =>
   (now && before && now.count > before.count ? (now.total_ms - before.total_ms) / (now.count - before.count) : null);
 
+/** The sum of a front end's counters of purchases and of checkouts. An older front end has none of checkouts. */
+const bought = (purchases, checkouts) =>
+  (purchases && checkouts ? {count: purchases.count + checkouts.count, total_ms: purchases.total_ms + checkouts.total_ms} : purchases);
+
 export class ClusterHistory {
   /**
    * By replica: {orders, missing, recovered}. `orders` is the number of orders that it had at its
@@ -43,19 +47,19 @@ export class ClusterHistory {
    * @param samples the data of the event `history`, oldest first
    */
   addPast(samples) {
-    const past = samples.map(({time_ms: timeMs, orders, purchases}, i) => {
+    const past = samples.map(({time_ms: timeMs, orders, purchases, checkouts}, i) => {
       const before = samples[i - 1];
       return {
         timeMs,
         rate: before ? Math.max(0, ((orders - before.orders) * 1000) / (timeMs - before.time_ms)) : null,
-        latencyMs: meanLatency(before?.purchases, purchases),
+        latencyMs: meanLatency(bought(before?.purchases, before?.checkouts), bought(purchases, checkouts)),
       };
     });
     // After the front end has restarted, this page knows more of the past than the front end.
     this.samples = [...this.samples.filter(({timeMs}) => past.length === 0 || timeMs < past[0].timeMs), ...past];
     const last = samples.at(-1);
     this.#counted = last ? {timeMs: last.time_ms, orders: last.orders} : null;
-    this.#purchases = last?.purchases;
+    this.#purchases = bought(last?.purchases, last?.checkouts);
   }
 
   /** @param cluster the answer of GET /cluster */
@@ -138,7 +142,8 @@ export class ClusterHistory {
 
   /** The mean latency of the purchases since the previous call in ms, or null if there were none. */
   #latency(cluster) {
-    const now = cluster.nodes.find((node) => node.node === cluster.observer)?.status?.details?.purchases;
+    const observer = cluster.nodes.find((node) => node.node === cluster.observer);
+    const now = bought(observer?.status?.details?.purchases, cluster.checkouts);
     const before = this.#purchases;
     this.#purchases = now;
     return meanLatency(before, now);

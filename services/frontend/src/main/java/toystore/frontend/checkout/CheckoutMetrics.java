@@ -25,10 +25,9 @@ public final class CheckoutMetrics {
     this.registry = registry;
   }
 
-  /** Adds the successes of the steps that {@link #buying} measures to those of plain purchases. */
-  public NodeDetails.Purchases addedTo(NodeDetails.Purchases plain) {
-    return new NodeDetails.Purchases(
-        plain.count() + bought.sum(), plain.totalMs() + boughtNanos.sum() / 1e6);
+  /** The successes of the steps that {@link #buying} measures. */
+  public NodeDetails.Purchases successful() {
+    return new NodeDetails.Purchases(bought.sum(), boughtNanos.sum() / 1e6);
   }
 
   /** Like {@link #measured}, for a step that every buyer waits for. */

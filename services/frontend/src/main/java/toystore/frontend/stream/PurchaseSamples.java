@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.client.cluster.ClusterState;
+import toystore.protocol.codec.Added;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 
@@ -24,8 +25,13 @@ final class PurchaseSamples {
    * @param orders the number of orders in the store
    * @param purchases the purchases that this front end has answered since its start, or null if it
    *     did not report them
+   * @param checkouts the same for new checkouts and confirms
    */
-  record Sample(long timeMs, long orders, NodeDetails.@Nullable Purchases purchases) {}
+  record Sample(
+      long timeMs,
+      long orders,
+      NodeDetails.@Nullable Purchases purchases,
+      @Added NodeDetails.@Nullable Purchases checkouts) {}
 
   private final Deque<Sample> samples = new ArrayDeque<>();
 
@@ -50,7 +56,7 @@ final class PurchaseSamples {
       }
     }
     if (orders >= 0) {
-      samples.addLast(new Sample(state.timeMs(), orders, purchases));
+      samples.addLast(new Sample(state.timeMs(), orders, purchases, state.checkouts()));
       samples.removeIf(sample -> Math.abs(state.timeMs() - sample.timeMs()) > KEPT_MS);
     }
   }

@@ -17,8 +17,6 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.message.NodeDetails;
 
 class CheckoutMetricsTest {
-  private static final NodeDetails.Purchases PLAIN = new NodeDetails.Purchases(5, 50);
-
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CheckoutMetrics metrics = new CheckoutMetrics(registry);
 
@@ -59,16 +57,16 @@ class CheckoutMetricsTest {
 
     assertThat(counted("confirm", outcome)).isEqualTo(1);
     assertThat(timed("confirm")).isEqualTo(times);
-    assertThat(metrics.addedTo(PLAIN)).isEqualTo(PLAIN);
+    assertThat(metrics.successful()).isEqualTo(new NodeDetails.Purchases(0, 0));
   }
 
   @Test
-  @DisplayName("The purchases of the console include a confirm, but no release")
+  @DisplayName("The checkouts of the console include a confirm, but no release")
   void consoleSeesCheckouts() throws Exception {
     metrics.buying("confirm", (_, _) -> {}).handle(null, null);
     metrics.measured("release", (_, _) -> {}).handle(null, null);
 
-    assertThat(metrics.addedTo(PLAIN).count()).isEqualTo(6);
+    assertThat(metrics.successful().count()).isEqualTo(1);
     assertThat(counted("release", "ok")).isEqualTo(1);
     assertThat(timed("confirm")).isEqualTo(1);
   }

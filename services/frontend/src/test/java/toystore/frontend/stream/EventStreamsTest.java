@@ -279,6 +279,20 @@ class EventStreamsTest {
   }
 
   @Test
+  @DisplayName("Checkouts have fields of their own, and none in a status, which older nodes read")
+  void checkoutsAreCountedApartFromPurchases() throws Exception {
+    try (EventReader stream = frontEnd().open("/streams?topics=cluster")) {
+      JsonNode sample = json(stream.next("history")).at("/samples/0");
+      JsonNode cluster = json(stream.next("cluster"));
+
+      assertThat(sample.at("/checkouts/count").asInt()).isEqualTo(3);
+      assertThat(sample.get("purchases").isNull()).isTrue();
+      assertThat(cluster.at("/checkouts/count").asInt()).isEqualTo(3);
+      assertThat(cluster.get("nodes").findValues("checkouts")).isEmpty();
+    }
+  }
+
+  @Test
   @DisplayName("A page receives a sign of life every second while nothing happens")
   void quietStreamShowsThatItIsAlive() throws Exception {
     try (EventReader stream = frontEnd().open("/streams?topics=orders")) {

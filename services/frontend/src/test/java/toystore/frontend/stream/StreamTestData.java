@@ -19,6 +19,7 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 
 /** A store in memory, which answers the reads of the streams. */
@@ -181,11 +182,12 @@ public final class StreamTestData implements StreamSources {
     }
     long nowMs = System.currentTimeMillis();
     return ClusterState.of(
-        config,
-        "frontend",
-        nowMs,
-        answers,
-        deadNode.isEmpty() ? Map.of() : Map.of(deadNode, new LastAnswer(nowMs, null, null)));
+            config,
+            "frontend",
+            nowMs,
+            answers,
+            deadNode.isEmpty() ? Map.of() : Map.of(deadNode, new LastAnswer(nowMs, null, null)))
+        .withCheckouts(new NodeDetails.Purchases(3, 40));
   }
 
   /** Streams of this store that read and write ten times as often as those of a front end. */

@@ -6,6 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.protocol.codec.Added;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 
 /**
@@ -15,6 +17,9 @@ import toystore.protocol.message.NodeStatus;
  * @param observer the node or program that asked the nodes
  * @param timeMs the wall clock of the observer, in milliseconds since 1970
  * @param groups the order replicas and the catalog replicas
+ * @param checkouts the new checkouts and confirms that have succeeded at the observer since its
+ *     start; null unless it is a front end. They are not in its status, because older nodes refuse
+ *     a status with an unknown field
  */
 public record ClusterState(
     String cluster,
@@ -23,7 +28,8 @@ public record ClusterState(
     Verdict verdict,
     Health health,
     List<Group> groups,
-    List<Member> nodes) {
+    List<Member> nodes,
+    @Added NodeDetails.@Nullable Purchases checkouts) {
   public ClusterState {
     groups = List.copyOf(groups);
     nodes = List.copyOf(nodes);
@@ -124,6 +130,11 @@ public record ClusterState(
       List<NodeAnswer> answers,
       Map<String, LastAnswer> lastAnswers) {
     return new ClusterStateBuilder(config, answers, lastAnswers).build(observer, timeMs);
+  }
+
+  /** The same state as a front end with these counters observes it. */
+  public ClusterState withCheckouts(NodeDetails.Purchases own) {
+    return new ClusterState(cluster, observer, timeMs, verdict, health, groups, nodes, own);
   }
 
   /** The group with this role, which must not be the front ends. */

@@ -76,7 +76,8 @@ final class ClusterStateBuilder {
         verdict(lacking, atFrontEnd),
         health,
         REPLICATED.stream().map(this::group).toList(),
-        answers.stream().map(this::member).toList());
+        answers.stream().map(this::member).toList(),
+        null);
   }
 
   /**

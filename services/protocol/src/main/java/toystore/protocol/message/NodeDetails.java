@@ -63,9 +63,8 @@ public record NodeDetails(
   }
 
   /**
-   * The purchases, new checkouts and confirms that have succeeded at a front end since its start.
-   * The difference between two statuses gives the rate and the mean latency of the purchases
-   * between them.
+   * The purchases that a front end has answered with a new order since its start. The difference
+   * between two statuses gives the rate and the mean latency of the purchases between them.
    *
    * @param totalMs the sum of the times that the clients of these purchases waited
    */
