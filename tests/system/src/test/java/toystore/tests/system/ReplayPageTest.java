@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The page of {@code toyctl simulate} in a real browser, opened as a file. */
-@Tag("slow")
+@Tag("long")
 class ReplayPageTest {
   private static final int SEED = 23;
 

@@ -22,7 +22,7 @@ import toystore.toyctl.chaos.report.PurchaseChart;
 import toystore.toyctl.chaos.report.ReportPage;
 
 /** The charts of a report in a real browser, opened as a file. */
-@Tag("slow")
+@Tag("long")
 class ReportPageTest {
   private static final String MARKUP = "'></script><img src=x>";
 
