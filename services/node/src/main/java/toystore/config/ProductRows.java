@@ -214,7 +214,13 @@ final class ProductRows {
   private String unique(String text, int line) {
     String name = InputLimits.checkNewName(text);
     Integer earlier = taken.putIfAbsent(ProductName.ignoringCase(name), line);
-    require(earlier == null, "'" + name + "' is listed twice, first in line " + earlier);
+    require(
+        earlier == null,
+        "'"
+            + name
+            + "' is listed twice, first in line "
+            + earlier
+            + "; letter case does not count");
     return name;
   }
 

@@ -179,7 +179,9 @@ final class ImportPlan {
     RestockPolicy restock =
         item.restock() == null && known != null ? known.product().restock() : item.restock();
     if (wanted == 0 && restock != RestockPolicy.NEVER && mode.storeRefills()) {
-      warnings.add("sold-out products refill themselves, unless restock is never", item.name());
+      warnings.add(
+          "the store will refill these sold-out products within seconds, and sell units that you may not have; to prevent this, set their restock to never, or catalog.restock-to to 0",
+          item.name());
     }
     return wanted;
   }

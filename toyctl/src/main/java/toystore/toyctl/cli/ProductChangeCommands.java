@@ -118,7 +118,7 @@ final class ProductChangeCommands {
       // Only a new product has the first version.
       if (product.version() > 1) {
         return List.of(
-            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; 'toyctl product adjust' corrects the stock"
+            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; 'toyctl product adjust --help' says how to correct the stock"
                 .formatted(product.name(), quantity, Math.max(0, product.quantity() - quantity)));
       }
       return NameAppearance.hasStrayCharacter(product.name())
