@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.pool.TermsChange;
 
 /** Reads and writes product files, which docs/operations.md describes. */
 public final class ProductCsv {
@@ -37,13 +38,28 @@ public final class ProductCsv {
 
   private ProductCsv() {}
 
-  /** One line of the file: a product and its initial stock. A rule that the line omits is null. */
+  /**
+   * One line of the file: a product or pool and its initial stock. A rule that the line omits is
+   * null.
+   */
   public record Item(
       String name,
       Price price,
       long quantity,
       @Nullable RestockPolicy restock,
-      @Nullable Long limit) {
+      @Nullable Long limit,
+      boolean pool,
+      @Nullable TermsChange terms) {
+
+    public Item(
+        String name,
+        Price price,
+        long quantity,
+        @Nullable RestockPolicy restock,
+        @Nullable Long limit) {
+      this(name, price, quantity, restock, limit, false, null);
+    }
+
     public Item(String name, Price price, long quantity) {
       this(name, price, quantity, null, null);
     }

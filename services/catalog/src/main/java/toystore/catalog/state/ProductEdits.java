@@ -285,7 +285,7 @@ final class ProductEdits {
 
   private static ProductRow edited(ProductRow product, ProductChanges.Change change) {
     return switch (change.action()) {
-      case ADD -> product.sellAgain(change.priceCents(), change.quantity());
+      case ADD, ADD_POOL -> product.sellAgain(change.priceCents(), change.quantity());
       case PRICE -> product.withPrice(change.priceCents());
       case SET -> product.nextVersion();
       case COUNT -> product.restockTo(change.quantity());

@@ -94,7 +94,8 @@ class HoldRulesTest {
 
   private static ModelCatalog.Answer kind(Hold.Answer answer) {
     return switch (answer) {
-      case Hold.NeedsCustomer _ -> throw new AssertionError("the product has no limit");
+      case Hold.NeedsCustomer _, Hold.NeedsBasket _ ->
+          throw new AssertionError("the product has no limit");
       case Hold.Granted granted -> ModelCatalog.Answer.GRANTED;
       case Hold.InsufficientStock notEnough -> ModelCatalog.Answer.NOT_ENOUGH;
       case Hold.AlreadyEnded ended -> ModelCatalog.Answer.OVER;

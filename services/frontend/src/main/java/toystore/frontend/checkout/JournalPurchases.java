@@ -17,7 +17,7 @@ public record JournalPurchases(SaleSender leader, SaleRefusals refusals)
     SaleAnswer answer =
         leader.decide(
             new SaleRequest.Purchase(purchase.orderId(), line, customer, purchase.client()));
-    if (answer instanceof SaleAnswer.Done(CheckoutRow bought, _, boolean replayed)) {
+    if (answer instanceof SaleAnswer.Done(CheckoutRow bought, _, boolean replayed, _)) {
       return new PurchaseRequest.Placed(
           bought.firstOrder(), bought.lines().getFirst().productVersion(), replayed);
     }

@@ -52,7 +52,8 @@ public final class SaleRefusals {
             "the total is " + total + ", not the expected one",
             new Refusal(Refusal.Reason.PRICE_CHANGED, null, total, null));
       }
-      case SaleAnswer.Ended(var state) ->
+      case SaleAnswer.Barred barred -> new ApiException(barred.problem());
+      case SaleAnswer.Ended(var state, _) ->
           refused(
               "the checkout has ended: it is " + state,
               new Refusal(Refusal.Reason.valueOf(state.name())));

@@ -61,6 +61,9 @@ final class ProductChangesBody {
     String[] known =
         switch (action) {
           case ADD -> new String[] {"action", "name", "price", "quantity", "restock", "limit"};
+          case ADD_POOL ->
+              throw ApiException.badRequest(
+                  "action must be add, price, restock, retire, set, adjust or count");
           case PRICE -> new String[] {"action", "name", "price"};
           case RESTOCK -> new String[] {"action", "name", "quantity"};
           case RETIRE -> new String[] {"action", "name"};

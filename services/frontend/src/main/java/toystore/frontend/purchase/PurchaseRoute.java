@@ -52,7 +52,7 @@ public record PurchaseRoute(
     String customer = body.customer();
     return switch (customer == null ? leader.buy(purchase) : withCustomer.buy(purchase, customer)) {
       case PurchaseRequest.Placed placed -> placed;
-      case PurchaseRequest.OutOfStock(long left) -> {
+      case PurchaseRequest.OutOfStock(long left, _) -> {
         String lack = left + " of '" + name + "' left, " + body.quantity() + " wanted";
         throw new ApiException(new ApiProblem(409, "not enough stock: " + lack, name, null));
       }

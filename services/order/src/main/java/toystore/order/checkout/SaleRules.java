@@ -189,14 +189,15 @@ public final class SaleRules {
   }
 
   private CheckoutRow confirmed(CheckoutRow checkout) {
-    return checkout.confirmed(checkout.holdId(), checkout.lines(), orders.nextNumber());
+    return checkout.confirmed(
+        checkout.holdId(), checkout.lines(), checkout.pools(), orders.nextNumber());
   }
 
   private SaleAnswer confirm(CheckoutRow checkout, boolean retry) {
     return switch (checkout.state()) {
       case RESERVED -> done(change(new CheckoutEntry.Confirmed(confirmed(checkout))));
       case CONFIRMED -> done(checkout);
-      case RELEASED, EXPIRED ->
+      case RELEASED, EXPIRED, WAITING ->
           retry && book.mayRetake(checkout) ? new SaleAnswer.Lapsed() : refuseForGood(checkout);
     };
   }
@@ -217,7 +218,8 @@ public final class SaleRules {
     }
     // A doubtful hold is found through this key.
     RequestKey key = new RequestKey(checkout.id(), held.holdId());
-    CheckoutRow confirmed = checkout.confirmed(held.holdId(), lines, orders.nextNumber());
+    CheckoutRow confirmed =
+        checkout.confirmed(held.holdId(), lines, held.shares(), orders.nextNumber());
     return done(change(new CheckoutEntry.Retaken(key, confirmed)));
   }
 
@@ -226,7 +228,7 @@ public final class SaleRules {
       case RESERVED ->
           done(change(new CheckoutEntry.Released(checkout.ended(Checkout.State.RELEASED, false))));
       case RELEASED -> done(checkout);
-      case CONFIRMED, EXPIRED -> refuseForGood(checkout);
+      case CONFIRMED, EXPIRED, WAITING -> refuseForGood(checkout);
     };
   }
 

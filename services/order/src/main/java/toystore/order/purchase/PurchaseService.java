@@ -168,6 +168,8 @@ public final class PurchaseService {
             refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left()));
         case AwaitedResult.Value<Hold.Answer>(Hold.NeedsCustomer _) ->
             refused.put(pending, new PurchaseRequest.NeedsCustomer());
+        case AwaitedResult.Value<Hold.Answer>(Hold.NeedsBasket _) ->
+            pending.answer().complete(CONTENDED);
         case AwaitedResult.Value<Hold.Answer>(Hold.NoSuchProduct unknown) ->
             refused.put(pending, new PurchaseRequest.UnknownProduct());
       }

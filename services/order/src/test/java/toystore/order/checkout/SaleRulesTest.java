@@ -175,7 +175,7 @@ class SaleRulesTest {
             .decide(
                 new SaleStep(request, held, request instanceof SaleRequest.Cancel ? order : null));
     return switch (answer) {
-      case SaleAnswer.Done(CheckoutRow checkout, long nowMs, boolean again) -> {
+      case SaleAnswer.Done(CheckoutRow checkout, long nowMs, boolean again, _) -> {
         Long left = checkout.view(nowMs).expiresIn();
         yield checkout.state() + (left == null ? "" : " " + left) + (again ? " again" : "");
       }

@@ -12,6 +12,8 @@ public final class ApiPaths {
   public static final String PRODUCTS = "/products";
   public static final String ORDERS = "/orders";
   public static final String CHECKOUTS = "/checkouts";
+
+  public static final String POOLS = "/pools";
   public static final String EVENTS = "/events";
   public static final String CANCELLED_UNITS = "/cancelled-units";
   public static final String RESTORES = "/restores";
@@ -208,5 +210,10 @@ public final class ApiPaths {
           "a name, id, customer or reference must not contain half of a surrogate pair; cut texts only between whole characters");
     }
     return URLEncoder.encode(name, UTF_8).replace("+", "%20");
+  }
+
+  /** The path of one pool. */
+  public static String pool(String name) {
+    return POOLS + "/" + encode(name);
   }
 }

@@ -13,6 +13,8 @@ import toystore.protocol.codec.Coded;
  *
  * @param id whoever knows it may read, extend, confirm and release the checkout
  * @param expiresIn the whole seconds that remain; null unless the checkout is reserved
+ * @param ahead at most this many checkouts wait before this one; null unless it waits and has a
+ *     place
  */
 public record Checkout(
     String id,
@@ -21,17 +23,34 @@ public record Checkout(
     @Added @Nullable String reference,
     @Added @Nullable Long expiresIn,
     BigDecimal total,
-    List<Line> lines) {
+    List<Line> lines,
+    @Added @Nullable Long ahead) {
+
+  public Checkout(
+      String id,
+      State state,
+      @Nullable String customer,
+      @Nullable String reference,
+      @Nullable Long expiresIn,
+      BigDecimal total,
+      List<Line> lines) {
+    this(id, state, customer, reference, expiresIn, total, lines, null);
+  }
+
   public Checkout {
     lines = List.copyOf(lines);
   }
 
-  /** A checkout starts reserved. Only a late payment leads on from expired, to confirmed. */
+  /**
+   * A checkout starts reserved, or waiting in a queue. Only a late payment leads on from expired,
+   * to confirmed.
+   */
   public enum State implements Coded {
     RESERVED(0),
     CONFIRMED(1),
     RELEASED(2),
-    EXPIRED(3);
+    EXPIRED(3),
+    WAITING(4);
 
     private final int code;
 

@@ -1,11 +1,20 @@
 package toystore.protocol.api;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+
 /**
  * A product with {@code view=full}.
  *
  * @param quantity the units that can be bought now, without the reserved ones
  * @param restock never also if the whole store restocks nothing
  * @param limit the most units that one customer may have, or 0 for any number
+ * @param ownQuantity the product's own stock, whatever its pools allow. This field and the
+ *     following ones are null if the store does not know pools
+ * @param ownVersion the version of the own stock, with which a count is compared
+ * @param opensAt the product's own opening, as an RFC 3339 time in UTC; null if it has none
+ * @param state the state of the product together with its pools
  */
 public record FullProduct(
     String name,
@@ -15,4 +24,26 @@ public record FullProduct(
     long sold,
     RestockPolicy restock,
     long limit,
-    long version) {}
+    long version,
+    @Added @Nullable Long ownQuantity,
+    @Added @Nullable Long ownVersion,
+    @Added @Nullable List<PoolUse> uses,
+    @Added @Nullable String opensAt,
+    @Added @Nullable String closesAt,
+    @Added @Nullable SaleState state) {
+
+  /** A product of a store that does not know pools. */
+  public FullProduct(
+      String name,
+      Price price,
+      long quantity,
+      long reserved,
+      long sold,
+      RestockPolicy restock,
+      long limit,
+      long version) {
+    this(
+        name, price, quantity, reserved, sold, restock, limit, version, null, null, null, null,
+        null, null);
+  }
+}

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Added;
+import toystore.protocol.codec.Coded;
 import toystore.protocol.codec.Json;
 
 /**
@@ -16,12 +17,25 @@ import toystore.protocol.codec.Json;
  * @param lines the lines that lack stock or pass a limit
  * @param total the total at today's prices
  * @param remaining the units that the order has left
+ * @param opensAt when the sale opens, as an RFC 3339 time in UTC
+ * @param cause why a late payment was refused
  */
 public record Refusal(
     Reason reason,
     @Added @Nullable List<Line> lines,
     @Added @Nullable BigDecimal total,
-    @Added @Nullable Integer remaining) {
+    @Added @Nullable Integer remaining,
+    @Added @Nullable String opensAt,
+    @Added @Nullable Reason cause) {
+
+  public Refusal(
+      Reason reason,
+      @Nullable List<Line> lines,
+      @Nullable BigDecimal total,
+      @Nullable Integer remaining) {
+    this(reason, lines, total, remaining, null, null);
+  }
+
   public Refusal(Reason reason) {
     this(reason, null, null, null);
   }
@@ -41,7 +55,7 @@ public record Refusal(
   public record Line(String name, int wanted, long available) {}
 
   /** The values of {@code error.reason}. */
-  public enum Reason {
+  public enum Reason implements Coded {
     OUT_OF_STOCK,
     LIMIT_EXCEEDED,
     PRICE_CHANGED,
@@ -50,7 +64,22 @@ public record Refusal(
     EXPIRED,
     TOO_MANY,
     BELOW_ZERO,
-    VERSION_CHANGED;
+    VERSION_CHANGED,
+    NOT_OPEN,
+    CLOSED,
+    OTHERS_WAITING,
+    ALREADY_WAITING,
+    QUEUE_FULL,
+    WAITING,
+    IN_USE,
+    /** Only a {@link Refusal#cause}: a product is no longer sold. */
+    RETIRED;
+
+    @Override
+    @SuppressWarnings("EnumOrdinal") // new constants are appended
+    public int code() {
+      return ordinal();
+    }
 
     @JsonValue
     @Override

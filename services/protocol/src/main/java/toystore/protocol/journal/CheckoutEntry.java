@@ -3,6 +3,7 @@ package toystore.protocol.journal;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.codec.CborTag;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.RequestKey;
@@ -43,13 +44,25 @@ public sealed interface CheckoutEntry extends JournalEntry {
     }
   }
 
+  /** A checkout has entered a queue. */
+  @CborTag(2)
+  record Waiting(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
+
+  /** A waiting checkout is reserved. */
+  @CborTag(3)
+  record Turn(RequestKey key, CheckoutRow checkout) implements CheckoutEntry {}
+
+  /** A waiting checkout is released, or has expired for good. */
+  @CborTag(4)
+  record Left(CheckoutRow checkout, boolean fromRestore) implements CheckoutEntry {}
+
   default StockMove.Way way() {
     return switch (this) {
-      case Reserved _ -> StockMove.Way.HELD_TO_RESERVED;
+      case Reserved _, Turn _ -> StockMove.Way.HELD_TO_RESERVED;
       case Confirmed _ -> StockMove.Way.RESERVED_TO_SOLD;
       case Released _, Expired _ -> StockMove.Way.RESERVED_TO_ON_HAND;
       case Retaken _, Purchased _ -> StockMove.Way.HELD_TO_SOLD;
-      case Extended _, Closed _ -> StockMove.Way.NONE;
+      case Extended _, Closed _, Waiting _, Left _ -> StockMove.Way.NONE;
     };
   }
 
@@ -58,19 +71,20 @@ public sealed interface CheckoutEntry extends JournalEntry {
     StockMove.Way way = way();
     return way == StockMove.Way.NONE
         ? JournalEntry.super.move(orders)
-        : new StockMove(way, checkout().holdId(), orders, checkout().lines(), null);
+        : new StockMove(
+            way, checkout().holdId(), orders, checkout().lines(), null, checkout().pools());
   }
 
   @Override
   default @Nullable FeedEvent event(String id, JournalRecord.Stamp stamp) {
     String type =
         switch (this) {
-          case Reserved _ -> "checkout.reserved";
+          case Reserved _, Turn _ -> "checkout.reserved";
           case Extended _ -> "checkout.extended";
           case Confirmed _, Retaken _ -> "checkout.confirmed";
           case Released _ -> "checkout.released";
           case Expired _ -> "checkout.expired";
-          case Closed _, Purchased _ -> null;
+          case Closed _, Purchased _, Waiting _, Left _ -> null;
         };
     return type == null ? null : new FeedEvent(id, type, checkout().view(stamp.timeMs()));
   }

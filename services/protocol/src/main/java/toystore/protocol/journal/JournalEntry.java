@@ -26,6 +26,7 @@ public sealed interface JournalEntry
         OrderCancelled,
         ExtensionNoted,
         Extension,
+        PoolDrawn,
         TokensChanged {
   /** The request that made this entry, if a repetition of it must be recognised. */
   default @Nullable RequestKey key() {

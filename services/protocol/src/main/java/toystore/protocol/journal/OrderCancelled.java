@@ -1,9 +1,13 @@
 package toystore.protocol.journal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.List;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
@@ -23,7 +27,25 @@ public record OrderCancelled(RequestKey key, BoughtOrder from, Cancellation canc
     var line =
         new CheckoutRow.Line(
             order.name(), cancellation.quantity(), order.unitPriceCents(), order.productVersion());
-    return new StockMove(StockMove.Way.SOLD_TO_ON_HAND, null, orders, List.of(line), order);
+    return new StockMove(
+        StockMove.Way.SOLD_TO_ON_HAND,
+        null,
+        orders,
+        List.of(line),
+        order,
+        from.uses() == null ? null : shares());
+  }
+
+  /** The cancelled units of pools. */
+  public List<PoolShare> shares() {
+    return requireNonNullElse(from.uses(), List.<PoolUse>of()).stream()
+        .map(
+            use ->
+                new PoolShare(
+                    use.name(),
+                    use.quantity() * cancellation.quantity(),
+                    List.of(new PoolShare.Part(0, use.quantity()))))
+        .toList();
   }
 
   @Override
@@ -36,6 +58,7 @@ public record OrderCancelled(RequestKey key, BoughtOrder from, Cancellation canc
     return ByteBudget.FIXED
         + 2 * ByteBudget.of(from.order().name())
         + ByteBudget.of(from.customer())
+        + 2 * PoolShare.bytes(shares())
         + ByteBudget.of(cancellation.reason());
   }
 }

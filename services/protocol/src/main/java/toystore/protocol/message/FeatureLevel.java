@@ -21,8 +21,14 @@ public final class FeatureLevel {
   /** The catalog checks limits before it holds, and refills no product with open holds. */
   public static final int HELD_STOCK = SMALL_EXTENSIONS;
 
+  /**
+   * Pools, sale times and queues. A late payment accepts a lower total, and its refusal has a
+   * cause.
+   */
+  public static final int POOLS = 3;
+
   /** The highest level that this version knows. */
-  public static final int NEWEST = SMALL_EXTENSIONS;
+  public static final int NEWEST = POOLS;
 
   private FeatureLevel() {}
 

@@ -117,6 +117,10 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
   @CborTag(4)
   public record NeedsCustomer() implements Answer, CborRecord.Lenient {}
 
+  /** The product has pools or sale times, so only a basket can have it. */
+  @CborTag(5)
+  public record NeedsBasket() implements Answer, CborRecord.Lenient {}
+
   /** The outcomes of holds, as the log of the catalog contains them. */
   public record Outcomes(List<UUID> settled, List<UUID> released) implements CborRecord {
     public static final Outcomes NONE = new Outcomes(List.of(), List.of());

@@ -12,6 +12,7 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
 import toystore.protocol.codec.RecordShape;
+import toystore.protocol.pool.TermsChange;
 
 /**
  * Changes of products that a person has requested. The catalog makes either all of them or none. A
@@ -29,6 +30,10 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
 
   /** The {@link FeatureLevel} that these changes need. */
   public int level() {
+    if (changes.stream()
+        .anyMatch(change -> change.action() == Action.ADD_POOL || change.terms() != null)) {
+      return FeatureLevel.POOLS;
+    }
     return changes.stream()
             .anyMatch(
                 change ->
@@ -53,7 +58,9 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     /** Adds units on hand, or removes some. */
     ADJUST(5),
     /** Sets the units on hand, unless the product has changed since they were counted. */
-    COUNT(6);
+    COUNT(6),
+    /** Adds a pool, or uses a retired pool again. */
+    ADD_POOL(7);
 
     private final int code;
 
@@ -67,7 +74,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     }
 
     public boolean hasQuantity() {
-      return this == ADD || this == RESTOCK || this == ADJUST || this == COUNT;
+      return this == ADD || this == ADD_POOL || this == RESTOCK || this == ADJUST || this == COUNT;
     }
 
     /** The action with this number, or empty if there is none. */
@@ -77,7 +84,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
 
     @Override
     public String toString() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -87,6 +94,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
    * @param priceCents the new price; 0 if the action does not set a price
    * @param quantity the number of additional units; 0 if the action does not change the stock
    * @param limit the most units for one customer, or 0 for any number; null leaves it as it is
+   * @param terms null unless the change sets pools, sale times or a queue
    */
   public record Change(
       Action action,
@@ -96,8 +104,22 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       @Added @Nullable RestockPolicy restock,
       @Added @Nullable Long limit,
       @Added @Nullable Long ifVersion,
-      @Added @Nullable String reason)
+      @Added @Nullable String reason,
+      @Added @Nullable TermsChange terms)
       implements CborRecord {
+
+    public Change(
+        Action action,
+        String name,
+        long priceCents,
+        long quantity,
+        @Nullable RestockPolicy restock,
+        @Nullable Long limit,
+        @Nullable Long ifVersion,
+        @Nullable String reason) {
+      this(action, name, priceCents, quantity, restock, limit, ifVersion, reason, null);
+    }
+
     public Change(Action action, String name, long priceCents, long quantity) {
       this(action, name, priceCents, quantity, null, null, null, null);
     }
@@ -118,9 +140,20 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
    *
    * @param number the first change has number 0
    * @param timeMs when the change was made, in milliseconds since 1970
-   * @param version the version of the product after the change
+   * @param version the own version of the product or pool after the change
+   * @param pool true if the change concerns a pool, otherwise null
    */
-  public record Recorded(long number, long timeMs, String user, Change change, long version) {}
+  public record Recorded(
+      long number,
+      long timeMs,
+      String user,
+      Change change,
+      long version,
+      @Added @Nullable Boolean pool) {
+    public Recorded(long number, long timeMs, String user, Change change, long version) {
+      this(number, timeMs, user, change, version, null);
+    }
+  }
 
   /** The form in which the API lists a recorded change, without what the action does not set. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

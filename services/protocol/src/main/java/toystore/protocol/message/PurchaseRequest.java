@@ -11,6 +11,7 @@ import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborValue;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.sale.SaleAnswer;
 
 /**
  * A purchase that a front end requests from the order leader. A retry of the request has the same
@@ -87,9 +88,15 @@ public record PurchaseRequest(
    * There was not enough stock, so nothing was bought.
    *
    * @param left the number of units that were in stock
+   * @param why the exact refusal for a product with pools or sale times, which older front ends
+   *     skip
    */
   @CborTag(1)
-  public record OutOfStock(long left) implements Answer {}
+  public record OutOfStock(long left, @Added @Nullable SaleAnswer why) implements Answer {
+    public OutOfStock(long left) {
+      this(left, null);
+    }
+  }
 
   /** The catalog has no such product, so nothing was bought. */
   @CborTag(2)

@@ -6,10 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Added;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.SaleTerms;
 
 /**
- * The stock of one product, in units. The catalog keeps {@code stocked = onHand + held + reserved +
- * sold} at all times.
+ * The own stock of one product or pool, in units. The catalog keeps {@code stocked = onHand + held
+ * + reserved + sold} at all times.
  *
  * @param stocked all units that were ever added to the stock
  * @param onHand the units that can be bought
@@ -32,7 +34,39 @@ public record Stock(
     @Added @Nullable Long reserved,
     @Added @Nullable Long shortfall,
     @Added @Nullable RestockPolicy restock,
-    @Added @Nullable Long limit) {
+    @Added @Nullable Long limit,
+    @Added @Nullable SaleTerms terms)
+    implements Article {
+
+  /** The stock of a product without pools and sale times. */
+  public Stock(
+      String name,
+      long priceCents,
+      long stocked,
+      long onHand,
+      long held,
+      long sold,
+      long version,
+      boolean retired,
+      @Nullable Long reserved,
+      @Nullable Long shortfall,
+      @Nullable RestockPolicy restock,
+      @Nullable Long limit) {
+    this(
+        name,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        retired,
+        reserved,
+        shortfall,
+        restock,
+        limit,
+        null);
+  }
 
   /** The stock of a product that refills itself, and has neither a limit nor reservations. */
   public Stock(
@@ -51,6 +85,11 @@ public record Stock(
   public Stock(
       String name, long priceCents, long stocked, long onHand, long held, long sold, long version) {
     this(name, priceCents, stocked, onHand, held, sold, version, false);
+  }
+
+  @Override
+  public long unitsPerCustomer() {
+    return requireNonNullElse(limit, 0L);
   }
 
   /** The units of reserved checkouts. */

@@ -8,6 +8,7 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.message.Hold;
+import toystore.protocol.pool.PoolShare;
 
 /**
  * A request of the order leader to hold all lines of a basket, or none.
@@ -15,6 +16,10 @@ import toystore.protocol.message.Hold;
  * @param keyId the key of the only record that may use this hold
  * @param claims what the customer has or wants besides this basket; a line without a claim has
  *     none. If null, only the order log checks limits, as older replicas expect
+ * @param poolClaims likewise for pools, as far as the leader knows them
+ * @param orLess true if a total below the expected one is accepted, otherwise null
+ * @param inTurn true if the leader has checked the queues, otherwise null. Without this, a basket
+ *     with a pool that has a queue gets {@link #NOT_IN_TURN}
  */
 public record BasketHold(
     UUID holdId,
@@ -22,8 +27,22 @@ public record BasketHold(
     List<Basket.Line> lines,
     boolean hasCustomer,
     @Nullable Long expectedCents,
-    @Added @Nullable List<Claim> claims)
+    @Added @Nullable List<Claim> claims,
+    @Added @Nullable List<PoolClaim> poolClaims,
+    @Added @Nullable Boolean orLess,
+    @Added @Nullable Boolean inTurn)
     implements CborRecord {
+
+  public BasketHold(
+      UUID holdId,
+      UUID keyId,
+      List<Basket.Line> lines,
+      boolean hasCustomer,
+      @Nullable Long expectedCents,
+      @Nullable List<Claim> claims) {
+    this(holdId, keyId, lines, hasCustomer, expectedCents, claims, null, null, null);
+  }
+
   public BasketHold(
       UUID holdId,
       UUID keyId,
@@ -40,6 +59,28 @@ public record BasketHold(
    * @param pending the units that earlier baskets of the same batch want
    */
   public record Claim(int line, long owned, long pending) {}
+
+  /** Like a {@link Claim}, for a pool. */
+  public record PoolClaim(String name, long owned, long pending) {}
+
+  /** The leader did not know of a queue. It learns of it before the request is repeated. */
+  public static final Answer NOT_IN_TURN =
+      new Denied(new SaleAnswer.Undecided("a pool has got a queue"));
+
+  public BasketHold withClaims(List<Claim> ofLines, @Nullable List<PoolClaim> ofPools) {
+    return new BasketHold(
+        holdId, keyId, lines, hasCustomer, expectedCents, ofLines, ofPools, orLess, inTurn);
+  }
+
+  public BasketHold orCheaper() {
+    return new BasketHold(
+        holdId, keyId, lines, hasCustomer, expectedCents, claims, poolClaims, true, inTurn);
+  }
+
+  public BasketHold withTurn() {
+    return new BasketHold(
+        holdId, keyId, lines, hasCustomer, expectedCents, claims, poolClaims, orLess, true);
+  }
 
   /** The hold of one line. */
   public Hold line(int index) {
@@ -70,7 +111,12 @@ public record BasketHold(
 
   /** All lines are held, on these terms. */
   @CborTag(0)
-  public record Granted(List<Terms> lines) implements Answer {}
+  public record Granted(List<Terms> lines, @Added @Nullable List<PoolTerms> pools)
+      implements Answer {
+    public Granted(List<Terms> lines) {
+      this(lines, null);
+    }
+  }
 
   /** Nothing is held. */
   @CborTag(1)
@@ -82,4 +128,7 @@ public record BasketHold(
    * @param limit the most units that one customer may have, or 0 for any number
    */
   public record Terms(long unitPriceCents, long version, long limit) {}
+
+  /** The held units of one pool, and its limit as in {@link Terms}. */
+  public record PoolTerms(PoolShare share, long limit) {}
 }

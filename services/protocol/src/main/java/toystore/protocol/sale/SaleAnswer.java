@@ -1,18 +1,31 @@
 package toystore.protocol.sale;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
+import toystore.protocol.pool.SaleTimes;
 
 /** The order leader's answer to a {@link SaleRequest}. */
 public sealed interface SaleAnswer extends CborRecord {
   /** The request has succeeded, now or earlier. This is the checkout at a time of the log. */
   @CborTag(0)
-  record Done(CheckoutRow checkout, long nowMs, boolean replayed) implements SaleAnswer {}
+  record Done(CheckoutRow checkout, long nowMs, boolean replayed, @Added @Nullable Long ahead)
+      implements SaleAnswer {
+    public Done(CheckoutRow checkout, long nowMs, boolean replayed) {
+      this(checkout, nowMs, replayed, null);
+    }
+
+    /** What the client sees. */
+    public Checkout view() {
+      return checkout.view(nowMs, ahead);
+    }
+  }
 
   @CborTag(1)
   record Cancelled(Cancellation cancellation, boolean replayed) implements SaleAnswer {}
@@ -36,7 +49,11 @@ public sealed interface SaleAnswer extends CborRecord {
 
   /** The checkout has ended in another way than the request wants. */
   @CborTag(7)
-  record Ended(Checkout.State state) implements SaleAnswer {}
+  record Ended(Checkout.State state, @Added Refusal.@Nullable Reason cause) implements SaleAnswer {
+    public Ended(Checkout.State state) {
+      this(state, null);
+    }
+  }
 
   @CborTag(8)
   record TooMany(int remaining) implements SaleAnswer {}
@@ -52,6 +69,52 @@ public sealed interface SaleAnswer extends CborRecord {
   /** The batch had no room for what this request concerns. At least one request always has. */
   @CborTag(11)
   record NoRoom() implements SaleAnswer {}
+
+  /**
+   * A sale time or a queue refuses the request.
+   *
+   * @param name the product or pool that refuses
+   */
+  @CborTag(12)
+  record Barred(Refusal.Reason reason, String name, @Nullable Long opensAtMs)
+      implements SaleAnswer {
+
+    /** The error without its reason. */
+    public ApiProblem problem() {
+      String message =
+          switch (reason) {
+            case NOT_OPEN -> "the sale of '" + name + "' opens at " + SaleTimes.format(opensAtMs);
+            case CLOSED -> "the sale of '" + name + "' has closed";
+            case OTHERS_WAITING ->
+                "others wait for '" + name + "'; a checkout with \"wait\":true joins the queue";
+            case ALREADY_WAITING ->
+                "this customer already waits for '"
+                    + name
+                    + "'; release that checkout to enter another one";
+            case QUEUE_FULL ->
+                "too many checkouts wait, so nobody can join the queue of '" + name + "' now";
+            case WAITING ->
+                "the checkout still waits for '" + name + "'; try again when it is reserved";
+            default ->
+                throw new IllegalStateException("no sale time or queue refuses with " + reason);
+          };
+      return new ApiProblem(409, message, name, null);
+    }
+  }
+
+  /** This answer in a form that a front end from before pools can read. */
+  default SaleAnswer withoutPools() {
+    return switch (this) {
+      case Done done when done.checkout().state() == Checkout.State.WAITING ->
+          new Failed(
+              new ApiProblem(
+                  503, "this checkout waits in a queue, which needs an upgraded front end"));
+      case Done done -> new Done(done.checkout().shown(), done.nowMs(), done.replayed());
+      case Ended ended -> new Ended(ended.state());
+      case Barred barred -> new Failed(barred.problem());
+      default -> this;
+    };
+  }
 
   /** One answer for each request of a batch. */
   record Batch(List<SaleAnswer> answers) implements CborRecord {}

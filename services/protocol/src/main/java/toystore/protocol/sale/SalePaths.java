@@ -5,6 +5,15 @@ public final class SalePaths {
   /** The order leader decides {@link SaleRequest}s. */
   public static final String REQUESTS = "/sale-requests";
 
+  /** Like {@link #REQUESTS}, for a front end that can read the answers about pools and queues. */
+  public static final String POOL_REQUESTS = "/pool-requests";
+
+  /** Like {@link #CHANGES}, for a front end that knows pools and sale times. */
+  public static final String POOL_EDITS = "/pool-edits";
+
+  /** The catalog leader returns {@link toystore.protocol.pool.PoolChanges}. */
+  public static final String POOL_CHANGES = "/pool-changes";
+
   /** The order leader returns {@link StockMove}s. */
   public static final String MOVES = "/stock-moves";
 

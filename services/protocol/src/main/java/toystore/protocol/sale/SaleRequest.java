@@ -30,7 +30,11 @@ public sealed interface SaleRequest extends CborRecord {
     UUID checkout();
   }
 
-  /** Reserves a basket, in which no product occurs twice. */
+  /**
+   * Reserves a basket, in which no product occurs twice.
+   *
+   * @param waits true if the checkout joins a queue, otherwise null
+   */
   @CborTag(0)
   record Create(
       UUID keyId,
@@ -39,8 +43,21 @@ public sealed interface SaleRequest extends CborRecord {
       @Nullable String reference,
       int seconds,
       @Nullable Long expectedCents,
-      boolean confirm)
+      boolean confirm,
+      @Added @Nullable Boolean waits)
       implements SaleRequest, Keyed {
+
+    public Create(
+        UUID keyId,
+        List<Basket.Line> lines,
+        @Nullable String customer,
+        @Nullable String reference,
+        int seconds,
+        @Nullable Long expectedCents,
+        boolean confirm) {
+      this(keyId, lines, customer, reference, seconds, expectedCents, confirm, null);
+    }
+
     @Override
     public int bytes() {
       return ByteBudget.FIXED
@@ -51,15 +68,16 @@ public sealed interface SaleRequest extends CborRecord {
   }
 
   /**
-   * A purchase with a customer.
+   * A purchase with a customer, or of a product with pools or sale times.
    *
    * @param keyId the order id
    * @param client whose key has given this id; the leader removes it
    */
   @CborTag(1)
-  record Purchase(UUID keyId, Basket.Line line, String customer, @Added @Nullable String client)
+  record Purchase(
+      UUID keyId, Basket.Line line, @Nullable String customer, @Added @Nullable String client)
       implements SaleRequest, Keyed {
-    public Purchase(UUID keyId, Basket.Line line, String customer) {
+    public Purchase(UUID keyId, Basket.Line line, @Nullable String customer) {
       this(keyId, line, customer, null);
     }
 

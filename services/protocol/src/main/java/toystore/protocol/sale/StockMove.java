@@ -1,5 +1,7 @@
 package toystore.protocol.sale;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,7 @@ import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.pool.PoolShare;
 
 /**
  * What one record of the journal does to the stock.
@@ -21,8 +24,24 @@ public record StockMove(
     @Nullable UUID holdId,
     long firstOrder,
     List<CheckoutRow.Line> lines,
-    OrdersSince.@Nullable Sale cancelled)
+    OrdersSince.@Nullable Sale cancelled,
+    @Added @Nullable List<PoolShare> pools)
     implements CborRecord {
+
+  public StockMove(
+      Way way,
+      @Nullable UUID holdId,
+      long firstOrder,
+      List<CheckoutRow.Line> lines,
+      OrdersSince.@Nullable Sale cancelled) {
+    this(way, holdId, firstOrder, lines, cancelled, null);
+  }
+
+  /** The units of pools that move with the lines. Their holds follow those of the lines. */
+  public List<PoolShare> shares() {
+    return requireNonNullElse(pools, List.of());
+  }
+
   /** Where the units come from, and where they go. */
   public enum Way implements Coded {
     NONE(0, 0, 0),

@@ -1,0 +1,27 @@
+package toystore.protocol.api;
+
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+
+/**
+ * Stock that products share, as clients see it.
+ *
+ * @param quantity the free units, without the reserved ones
+ * @param limit the most units that one customer may have, or 0 for any number
+ * @param opensAt an RFC 3339 time in UTC, or null if none is set
+ * @param pace the most turns in a minute, or 0 for any number
+ * @param waiting the number of checkouts in the queue
+ */
+public record Pool(
+    String name,
+    long quantity,
+    long reserved,
+    long sold,
+    long limit,
+    @Added @Nullable String opensAt,
+    @Added @Nullable String closesAt,
+    SaleState state,
+    boolean queue,
+    int pace,
+    long waiting,
+    long version) {}

@@ -1,0 +1,19 @@
+package toystore.protocol.journal;
+
+import toystore.protocol.api.Draw;
+import toystore.protocol.codec.CborTag;
+import toystore.protocol.sale.ByteBudget;
+
+/**
+ * A draw has given the early checkouts of a queue their places.
+ *
+ * @param openings how often the catalog had opened the pool
+ */
+@CborTag(5)
+public record PoolDrawn(Draw draw, long openings) implements JournalEntry {
+
+  @Override
+  public int bytes() {
+    return ByteBudget.FIXED + ByteBudget.of(draw.name()) + ByteBudget.of(draw.seed());
+  }
+}

@@ -1,0 +1,29 @@
+package toystore.protocol.pool;
+
+import static java.util.Objects.requireNonNullElse;
+
+import org.jspecify.annotations.Nullable;
+
+/** A product or a pool with its own stock: a row of the catalog, or the order leader's copy. */
+public interface Article {
+  String name();
+
+  long priceCents();
+
+  long onHand();
+
+  long held();
+
+  boolean retired();
+
+  /** The limit for one customer, or 0 if there is none. */
+  long unitsPerCustomer();
+
+  /** Null for a plain product. */
+  @Nullable SaleTerms terms();
+
+  /** The terms, also those of a plain product. */
+  default SaleTerms saleTerms() {
+    return requireNonNullElse(terms(), SaleTerms.NONE);
+  }
+}

@@ -1,0 +1,46 @@
+package toystore.protocol.pool;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.SaleState;
+import toystore.protocol.codec.CborRecord;
+
+/**
+ * What a row of the catalog has besides price and stock. A plain product has no terms.
+ *
+ * @param pool whether the row is a pool, which never changes
+ * @param opensAtMs a time of the wall clock, in milliseconds since 1970
+ * @param opened whether the log has decided that the opening has passed; true without an opening
+ * @param closed whether the log has decided that the close has passed
+ * @param pace the most turns in a minute, or 0 for any number
+ * @param openings how often the pool has gone from upcoming to open while it had a queue
+ * @param versionOffset a product's version less its own version and those of its pools; null if it
+ *     has never used a pool
+ */
+public record SaleTerms(
+    boolean pool,
+    List<PoolUse> uses,
+    @Nullable Long opensAtMs,
+    @Nullable Long closesAtMs,
+    boolean opened,
+    boolean closed,
+    boolean queue,
+    int pace,
+    long openings,
+    @Nullable Long versionOffset)
+    implements CborRecord {
+
+  /** The terms of a plain product. */
+  public static final SaleTerms NONE =
+      new SaleTerms(false, List.of(), null, null, true, false, false, 0, 0, null);
+
+  public SaleTerms {
+    uses = List.copyOf(uses);
+  }
+
+  /** The state of this row alone, without that of its pools. */
+  public SaleState state() {
+    return closed ? SaleState.CLOSED : opened ? SaleState.OPEN : SaleState.UPCOMING;
+  }
+}
