@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.StoreConfig;
 import toystore.protocol.codec.Added;
@@ -87,7 +88,8 @@ public record PromiseReport(
         ledger,
         report.replicas().stream().allMatch(r -> r.result() == VerifyReport.Result.EQUAL),
         !report.stock().isEmpty()
-            && report.stock().stream().allMatch(p -> Boolean.TRUE.equals(p.exact())),
+            && Stream.concat(report.stock().stream(), report.pools().stream())
+                .allMatch(p -> Boolean.TRUE.equals(p.exact())),
         findings,
         monitor.violations().count() + verifier.findings().size());
   }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import toystore.protocol.codec.RunningHash;
-import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.StockMove;
 
 /**
@@ -12,17 +11,21 @@ import toystore.protocol.sale.StockMove;
  */
 public final class SaleChain {
   /**
-   * The units of one product.
+   * The units of one product or pool.
    *
    * @param ordered in the orders that the records have placed
    * @param returned put on hand again by cancellations
+   * @param pool whether the records name it as a pool. No unit of a pool moves without a record
    */
-  public record Units(long reserved, long ordered, long returned) {
-    public static final Units NONE = new Units(0, 0, 0);
+  public record Units(long reserved, long ordered, long returned, boolean pool) {
+    public static final Units NONE = new Units(0, 0, 0, false);
 
     private Units plus(Units other) {
       return new Units(
-          reserved + other.reserved, ordered + other.ordered, returned + other.returned);
+          reserved + other.reserved,
+          ordered + other.ordered,
+          returned + other.returned,
+          other.pool);
     }
   }
 
@@ -53,19 +56,21 @@ public final class SaleChain {
           "record " + next + " of the journal is missing or does not match its running hash");
     }
     StockMove move = record.move();
-    StockMove.Way way = move.way();
-    for (CheckoutRow.Line line : move.lines()) {
-      long quantity = line.quantity();
-      units.merge(
-          line.name(),
-          new Units(
-              way.reserved() * quantity,
-              way.sold() > 0 ? quantity : 0,
-              way.sold() < 0 ? quantity : 0),
-          Units::plus);
-    }
+    move.lines().forEach(line -> count(move.way(), line.name(), line.quantity(), false));
+    move.shares().forEach(share -> count(move.way(), share.name(), share.units(), true));
     hash = record.hash();
     next++;
+  }
+
+  private void count(StockMove.Way way, String name, long quantity, boolean pool) {
+    units.merge(
+        name,
+        new Units(
+            way.reserved() * quantity,
+            way.sold() > 0 ? quantity : 0,
+            way.sold() < 0 ? quantity : 0,
+            pool),
+        Units::plus);
   }
 
   public long next() {
@@ -76,7 +81,7 @@ public final class SaleChain {
     return hash;
   }
 
-  /** The units in the records so far, by product. */
+  /** The units in the records so far, by the name of the product or pool. */
   public Map<String, Units> units() {
     return Map.copyOf(units);
   }

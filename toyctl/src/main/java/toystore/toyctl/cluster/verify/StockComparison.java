@@ -6,12 +6,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
 
-/** Compares the stock of each product with the order log (promise P3). */
+/** Compares the stock of each product and each pool with the order log (promise P3). */
 final class StockComparison {
   private final List<String> findings = new ArrayList<>();
   private final Map<String, SaleChain.Units> atFirst;
@@ -44,13 +45,13 @@ final class StockComparison {
    */
   List<VerifyReport.Product> compare(
       Stock.@Nullable Report before, Stock.Report after, @Nullable Map<String, Long> ordered) {
-    Map<String, Stock> earlier = new HashMap<>();
-    if (before != null) {
-      before.stock().forEach(stock -> earlier.put(stock.name(), stock));
-    }
+    Map<String, Stock> earlier = byName(before);
     List<VerifyReport.Product> products = new ArrayList<>();
     TreeSet<String> unknown = new TreeSet<>(ordered == null ? List.of() : ordered.keySet());
     for (Stock stock : after.stock()) {
+      if (stock.saleTerms().pool()) {
+        continue;
+      }
       unknown.remove(stock.name());
       VerifyReport.Product product =
           compare(
@@ -71,6 +72,58 @@ final class StockComparison {
   }
 
   /**
+   * Compares all pools of the catalog, and all pools that the journal names.
+   *
+   * @param journalRead whether the journal could be read up to the last report
+   */
+  List<VerifyReport.Product> comparePools(
+      Stock.@Nullable Report before, Stock.Report after, boolean journalRead) {
+    Map<String, Stock> earlier = byName(before);
+    Set<String> unknown = new TreeSet<>();
+    if (journalRead) {
+      atLast.keySet().stream()
+          .filter(name -> atLast.getOrDefault(name, SaleChain.Units.NONE).pool())
+          .forEach(unknown::add);
+    }
+    List<VerifyReport.Product> pools = new ArrayList<>();
+    for (Stock pool : after.stock()) {
+      if (pool.saleTerms().pool()) {
+        unknown.remove(pool.name());
+        Stock first = earlier.get(pool.name());
+        boolean exact = (first == null || isExactPool(first, atFirst)) && isExactPool(pool, atLast);
+        pools.add(
+            journalRead
+                ? result(pool, units(atFence, pool).ordered(), exact)
+                : result(pool, null, null));
+        if (journalRead && !exact) {
+          findings.add("the stock of the pool " + pool.name() + " does not match the journal");
+        }
+      }
+    }
+    for (String name : unknown) {
+      SaleChain.Units units = atLast.getOrDefault(name, SaleChain.Units.NONE);
+      pools.add(
+          new VerifyReport.Product(
+              name, 0, 0, 0, 0, units.ordered(), false, 0, units.returned(), 0));
+      findings.add("units of the pool " + name + " were taken, but the catalog does not have it");
+    }
+    return pools;
+  }
+
+  /** The journal has all moves of a pool, so each report must agree with it exactly. */
+  private static boolean isExactPool(Stock pool, Map<String, SaleChain.Units> journal) {
+    return isBalanced(pool, journal) && purchased(pool, journal) == 0;
+  }
+
+  private static Map<String, Stock> byName(Stock.@Nullable Report report) {
+    Map<String, Stock> byName = new HashMap<>();
+    if (report != null) {
+      report.stock().forEach(stock -> byName.put(stock.name(), stock));
+    }
+    return byName;
+  }
+
+  /**
    * Compares one product. If the first stock report counts an item as sold, an order before the
    * fence must contain the item. If an order before the fence contains an item, the second stock
    * report must count the item as sold, or as held if the catalog does not know of the order yet.
@@ -78,24 +131,31 @@ final class StockComparison {
    */
   private VerifyReport.Product compare(
       @Nullable Stock before, Stock after, @Nullable Long ordered) {
-    SaleChain.Units fenced = units(atFence, after);
-    long purchased = requireNonNullElse(ordered, 0L) - fenced.ordered();
-    return new VerifyReport.Product(
-        after.name(),
-        after.stocked(),
-        after.onHand(),
-        after.held(),
-        after.sold(),
+    long purchased = requireNonNullElse(ordered, 0L) - units(atFence, after).ordered();
+    return result(
+        after,
         ordered,
         ordered == null
             ? null
             : (before == null
                     || (isBalanced(before, atFirst) && purchased(before, atFirst) <= purchased))
                 && isBalanced(after, atLast)
-                && purchased <= purchased(after, atLast) + after.held(),
-        after.reservedUnits(),
-        ordered == null ? null : fenced.returned(),
-        requireNonNullElse(after.shortfall(), 0L));
+                && purchased <= purchased(after, atLast) + after.held());
+  }
+
+  private VerifyReport.Product result(
+      Stock stock, @Nullable Long ordered, @Nullable Boolean exact) {
+    return new VerifyReport.Product(
+        stock.name(),
+        stock.stocked(),
+        stock.onHand(),
+        stock.held(),
+        stock.sold(),
+        ordered,
+        exact,
+        stock.reservedUnits(),
+        ordered == null ? null : units(atFence, stock).returned(),
+        requireNonNullElse(stock.shortfall(), 0L));
   }
 
   private static SaleChain.Units units(Map<String, SaleChain.Units> journal, Stock stock) {

@@ -104,12 +104,15 @@ public final class Verifier {
         after == null
             ? List.of()
             : products.compare(before, after, logRead ? logs.ordered() : null);
+    List<VerifyReport.Product> poolVerdicts =
+        after == null ? List.of() : products.comparePools(before, after, logRead);
     findings.addAll(products.findings());
     return VerifyReport.of(
         fence.index(),
         replicas.stream().map(journals::verdict).toList(),
         catalogVerdicts,
         productVerdicts,
+        poolVerdicts,
         before != null && after != null && logRead);
   }
 

@@ -25,7 +25,8 @@ public record VerifyReport(
     @Nullable Long index,
     List<Replica> replicas,
     List<Catalog> catalogs,
-    List<Product> stock) {
+    List<Product> stock,
+    List<Product> pools) {
   /**
    * If the catalog has more products than this, the text lists only the products whose stock does
    * not match the orders.
@@ -73,7 +74,7 @@ public record VerifyReport(
   }
 
   /**
-   * The result for one product.
+   * The result for one product or pool.
    *
    * @param ordered the ordered quantity in the order log, or null if no order log could be read
    * @param exact whether the stock matches the orders (promise P3), or null if no order log could
@@ -98,6 +99,7 @@ public record VerifyReport(
       List<Replica> replicas,
       List<Catalog> catalogs,
       List<Product> stock,
+      List<Product> pools,
       boolean complete) {
     List<Result> results =
         Stream.concat(
@@ -105,14 +107,16 @@ public record VerifyReport(
             .toList();
     boolean diverged =
         results.contains(Result.DIVERGED)
-            || stock.stream().anyMatch(product -> Boolean.FALSE.equals(product.exact));
+            || Stream.concat(stock.stream(), pools.stream())
+                .anyMatch(product -> Boolean.FALSE.equals(product.exact));
     boolean all = complete && !results.contains(Result.INCOMPLETE);
     return new VerifyReport(
         diverged ? Result.DIVERGED : all ? Result.EQUAL : Result.INCOMPLETE,
         index,
         List.copyOf(replicas),
         List.copyOf(catalogs),
-        List.copyOf(stock));
+        List.copyOf(stock),
+        List.copyOf(pools));
   }
 
   /** The report as text: the tables and the result. */
@@ -125,24 +129,24 @@ public record VerifyReport(
     for (Catalog catalog : catalogs) {
       catalogTable.row(catalog.node, catalog.index, shortened(catalog.hash), catalog.result);
     }
-    List<Product> listed = listed();
+
     return replicaTable.render()
         + "\n\n"
         + (catalogs.isEmpty() ? "" : catalogTable.render() + "\n\n")
-        + stockTable(listed)
-        + (listed.size() == stock.size() ? "" : "\n… " + others(stock.size() - listed.size()))
+        + section("product", stock)
+        + (pools.isEmpty() ? "" : "\n\n" + section("pool", pools))
         + "\n\n"
         + result
         + (index == null ? "" : " at index " + index);
   }
 
   /** The columns of checkouts appear only if a product has such units. */
-  private static String stockTable(List<Product> listed) {
+  private static String stockTable(String kind, List<Product> listed) {
     boolean sales =
         listed.stream()
             .anyMatch(p -> p.reserved + requireNonNullElse(p.returned, 0L) + p.shortfall > 0);
     String[] headers = {
-      "PRODUCT",
+      kind.toUpperCase(Locale.ROOT),
       "STOCKED",
       "ON HAND",
       "HELD",
@@ -173,17 +177,22 @@ public record VerifyReport(
     return table.render();
   }
 
-  /** The products in the text output. The JSON output always contains all products. */
-  private List<Product> listed() {
-    return stock.size() <= MAX_LISTED
-        ? stock
-        : stock.stream().filter(product -> Boolean.FALSE.equals(product.exact)).toList();
-  }
-
-  private String others(int count) {
-    boolean compared = stock.stream().noneMatch(product -> product.exact == null);
-    return count
-        + " products whose stock "
+  /** The products or the pools as text. The JSON output always contains all of them. */
+  private static String section(String kind, List<Product> all) {
+    if (all.size() <= MAX_LISTED) {
+      return stockTable(kind, all);
+    }
+    List<Product> wrong = all.stream().filter(one -> Boolean.FALSE.equals(one.exact)).toList();
+    if (wrong.size() == all.size()) {
+      return stockTable(kind, all);
+    }
+    boolean compared = all.stream().noneMatch(one -> one.exact == null);
+    return stockTable(kind, wrong)
+        + "\n… "
+        + (all.size() - wrong.size())
+        + " "
+        + kind
+        + "s whose stock "
         + (compared ? "matches the orders" : "was not compared");
   }
 
