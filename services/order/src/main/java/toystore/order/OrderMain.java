@@ -53,6 +53,10 @@ import toystore.order.log.TombstonePruning;
 import toystore.order.purchase.HoldClient;
 import toystore.order.purchase.PurchaseRoutes;
 import toystore.order.purchase.PurchaseService;
+import toystore.order.queue.QueueFeature;
+import toystore.order.queue.QueueMetrics;
+import toystore.order.queue.QueueService;
+import toystore.order.queue.SharedRows;
 import toystore.order.token.ClientKeys;
 import toystore.order.token.TokenFeature;
 import toystore.order.token.TokenRoutes;
@@ -77,7 +81,8 @@ public final class OrderMain {
 
   /** The features that have entries in the journal, in the order in which they see a command. */
   public static List<OrderFeature> features(Journal journal) {
-    return List.of(new CheckoutFeature(journal), new TokenFeature(journal));
+    CheckoutFeature checkouts = new CheckoutFeature(journal);
+    return List.of(checkouts, new QueueFeature(journal, checkouts), new TokenFeature(journal));
   }
 
   private static void assemble(Node node) {
@@ -108,7 +113,7 @@ public final class OrderMain {
             "hold client",
             new HoldClient(catalog, config.http().requestDeadline(), config.batch()));
     OrderProposer proposer = new OrderProposer(log, replica.log(), node.metrics());
-    PurchaseService purchases = new PurchaseService(log.lookup(), proposer, holds, node.metrics());
+
     node.onStop(
         "pruning",
         new TombstonePruning(replica.log(), log, proposer, config.catalog().retention()));
@@ -138,7 +143,18 @@ public final class OrderMain {
 
     BasketClient baskets = new BasketClient(catalog, holds, log.journal());
     replica.onLeadership(baskets);
-    SaleService sales = new SaleService(log, proposer, baskets);
+    QueueService queues =
+        new QueueService(log, proposer, baskets, new SharedRows(SharedRows.from(catalog)), upgrade);
+    queues.start(tasks);
+    QueueMetrics.bind(node.metrics(), log);
+    SaleService sales = new SaleService(log, proposer, baskets, queues);
+    BatchDecider<SaleRequest, SaleAnswer> asBaskets =
+        (batch, deadline) -> {
+          upgrade.require(FeatureLevel.POOLS);
+          return sales.decide(batch, deadline);
+        };
+    PurchaseService purchases =
+        new PurchaseService(log.lookup(), proposer, holds, asBaskets, node.metrics());
     SaleMaintenance maintenance = new SaleMaintenance(tasks, log, proposer);
     maintenance.start(baskets);
     SaleMetrics.bind(node.metrics(), log, maintenance);
@@ -161,7 +177,9 @@ public final class OrderMain {
     JournalReads reads = new JournalReads(replica, timeout);
     new OrderRoutes(replica, proposer, histories, timeout).addTo(routes);
     new PurchaseRoutes(replica, buying, proposer).addTo(routes);
-    new SaleRoutes(replica, selling, upgrade, reads, timeout).addTo(routes);
+    new SaleRoutes(
+            replica, selling, log.feature(QueueFeature.class).room(), upgrade, reads, timeout)
+        .addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);

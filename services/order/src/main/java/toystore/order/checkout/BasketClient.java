@@ -1,6 +1,8 @@
 package toystore.order.checkout;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
@@ -8,7 +10,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.IntStream;
 import toystore.client.Deadline;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.rpc.LeaderClient;
@@ -18,7 +19,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.SalePaths;
 import toystore.protocol.sale.SaleStep;
 import toystore.protocol.sale.StockMove;
@@ -29,6 +30,7 @@ import toystore.protocol.sale.StockMove;
  */
 public final class BasketClient implements LeadershipListener {
   private static final int MAX_RELEASES = 5_000;
+  private static final SecureRandom RANDOM = new SecureRandom();
 
   private final LeaderClient catalog;
   private final HoldIds ids;
@@ -58,7 +60,7 @@ public final class BasketClient implements LeadershipListener {
   /**
    * Lets the catalog resolve all earlier holds, because this leader may not learn their outcomes.
    */
-  void disownHolds() {
+  public void disownHolds() {
     ownsSinceNanos = System.nanoTime();
     followed = -1;
   }
@@ -67,24 +69,37 @@ public final class BasketClient implements LeadershipListener {
     return followed;
   }
 
-  UUID newHoldId(Deadline deadline) throws IOException {
+  public UUID newHoldId(Deadline deadline) throws IOException {
     ids.learnCatalogTime(deadline);
     return ids.newHoldId();
   }
 
+  /** 128 random bits for the id of a checkout. */
+  public static UUID secret() {
+    byte[] bytes = new byte[16];
+    RANDOM.nextBytes(bytes);
+    ByteBuffer bits = ByteBuffer.wrap(bytes);
+    return new UUID(bits.getLong(), bits.getLong());
+  }
+
+  /** A granted hold for the log. */
+  public SaleStep.Held held(BasketHold hold, long askedAtMs, BasketHold.Granted granted) {
+
+    return new SaleStep.Held(hold.holdId(), askedAtMs, secret(), granted.lines(), granted.pools());
+  }
+
   /** Releases a hold with the next call. No record may ever use it. */
-  void release(SaleStep.Held held) {
-    IntStream.range(0, held.terms().size())
-        .forEach(i -> released.add(SaleIds.line(held.holdId(), i)));
+  public void release(SaleStep.Held held) {
+    released.addAll(held.holds());
   }
 
   /** Returns when every front end shows all units that were returned or released before. */
-  void update(Deadline deadline) throws IOException, InterruptedException, TimeoutException {
+  public void update(Deadline deadline) throws IOException, InterruptedException, TimeoutException {
     var _ = hold(List.of(), deadline);
   }
 
   /** Like {@link #update}, and then asks for holds, which fit into one {@link ByteBudget}. */
-  List<BasketHold.Answer> hold(List<BasketHold> holds, Deadline deadline)
+  public List<BasketHold.Answer> hold(List<BasketHold> holds, Deadline deadline)
       throws IOException, InterruptedException, TimeoutException {
     if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException();

@@ -43,6 +43,16 @@ public final class CheckoutFeature implements OrderFeature {
     return forClients;
   }
 
+  /** Reads checkouts on the thread that applies the log. */
+  public SaleBook bookForLog() {
+    return forLog;
+  }
+
+  /** Reads checkouts on any other thread. */
+  public SaleBook book() {
+    return forClients;
+  }
+
   /** The number of reserved checkouts. */
   public long openCount() {
     return open.get();
@@ -100,6 +110,13 @@ public final class CheckoutFeature implements OrderFeature {
         || CheckoutTables.latest(connection, SaleIndex.firstNumber(record))
             .filter(now -> now.number() >= record.number())
             .isPresent();
+  }
+
+  /** Whether H2 has a later record of the checkout that began with this one. */
+  public static boolean hasChanged(Connection connection, long number) throws SQLException {
+    return CheckoutTables.latest(connection, number)
+        .filter(now -> now.number() > number)
+        .isPresent();
   }
 
   /** Reads checkouts. The methods that say "written" see only what H2 has committed. */

@@ -2,13 +2,18 @@ package toystore.order.checkout;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.ByteBudget;
 
 /**
  * Tells the catalog what the customers of one batch have and want. Only the catalog knows the
@@ -19,9 +24,14 @@ final class CustomerClaims {
   private record Customer(ToLongFunction<String> owned, Map<String, Long> pending) {}
 
   private final SaleBook book;
+  private final Function<String, List<PoolUse>> uses;
   private final Map<String, Customer> customers = new HashMap<>();
 
-  CustomerClaims(SaleBook book) {
+  /** Keeps the call within a message. The log checks the limits of the other pools. */
+  private final ByteBudget poolBytes = new ByteBudget();
+
+  CustomerClaims(SaleBook book, Function<String, List<PoolUse>> uses) {
+    this.uses = uses;
     this.book = book;
   }
 
@@ -43,7 +53,28 @@ final class CustomerClaims {
         claims.add(new BasketHold.Claim(i, owned, pending));
       }
     }
-    return new BasketHold(
-        hold.holdId(), hold.keyId(), hold.lines(), true, hold.expectedCents(), claims);
+    List<BasketHold.PoolClaim> pools = poolClaims(hold, customer);
+    return hold.withClaims(claims, pools.isEmpty() ? null : pools);
+  }
+
+  private List<BasketHold.PoolClaim> poolClaims(BasketHold hold, Customer customer) {
+    Map<String, Long> wanted = new LinkedHashMap<>();
+    for (Basket.Line line : hold.lines()) {
+      uses.apply(line.name())
+          .forEach(
+              use -> wanted.merge(use.name(), (long) use.quantity() * line.quantity(), Long::sum));
+    }
+    List<BasketHold.PoolClaim> claims = new ArrayList<>();
+    if (wanted.size() <= PoolShare.MAX_POOLS) {
+      wanted.forEach(
+          (pool, units) -> {
+            long owned = customer.owned().applyAsLong(pool);
+            long pending = customer.pending().merge(pool, units, Long::sum) - units;
+            if ((owned != 0 || pending != 0) && poolBytes.admits(2 * ByteBudget.of(pool))) {
+              claims.add(new BasketHold.PoolClaim(pool, owned, pending));
+            }
+          });
+    }
+    return claims;
   }
 }

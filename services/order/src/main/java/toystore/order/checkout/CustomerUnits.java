@@ -7,29 +7,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
-import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
-import toystore.protocol.sale.BoughtOrder;
+import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleIds;
 
 /**
- * A customer's reserved and bought units of each product, less the cancelled ones.
+ * A customer's reserved and bought units of each product and pool, less the cancelled ones. A place
+ * in a queue counts as one unit under a name of its own.
  *
  * <p>Most customers have few records, which are added up when a limit asks for it. So a reservation
  * and its expiry change no row at a random place for each of their lines. Once a customer has more
  * records or products, the sums are stored and kept up to date, so that no check takes long.
  */
-record CustomerUnits(SaleBook book, String customer) {
+public record CustomerUnits(SaleBook book, String customer) {
   private static final int MAX_ADDED_UP = 16;
 
   /** Bounds the sums that one small request can cause, and so the memory for an entry. */
   private static final int MAX_PRODUCTS = 32;
 
-  /** Returns the units by the name of the product. */
-  ToLongFunction<String> read() {
+  /** The name under which a customer has a place in a queue. No product has a control character. */
+  public static String placeIn(String pool) {
+    return "\n" + pool;
+  }
+
+  /** Returns the units by the name of the product or pool. */
+  public ToLongFunction<String> read() {
     if (book.journal().value(storedFlag()) != 0) {
       return product -> book.journal().value(nameOf(product));
     }
@@ -39,12 +44,17 @@ record CustomerUnits(SaleBook book, String customer) {
 
   /** Puts the values that the next record of this customer sets. */
   void update(JournalRecord record, Map<UUID, Long> values) {
-    int taken = record.move().way().taken();
-    if (taken == 0 && !(record.entry() instanceof OrderCancelled)) {
+    Map<String, Long> change = new HashMap<>();
+    int places =
+        switch (record.entry()) {
+          case CheckoutEntry.Waiting _ -> 1;
+          case CheckoutEntry.Turn _, CheckoutEntry.Left _ -> -1;
+          default -> 0;
+        };
+    add(record, record.move().way().taken(), places, change);
+    if (change.isEmpty()) {
       return;
     }
-    Map<String, Long> change = new HashMap<>();
-    add(record, taken, change);
     if (book.journal().value(storedFlag()) != 0) {
       change.forEach(
           (product, units) ->
@@ -72,19 +82,29 @@ record CustomerUnits(SaleBook book, String customer) {
       add(
           now,
           state == Checkout.State.RESERVED || state == Checkout.State.CONFIRMED ? 1 : 0,
+          state == Checkout.State.WAITING ? 1 : 0,
           units);
     }
     return units;
   }
 
-  /** Subtracts a cancellation, or adds the lines of a checkout this many times. */
-  private static void add(JournalRecord record, long times, Map<String, Long> units) {
-    if (record.entry() instanceof OrderCancelled(_, BoughtOrder from, Cancellation made)) {
-      units.merge(from.order().name(), (long) -made.quantity(), Long::sum);
-    } else {
-      SaleBook.checkoutIn(record)
+  /** Subtracts a cancellation, or adds the units and the place of a checkout this many times. */
+  private static void add(JournalRecord record, long times, long places, Map<String, Long> units) {
+    if (record.entry() instanceof OrderCancelled cancelled) {
+      units.merge(
+          cancelled.from().order().name(), (long) -cancelled.cancellation().quantity(), Long::sum);
+      cancelled.shares().forEach(pool -> units.merge(pool.name(), (long) -pool.units(), Long::sum));
+      return;
+    }
+    CheckoutRow checkout = SaleBook.checkoutIn(record);
+    if (times != 0) {
+      checkout
           .lines()
           .forEach(line -> units.merge(line.name(), times * line.quantity(), Long::sum));
+      checkout.shares().forEach(pool -> units.merge(pool.name(), times * pool.units(), Long::sum));
+    }
+    if (places != 0) {
+      units.merge(placeIn(requireNonNull(checkout.entry()).pool()), places, Long::sum);
     }
   }
 

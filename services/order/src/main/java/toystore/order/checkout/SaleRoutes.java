@@ -51,6 +51,7 @@ public final class SaleRoutes {
   private final Journal.View journal;
   private final CheckoutFeature.View book;
   private final BatchDecider<SaleRequest, SaleAnswer> service;
+  private final WaitingList waiting;
   private final LevelUpgrade upgrade;
   private final JournalReads reads;
   private final Duration timeout;
@@ -58,9 +59,11 @@ public final class SaleRoutes {
   public SaleRoutes(
       Replica<OrderLog> replica,
       BatchDecider<SaleRequest, SaleAnswer> service,
+      WaitingList waiting,
       LevelUpgrade upgrade,
       JournalReads reads,
       Duration timeout) {
+    this.waiting = waiting;
     this.guard = replica.readGuard();
     this.log = replica.state();
     this.journal = log.journal();
@@ -77,6 +80,11 @@ public final class SaleRoutes {
             SalePaths.REQUESTS,
             SaleRequest.Batch.class,
             Set.of(PeerRole.FRONTEND),
+            guard.leaderOnly(this::decideWithoutPools))
+        .message(
+            SalePaths.POOL_REQUESTS,
+            SaleRequest.Batch.class,
+            Set.of(PeerRole.FRONTEND),
             guard.leaderOnly(this::decide))
         .message(
             SalePaths.MOVES,
@@ -86,16 +94,35 @@ public final class SaleRoutes {
         .get(ApiPaths.CHECKOUTS + "/{id}", reads.handler(this::checkout))
         .get(ApiPaths.CANCELLED_UNITS, reads.handler(this::cancelledUnits))
         .get(ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
+        .get(SalePaths.FULL + ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
         .get(
             ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS,
             reads.handler(this::cancellations));
+  }
+
+  private SaleAnswer.Batch decideWithoutPools(SaleRequest.Batch batch) throws Exception {
+    return new SaleAnswer.Batch(
+        decide(batch).answers().stream().map(SaleAnswer::withoutPools).toList());
+  }
+
+  /** The front end needs a checkout's place, but not its pools, which could fill the message. */
+  private SaleAnswer shown(SaleAnswer answer) {
+    return answer instanceof SaleAnswer.Done done
+        ? new SaleAnswer.Done(
+            done.checkout().shown(), done.nowMs(), done.replayed(), waiting.ahead(done.checkout()))
+        : answer;
+  }
+
+  private Checkout view(CheckoutRow checkout) {
+    return checkout.view(log.nowMs(), waiting.ahead(checkout));
   }
 
   private SaleAnswer.Batch decide(SaleRequest.Batch batch) throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     upgrade.require(FeatureLevel.CHECKOUTS);
     try {
-      return new SaleAnswer.Batch(service.decide(batch.requests(), deadline));
+      return new SaleAnswer.Batch(
+          service.decide(batch.requests(), deadline).stream().map(this::shown).toList());
     } catch (IOException | ApiException e) {
       return new SaleAnswer.Batch(
           Collections.nCopies(
@@ -109,8 +136,7 @@ public final class SaleRoutes {
   }
 
   private Found checkout(ServerRequest request) {
-    return new Found(
-        find(request, request.path().pathParameters().get("id")).view(log.nowMs()), null);
+    return new Found(view(find(request, request.path().pathParameters().get("id"))), null);
   }
 
   private CheckoutRow find(ServerRequest request, String text) {
@@ -133,7 +159,12 @@ public final class SaleRoutes {
         next == null
             ? -1
             : next.matches("[0-9]{1,18}") ? Long.parseLong(next) : find(request, next).number();
-    if (customer == null && reference == null) {
+    boolean ofWaiting = Checkout.State.WAITING.toString().equals(state);
+    boolean withoutTurn = ofWaiting || RequestParameters.wantsFullView(request);
+    if (withoutTurn) {
+      upgrade.require(FeatureLevel.POOLS);
+    }
+    if (customer == null && reference == null && !ofWaiting) {
       var _ = Deadline.in(timeout).await(log.journalWritten(0));
     }
     List<Long> numbers =
@@ -141,7 +172,11 @@ public final class SaleRoutes {
             ? journal.list(SaleIndex.withReference(reference), after, MAX_SCANNED)
             : customer != null
                 ? journal.list(SaleIndex.withCustomer(customer), after, MAX_SCANNED)
-                : book.open(after, MAX_SCANNED).stream().map(CheckoutTables.Open::number).toList();
+                : ofWaiting
+                    ? waiting.after(after, MAX_SCANNED)
+                    : book.open(after, MAX_SCANNED).stream()
+                        .map(CheckoutTables.Open::number)
+                        .toList();
     // A filter can make the list look at all of them. Otherwise, one more shows that a page
     // follows.
     boolean filters =
@@ -158,12 +193,13 @@ public final class SaleRoutes {
       }
       CheckoutRow checkout = SaleBook.shownIn(now);
       if (checkout != null
+          && (withoutTurn || !checkout.hadNoTurn())
           && (customer == null || customer.equals(checkout.customer()))
           && (state == null || state.equals(checkout.state().toString()))) {
         if (page.size() == limit) {
           return new Found(page, next);
         }
-        page.add(checkout.view(log.nowMs()));
+        page.add(view(checkout));
       }
       next = checkout == null ? Long.toString(number) : checkout.id().toString();
     }

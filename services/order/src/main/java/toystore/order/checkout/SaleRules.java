@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalWriter;
 import toystore.protocol.api.ApiProblem;
@@ -22,6 +22,7 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.QueueEntry;
 import toystore.protocol.sale.RequestKey;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleIds;
@@ -82,6 +83,11 @@ public final class SaleRules {
 
   /** Decides one request. The leader has made sure that its checkout or order exists. */
   public SaleAnswer decide(SaleStep step) {
+    return decide(step, null);
+  }
+
+  /** Like {@link #decide(SaleStep)}, for a basket that has its turn in a queue at once. */
+  public SaleAnswer decide(SaleStep step, @Nullable QueueEntry entry) {
     SaleAnswer repeated = book.repeat(step.request(), writer.timeMs());
     if (repeated != null) {
       return repeated;
@@ -91,10 +97,10 @@ public final class SaleRules {
       return VOIDED;
     }
     return switch (step.request()) {
-      case SaleRequest.Create create -> create(create, requireNonNull(step.held()));
+      case SaleRequest.Create create -> create(create, requireNonNull(step.held()), entry);
       case SaleRequest.Purchase purchase -> purchase(purchase, requireNonNull(step.held()));
       case SaleRequest.Confirm confirm -> confirm(current(confirm), confirm.retry());
-      case SaleRequest.Retake retake -> retake(current(retake), step.held());
+      case SaleRequest.Retake retake -> retake(current(retake), step.held(), step.cause());
       case SaleRequest.Release release -> release(current(release));
       case SaleRequest.Extend extend -> extend(current(extend), extend);
       case SaleRequest.Cancel cancel -> cancel(cancel, requireNonNull(step.bought()));
@@ -107,18 +113,18 @@ public final class SaleRules {
         && done.checkout().holdId().equals(held.holdId()));
   }
 
-  private boolean isVoid(SaleStep.Held held) {
-    return IntStream.range(0, held.terms().size())
-        .anyMatch(i -> orders.isVoid(SaleIds.line(held.holdId(), i), held.askedAtMs()));
+  /** Whether a part of this hold may have been released. */
+  public boolean isVoid(SaleStep.Held held) {
+    return held.holds().stream().anyMatch(id -> orders.isVoid(id, held.askedAtMs()));
   }
 
   private CheckoutRow current(SaleRequest.ToCheckout request) {
     return expireIfDue(requireNonNull(book.checkout(request.checkout())));
   }
 
-  private SaleAnswer create(SaleRequest.Create create, SaleStep.Held held) {
-    CheckoutRow checkout =
-        reserved(create.lines(), create.customer(), create.reference(), create.seconds(), held);
+  private SaleAnswer create(
+      SaleRequest.Create create, SaleStep.Held held, @Nullable QueueEntry entry) {
+    CheckoutRow checkout = reserved(newId(held), create, held, entry);
     List<Refusal.Line> over = overLimit(checkout, held);
     if (!over.isEmpty()) {
       return new SaleAnswer.OverLimit(over);
@@ -134,55 +140,71 @@ public final class SaleRules {
     if (orders.isOutdated(purchase.keyId())) {
       return VOIDED;
     }
-    CheckoutRow bought = reserved(List.of(purchase.line()), purchase.customer(), null, 0, held);
+    var basket =
+        new SaleRequest.Create(
+            purchase.keyId(), List.of(purchase.line()), purchase.customer(), null, 0, null, true);
+    CheckoutRow bought = reserved(newId(held), basket, held, null);
     List<Refusal.Line> over = overLimit(bought, held);
     return over.isEmpty()
         ? done(change(new CheckoutEntry.Purchased(purchase.key(), confirmed(bought))))
         : new SaleAnswer.OverLimit(over);
   }
 
-  private CheckoutRow reserved(
-      List<Basket.Line> wanted,
-      @Nullable String customer,
-      @Nullable String reference,
-      int seconds,
-      SaleStep.Held held) {
+  private UUID newId(SaleStep.Held held) {
+    return SaleIds.checkout(held.random(), book.journal().count());
+  }
+
+  /** A checkout that is reserved from now on, at the prices of its hold. */
+  public CheckoutRow reserved(
+      UUID id, SaleRequest.Create create, SaleStep.Held held, @Nullable QueueEntry entry) {
     List<CheckoutRow.Line> lines = new ArrayList<>();
-    for (Basket.Line line : wanted) {
+    for (Basket.Line line : create.lines()) {
       BasketHold.Terms terms = held.terms().get(lines.size());
       lines.add(
           new CheckoutRow.Line(
               line.name(), line.quantity(), terms.unitPriceCents(), terms.version()));
     }
     return new CheckoutRow(
-        SaleIds.checkout(held.random(), book.journal().count()),
+        id,
         held.holdId(),
         Checkout.State.RESERVED,
         false,
-        customer,
-        reference,
+        create.customer(),
+        create.reference(),
         writer.timeMs(),
-        writer.timeMs() + seconds * 1000L,
+        writer.timeMs() + create.seconds() * 1000L,
         -1,
-        lines);
+        lines,
+        held.shares(),
+        entry,
+        null);
   }
 
-  /** The catalog holds a product with a limit only for a customer. */
-  private List<Refusal.Line> overLimit(CheckoutRow checkout, SaleStep.Held held) {
-    if (checkout.customer() == null
-        || held.terms().stream().allMatch(terms -> terms.limit() == 0)) {
+  /** The catalog holds a product or pool with a limit only for a customer. */
+  public List<Refusal.Line> overLimit(CheckoutRow checkout, SaleStep.Held held) {
+    record Limited(String name, int units, long limit) {}
+    List<Limited> limited = new ArrayList<>();
+    for (CheckoutRow.Line line : checkout.lines()) {
+      limited.add(
+          new Limited(line.name(), line.quantity(), held.terms().get(limited.size()).limit()));
+    }
+    if (held.pools() != null) {
+      held.pools()
+          .forEach(
+              pool ->
+                  limited.add(
+                      new Limited(pool.share().name(), pool.share().units(), pool.limit())));
+    }
+    limited.removeIf(each -> each.limit() == 0);
+    if (checkout.customer() == null || limited.isEmpty()) {
       return List.of();
     }
     ToLongFunction<String> owned = new CustomerUnits(book, checkout.customer()).read();
     List<Refusal.Line> over = new ArrayList<>();
-    for (int i = 0; i < checkout.lines().size(); i++) {
-      long limit = held.terms().get(i).limit();
-      if (limit > 0) {
-        CheckoutRow.Line line = checkout.lines().get(i);
-        long available = limit - owned.applyAsLong(line.name());
-        if (available < line.quantity()) {
-          over.add(new Refusal.Line(line.name(), line.quantity(), Math.max(0, available)));
-        }
+    for (Limited each : limited) {
+      long available = each.limit() - owned.applyAsLong(each.name());
+      if (available < each.units()) {
+        over.add(new Refusal.Line(each.name(), each.units(), Math.max(0, available)));
       }
     }
     return over;
@@ -197,15 +219,31 @@ public final class SaleRules {
     return switch (checkout.state()) {
       case RESERVED -> done(change(new CheckoutEntry.Confirmed(confirmed(checkout))));
       case CONFIRMED -> done(checkout);
-      case RELEASED, EXPIRED, WAITING ->
-          retry && book.mayRetake(checkout) ? new SaleAnswer.Lapsed() : refuseForGood(checkout);
+      case WAITING -> stillWaits(checkout);
+      case RELEASED, EXPIRED ->
+          retry && book.mayRetake(checkout)
+              ? new SaleAnswer.Lapsed()
+              : refuseForGood(checkout, null);
     };
   }
 
-  /** The lines keep their prices: the catalog has held them only for the same total. */
-  private SaleAnswer retake(CheckoutRow checkout, SaleStep.@Nullable Held held) {
-    if (held == null || !book.mayRetake(checkout) || !overLimit(checkout, held).isEmpty()) {
+  private static SaleAnswer stillWaits(CheckoutRow checkout) {
+    return new SaleAnswer.Barred(
+        Refusal.Reason.WAITING, requireNonNull(checkout.entry()).pool(), null);
+  }
+
+  /** The lines keep their prices: the catalog has held them only if the total has not risen. */
+  private SaleAnswer retake(
+      CheckoutRow checkout, SaleStep.@Nullable Held held, Refusal.@Nullable Reason cause) {
+    if (!book.mayRetake(checkout)) {
       return confirm(checkout, false);
+    }
+    if (held == null) {
+      return refuseForGood(checkout, cause);
+    }
+    if (!overLimit(checkout, held).isEmpty()) {
+      boolean hasCause = book.journal().level() >= FeatureLevel.POOLS;
+      return refuseForGood(checkout, hasCause ? Refusal.Reason.LIMIT_EXCEEDED : null);
     }
     List<CheckoutRow.Line> lines = new ArrayList<>();
     for (CheckoutRow.Line line : checkout.lines()) {
@@ -228,19 +266,27 @@ public final class SaleRules {
       case RESERVED ->
           done(change(new CheckoutEntry.Released(checkout.ended(Checkout.State.RELEASED, false))));
       case RELEASED -> done(checkout);
-      case CONFIRMED, EXPIRED, WAITING -> refuseForGood(checkout);
+      case WAITING ->
+          done(
+              change(
+                  new CheckoutEntry.Left(checkout.ended(Checkout.State.RELEASED, false), false)));
+      case CONFIRMED, EXPIRED -> refuseForGood(checkout, null);
     };
   }
 
   /** After this answer the shop refunds the payment, so no late confirm may succeed any more. */
-  private SaleAnswer refuseForGood(CheckoutRow checkout) {
-    if (book.mayRetake(checkout)) {
-      change(new CheckoutEntry.Closed(checkout.ended(Checkout.State.EXPIRED, true)));
-    }
-    return new SaleAnswer.Ended(checkout.state());
+  private SaleAnswer refuseForGood(CheckoutRow checkout, Refusal.@Nullable Reason cause) {
+    CheckoutRow ended =
+        book.mayRetake(checkout)
+            ? change(new CheckoutEntry.Closed(checkout.refused(cause)))
+            : checkout;
+    return new SaleAnswer.Ended(ended.state(), ended.cause());
   }
 
   private SaleAnswer extend(CheckoutRow checkout, SaleRequest.Extend extend) {
+    if (checkout.state() == Checkout.State.WAITING) {
+      return stillWaits(checkout);
+    }
     if (checkout.state() != Checkout.State.RESERVED) {
       return new SaleAnswer.Ended(checkout.state());
     }

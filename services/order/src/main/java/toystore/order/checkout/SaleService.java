@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -16,17 +15,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.order.journal.Journal;
-import toystore.order.log.FullOrders;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderProposer;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
-import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.SaleStep;
 
@@ -44,12 +45,13 @@ public final class SaleService {
   private final SaleBook book;
   private final OrderProposer proposer;
   private final BasketClient catalog;
-  private final SecureRandom random = new SecureRandom();
+  private final Queues queues;
 
   /** The keys for which a batch asks the catalog. Two attempts could get different answers. */
   private final Set<UUID> inProgress = ConcurrentHashMap.newKeySet();
 
-  public SaleService(OrderLog log, OrderProposer proposer, BasketClient catalog) {
+  public SaleService(OrderLog log, OrderProposer proposer, BasketClient catalog, Queues queues) {
+    this.queues = queues;
     this.log = log;
     this.journal = log.journal();
     this.book = log.feature(CheckoutFeature.class).forClients();
@@ -57,62 +59,63 @@ public final class SaleService {
     this.catalog = catalog;
   }
 
-  /** One request on its way. It has a step if the log must decide it. */
-  private static final class Attempt {
-    final SaleRequest request;
-    @Nullable BasketHold wanted;
-    @Nullable String customer;
-    @Nullable SaleStep step;
-    SaleAnswer answer = new SaleAnswer.Undecided("an equal request is in progress");
-
-    Attempt(SaleRequest request) {
-      this.request = request;
-    }
-  }
-
   /** Returns one answer for each request. If this method throws, all are undecided. */
   public List<SaleAnswer> decide(List<SaleRequest> requests, Deadline deadline) throws Exception {
-    List<Attempt> attempts = requests.stream().map(Attempt::new).toList();
+    List<SaleAttempt> attempts = requests.stream().map(SaleAttempt::new).toList();
     try {
       BitSet admitted = new BatchRoom(journal).admit(requests);
       for (int i = 0; i < attempts.size(); i++) {
         if (admitted.get(i)) {
           prepare(attempts.get(i), deadline);
         } else {
-          attempts.get(i).answer = new SaleAnswer.NoRoom();
+          attempts.get(i).answer(new SaleAnswer.NoRoom());
         }
       }
-      hold(attempts.stream().filter(attempt -> attempt.wanted != null).toList(), deadline);
-      if (log(attempts, deadline)) {
+      List<SaleAttempt> direct = new ArrayList<>();
+      List<SaleAttempt> queued = new ArrayList<>();
+      attempts.forEach(
+          each -> (each.wanted() != null && queues.concern(each) ? queued : direct).add(each));
+      if (!direct.isEmpty()) {
+        hold(direct.stream().filter(attempt -> attempt.wanted() != null).toList(), deadline);
+        log(direct, deadline);
+      }
+      if (!queued.isEmpty()) {
+        queues.decide(queued, deadline);
+      }
+      boolean returns = false;
+      for (SaleAttempt attempt : attempts) {
+        returns |= finish(attempt);
+      }
+      if (returns) {
         catalog.update(deadline);
       }
-      return attempts.stream().map(attempt -> attempt.answer).toList();
+      return attempts.stream().map(attempt -> attempt.answer()).toList();
     } catch (Exception e) {
-      if (attempts.stream().anyMatch(attempt -> attempt.wanted != null)) {
+      if (attempts.stream().anyMatch(attempt -> attempt.wanted() != null)) {
         catalog.disownHolds();
       }
       throw e;
     } finally {
       attempts.stream()
-          .flatMap(attempt -> Stream.ofNullable(attempt.wanted))
+          .flatMap(attempt -> Stream.ofNullable(attempt.wanted()))
           .forEach(hold -> inProgress.remove(hold.keyId()));
     }
   }
 
-  private void prepare(Attempt attempt, Deadline deadline) throws IOException {
-    SaleRequest request = attempt.request;
+  private void prepare(SaleAttempt attempt, Deadline deadline) throws IOException {
+    SaleRequest request = attempt.request();
     CheckoutRow checkout = null;
     if (request instanceof SaleRequest.ToCheckout to) {
       checkout = book.checkout(to.checkout());
       if (checkout == null) {
-        attempt.answer = NO_CHECKOUT;
+        attempt.answer(NO_CHECKOUT);
         return;
       }
     }
     switch (request) {
       case SaleRequest _
           when request instanceof SaleRequest.Keyed keyed && journal.byKey(keyed.keyId()) != null ->
-          attempt.step = new SaleStep(request, null, null);
+          attempt.leaveToLog(null);
       case SaleRequest.Create create ->
           want(
               attempt,
@@ -125,7 +128,7 @@ public final class SaleService {
                   create.expectedCents()));
       case SaleRequest.Purchase purchase
           when !log.lookup().existing(List.of(purchase.keyId())).isEmpty() ->
-          attempt.answer = SaleRules.OTHER_BODY;
+          attempt.answer(SaleRules.OTHER_BODY);
       case SaleRequest.Purchase purchase ->
           want(
               attempt,
@@ -134,122 +137,126 @@ public final class SaleService {
                   catalog.newHoldId(deadline),
                   purchase.keyId(),
                   List.of(purchase.line()),
-                  true,
+                  purchase.customer() != null,
                   null));
       case SaleRequest.Retake _ -> prepareRetake(attempt, requireNonNull(checkout), deadline);
       case SaleRequest.Cancel cancel -> prepareCancel(attempt, cancel.order());
       case SaleRequest.Confirm _, SaleRequest.Release _, SaleRequest.Extend _ ->
-          attempt.step = new SaleStep(request, null, null);
+          attempt.leaveToLog(null);
     }
   }
 
-  private void want(Attempt attempt, @Nullable String customer, BasketHold hold) {
+  private void want(SaleAttempt attempt, @Nullable String customer, BasketHold hold) {
     if (!inProgress.add(hold.keyId())) {
       return;
     }
     // Another request with this key may have ended since the first look.
     if (journal.byKey(hold.keyId()) == null) {
-      attempt.wanted = hold;
-      attempt.customer = customer;
+      attempt.want(hold, customer);
     } else {
       inProgress.remove(hold.keyId());
     }
   }
 
-  private void prepareRetake(Attempt attempt, CheckoutRow checkout, Deadline deadline)
+  private void prepareRetake(SaleAttempt attempt, CheckoutRow checkout, Deadline deadline)
       throws IOException {
     if (book.mayRetake(checkout)) {
-      List<Basket.Line> lines =
-          checkout.lines().stream()
-              .map(line -> new Basket.Line(line.name(), line.quantity()))
-              .toList();
-      want(
-          attempt,
-          checkout.customer(),
+      BasketHold hold =
           new BasketHold(
               catalog.newHoldId(deadline),
               checkout.id(),
-              lines,
+              checkout.basket(),
               checkout.customer() != null,
-              checkout.totalCents()));
+              checkout.totalCents());
+      want(
+          attempt,
+          checkout.customer(),
+          journal.level() >= FeatureLevel.POOLS ? hold.orCheaper() : hold);
     } else {
-      attempt.step = new SaleStep(attempt.request, null, null);
+      attempt.leaveToLog(null);
     }
   }
 
-  private void prepareCancel(Attempt attempt, long number) {
+  private void prepareCancel(SaleAttempt attempt, long number) {
     LoggedOrder order = log.lookup().byNumber(number);
     if (number < log.archived()) {
-      attempt.answer =
-          new SaleAnswer.Failed(ApiException.archived(number, log.archived()).problem());
+      attempt.answer(
+          new SaleAnswer.Failed(ApiException.archived(number, log.archived()).problem()));
     } else if (order == null) {
-      attempt.answer =
+      attempt.answer(
           new SaleAnswer.Failed(
-              new ApiProblem(404, "order not found", Long.toString(number), null));
+              new ApiProblem(404, "order not found", Long.toString(number), null)));
     } else {
-      String customer = new FullOrders(journal).withBuyer(order).customer();
-      attempt.step = new SaleStep(attempt.request, null, new BoughtOrder(order.sale(), customer));
+      attempt.leaveToLog(bought(order));
     }
   }
 
-  private void hold(List<Attempt> wanting, Deadline deadline) throws Exception {
+  private BoughtOrder bought(LoggedOrder order) {
+    if (!SaleIds.isFromJournal(order.holdId())) {
+      return new BoughtOrder(order.sale(), null);
+    }
+    CheckoutRow checkout = SaleBook.checkoutIn(requireNonNull(journal.placing(order.number())));
+    List<PoolUse> uses =
+        PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()));
+    return new BoughtOrder(order.sale(), checkout.customer(), uses.isEmpty() ? null : uses);
+  }
+
+  private void hold(List<SaleAttempt> wanting, Deadline deadline) throws Exception {
     if (wanting.isEmpty()) {
       return;
     }
     long askedAtMs = proposer.reachedTimeMs();
-    CustomerClaims claims = new CustomerClaims(book);
+    CustomerClaims claims = new CustomerClaims(book, queues::uses);
     List<BasketHold> holds = new ArrayList<>();
-    wanting.forEach(each -> holds.add(claims.addTo(requireNonNull(each.wanted), each.customer)));
+    wanting.forEach(
+        each -> holds.add(claims.addTo(requireNonNull(each.wanted()), each.customer())));
     List<BasketHold.Answer> answers = catalog.hold(holds, deadline);
     for (int i = 0; i < holds.size(); i++) {
-      Attempt attempt = wanting.get(i);
       switch (answers.get(i)) {
-        case BasketHold.Granted granted -> {
-          UUID secret = new UUID(random.nextLong(), random.nextLong());
-          attempt.step =
-              new SaleStep(
-                  attempt.request,
-                  new SaleStep.Held(holds.get(i).holdId(), askedAtMs, secret, granted.lines()),
-                  null);
-        }
-        case BasketHold.Denied(SaleAnswer.Undecided undecided) -> attempt.answer = undecided;
-        case BasketHold.Denied _ when attempt.request instanceof SaleRequest.Retake ->
-            attempt.step = new SaleStep(attempt.request, null, null);
-        case BasketHold.Denied denied -> attempt.answer = denied.why();
+        case BasketHold.Granted granted ->
+            wanting.get(i).grant(catalog.held(holds.get(i), askedAtMs, granted));
+        case BasketHold.Denied denied -> wanting.get(i).deny(denied.why());
       }
+    }
+    if (answers.contains(BasketHold.NOT_IN_TURN)) {
+      queues.outdated();
     }
   }
 
   /**
    * Lets the log decide. Even an entry without steps is needed: it proves that this replica still
    * leads, and decides every earlier attempt, so that a refusal is final.
-   *
-   * @return whether an answer tells of units that have returned
    */
-  private boolean log(List<Attempt> attempts, Deadline deadline) throws Exception {
+  private void log(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
     List<SaleStep> steps =
-        attempts.stream().flatMap(attempt -> Stream.ofNullable(attempt.step)).toList();
+        attempts.stream().flatMap(attempt -> Stream.ofNullable(attempt.step())).toList();
     Iterator<SaleAnswer> decided = proposer.sell(steps, List.of(), deadline.timeLimit()).iterator();
-    boolean returns = false;
-    for (Attempt attempt : attempts) {
-      if (attempt.step != null) {
-        attempt.answer = decided.next();
-        SaleStep.Held held = attempt.step.held();
-        if (held != null && SaleRules.releases(held, attempt.answer)) {
-          catalog.release(held);
-          returns = true;
-        }
-      } else if (!(attempt.answer instanceof SaleAnswer.Undecided
-          || attempt.answer instanceof SaleAnswer.NoRoom)) {
-        attempt.answer =
-            requireNonNullElse(
-                book.repeat(attempt.request, proposer.reachedTimeMs()), attempt.answer);
-      }
-      returns |=
-          attempt.request instanceof SaleRequest.Release
-              || attempt.request instanceof SaleRequest.Retake
-              || (attempt.request instanceof SaleRequest.Cancel cancel && cancel.restock());
+    attempts.stream()
+        .filter(attempt -> attempt.step() != null)
+        .forEach(attempt -> attempt.answer(decided.next()));
+  }
+
+  /**
+   * Releases an unused hold, and lets a refusal give way to an earlier attempt with the same key.
+   *
+   * @return whether the answer tells of units that have returned
+   */
+  private boolean finish(SaleAttempt attempt) {
+    SaleRequest request = attempt.request();
+    SaleStep step = attempt.step();
+    SaleStep.Held held = step == null ? null : step.held();
+    if (held != null && SaleRules.releases(held, attempt.answer())) {
+      catalog.release(held);
+      return true;
     }
-    return returns;
+    if (step == null
+        && SaleAttempt.isFinal(attempt.answer())
+        && !(attempt.answer() instanceof SaleAnswer.Done)) {
+      attempt.answer(
+          requireNonNullElse(book.repeat(request, proposer.reachedTimeMs()), attempt.answer()));
+    }
+    return request instanceof SaleRequest.Release
+        || request instanceof SaleRequest.Retake
+        || (request instanceof SaleRequest.Cancel cancel && cancel.restock());
   }
 }

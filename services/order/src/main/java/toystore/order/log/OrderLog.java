@@ -295,9 +295,9 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return clock.estimateMs();
   }
 
-  /** Sets who learns of each record that this replica has made as the leader. */
-  public void onOwnRecord(Consumer<JournalRecord> observer) {
-    onOwnRecord = observer;
+  /** Adds one who learns of each record that this replica has made as the leader. */
+  public synchronized void onOwnRecord(Consumer<JournalRecord> observer) {
+    onOwnRecord = onOwnRecord.andThen(observer);
   }
 
   @Override

@@ -17,6 +17,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.QueueRound;
 import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.TokenChange;
 
@@ -181,6 +182,10 @@ public sealed interface OrderLogCommand extends CborRecord {
   /** Raises the feature level above that of checkouts. */
   @CborTag(9)
   record RaiseLevel(long timeMs, long wallMs, int level) implements ToJournal {}
+
+  /** Serves the queues. The result is a list with one {@link QueueRound.Outcome}. */
+  @CborTag(10)
+  record Serve(long timeMs, long wallMs, QueueRound round) implements ToJournal {}
 
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}

@@ -15,6 +15,7 @@ import toystore.node.metrics.Meters;
 import toystore.node.replica.LeaderReadCheck;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
+import toystore.protocol.sale.QueueRound;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.TokenChange;
@@ -86,13 +87,24 @@ public final class OrderProposer {
   @SuppressWarnings("unchecked")
   public List<SaleAnswer> sell(List<SaleStep> steps, List<Long> due, Duration timeout)
       throws Exception {
-    // After idle hours, the time catches up in steps, which must not shorten a new reservation.
-    while (log.clock().isFarBehind()) {
-      var _ = fence(timeout);
-    }
+    catchUpTime(timeout);
     return (List<SaleAnswer>)
         submit(new OrderLogCommand.Sell(timeMs(), System.currentTimeMillis(), steps, due), timeout)
             .result();
+  }
+
+  /** Proposes an {@link OrderLogCommand.Serve}. */
+  public QueueRound.Outcome serve(QueueRound round, Duration timeout) throws Exception {
+    catchUpTime(timeout);
+    var command = new OrderLogCommand.Serve(timeMs(), System.currentTimeMillis(), round);
+    return (QueueRound.Outcome) ((List<?>) submit(command, timeout).result()).getFirst();
+  }
+
+  /** After idle hours, the time catches up in steps, which must not shorten a new reservation. */
+  private void catchUpTime(Duration timeout) throws Exception {
+    while (log.clock().isFarBehind()) {
+      var _ = fence(timeout);
+    }
   }
 
   /** Begins the journal, or notes the time of a restore. Any release with a journal can read it. */

@@ -44,7 +44,8 @@ public final class OrderTables {
               ARCHIVE,
               "V5__journal.sql",
               "V6__id_indexes.sql",
-              "V7__small_extensions.sql"),
+              "V7__small_extensions.sql",
+              "V8__queues.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */

@@ -2,6 +2,7 @@ package toystore.order.purchase;
 
 import java.time.Duration;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.node.http.NodeRoutes;
 import toystore.node.replica.Replica;
@@ -9,6 +10,8 @@ import toystore.order.log.BatchDecider;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderProposer;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.tls.PeerRole;
@@ -44,9 +47,15 @@ public record PurchaseRoutes(
   private PurchaseRequest.Answer unlessBoughtByCustomer(PurchaseRequest.Answer answer) {
     return answer instanceof PurchaseRequest.Placed placed
             && placed.replayed()
-            && replica.state().journal().placing(placed.number()) != null
+            && hasCustomer(replica.state().journal().placing(placed.number()))
         ? new PurchaseRequest.OrderIdReused(placed.number())
         : answer;
+  }
+
+  private static boolean hasCustomer(@Nullable JournalRecord placing) {
+    return placing != null
+        && placing.entry() instanceof CheckoutEntry change
+        && change.checkout().customer() != null;
   }
 
   private Hold.Report resolutions(Hold.InDoubtBatch doubtful) throws Exception {

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import toystore.client.Deadline;
 import toystore.node.metrics.PurchaseStages;
+import toystore.order.log.BatchDecider;
 import toystore.order.log.OrderLookup;
 import toystore.order.log.OrderNumbering;
 import toystore.order.log.OrderProposer;
@@ -22,6 +23,8 @@ import toystore.protocol.api.FailureText;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
 
 /**
  * Decides purchases while this replica leads. The comments refer to the steps of a purchase in
@@ -45,12 +48,18 @@ public final class PurchaseService {
   private final OrderLookup orders;
   private final OrderProposer proposer;
   private final HoldClient catalog;
+  private final BasketPurchases baskets;
   private final OrderPlacement placement;
   private final Timer holdTime;
   private final PendingPurchases pendingPurchases = new PendingPurchases();
 
   public PurchaseService(
-      OrderLookup orders, OrderProposer proposer, HoldClient catalog, MeterRegistry metrics) {
+      OrderLookup orders,
+      OrderProposer proposer,
+      HoldClient catalog,
+      BatchDecider<SaleRequest, SaleAnswer> baskets,
+      MeterRegistry metrics) {
+    this.baskets = new BasketPurchases(baskets);
     this.orders = orders;
     this.proposer = proposer;
     this.catalog = catalog;
@@ -152,6 +161,7 @@ public final class PurchaseService {
     List<CompletableFuture<Hold.Answer>> answers = catalog.holdAll(holds, deadline);
     List<PurchaseWithHold> held = new ArrayList<>(open.size());
     List<PendingPurchase> again = new ArrayList<>();
+    List<PendingPurchase> asBaskets = new ArrayList<>();
     Map<PendingPurchase, PurchaseRequest.Answer> refused = new LinkedHashMap<>();
     for (int i = 0; i < open.size(); i++) {
       PendingPurchase pending = open.get(i);
@@ -168,18 +178,37 @@ public final class PurchaseService {
             refused.put(pending, new PurchaseRequest.OutOfStock(notEnough.left()));
         case AwaitedResult.Value<Hold.Answer>(Hold.NeedsCustomer _) ->
             refused.put(pending, new PurchaseRequest.NeedsCustomer());
-        case AwaitedResult.Value<Hold.Answer>(Hold.NeedsBasket _) ->
-            pending.answer().complete(CONTENDED);
+        case AwaitedResult.Value<Hold.Answer>(Hold.NeedsBasket _) -> asBaskets.add(pending);
         case AwaitedResult.Value<Hold.Answer>(Hold.NoSuchProduct unknown) ->
             refused.put(pending, new PurchaseRequest.UnknownProduct());
       }
     }
     holdTime.record(System.nanoTime() - begun, NANOSECONDS);
     placement.place(held, askedAtMs, again, deadline);
+    buyAsBaskets(asBaskets, refused, deadline);
     refuse(refused, deadline);
     // The front end repeats these, and they then get the id of their client.
     again.removeIf(pending -> proposer.isOutdated(pending.purchase().orderId()));
     return again;
+  }
+
+  private void buyAsBaskets(
+      List<PendingPurchase> open,
+      Map<PendingPurchase, PurchaseRequest.Answer> refused,
+      Deadline deadline) {
+    if (open.isEmpty()) {
+      return;
+    }
+    List<PurchaseRequest.Answer> answers =
+        baskets.buy(open.stream().map(PendingPurchase::purchase).toList(), deadline);
+    for (int i = 0; i < open.size(); i++) {
+      PurchaseRequest.Answer answer = answers.get(i);
+      if (answer instanceof PurchaseRequest.Placed || answer instanceof PurchaseRequest.Undecided) {
+        open.get(i).answer().complete(answer);
+      } else {
+        refused.put(open.get(i), answer);
+      }
+    }
   }
 
   private Hold newHold(PurchaseRequest purchase) {

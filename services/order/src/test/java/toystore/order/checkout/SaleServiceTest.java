@@ -30,6 +30,7 @@ import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.FeatureLevel;
@@ -72,6 +73,26 @@ class SaleServiceTest {
     public void observeCatalogTime(long logTimeMs) {}
   }
 
+  private static final class NoQueues implements Queues {
+    @Override
+    public List<PoolUse> uses(String product) {
+      return List.of();
+    }
+
+    @Override
+    public boolean concern(SaleAttempt attempt) {
+      return false;
+    }
+
+    @Override
+    public void decide(List<SaleAttempt> attempts, Deadline deadline) {
+      throw new AssertionError("no request concerns a queue");
+    }
+
+    @Override
+    public void outdated() {}
+  }
+
   SaleServiceTest(@TempDir Path directory) throws Exception {
     log = new InstantLog(directory);
     StoreConfig config = StoreConfig.load(null);
@@ -82,7 +103,7 @@ class SaleServiceTest {
             Role.CATALOG,
             LeaderObserver.NONE);
     catalog = new BasketClient(client, new Ids(), log.state().journal());
-    service = new SaleService(log.state(), log.proposer(), catalog);
+    service = new SaleService(log.state(), log.proposer(), catalog, new NoQueues());
     log.proposer().beginJournal(Duration.ofMinutes(1));
   }
 

@@ -194,6 +194,9 @@ class PurchaseServiceTest {
             log.lookup(),
             new OrderProposer(log, raft, new SimpleMeterRegistry()),
             holds,
+            (_, _) -> {
+              throw new AssertionError("no product needs a basket");
+            },
             new SimpleMeterRegistry());
     soon().until(raft::leads);
   }

@@ -67,6 +67,11 @@ public record BasketHold(
   public static final Answer NOT_IN_TURN =
       new Denied(new SaleAnswer.Undecided("a pool has got a queue"));
 
+  /** See {@link ByteBudget}. */
+  public int bytes() {
+    return ByteBudget.FIXED + lines.stream().mapToInt(line -> ByteBudget.of(line.name())).sum();
+  }
+
   public BasketHold withClaims(List<Claim> ofLines, @Nullable List<PoolClaim> ofPools) {
     return new BasketHold(
         holdId, keyId, lines, hasCustomer, expectedCents, ofLines, ofPools, orLess, inTurn);

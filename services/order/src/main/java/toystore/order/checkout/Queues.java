@@ -1,0 +1,21 @@
+package toystore.order.checkout;
+
+import java.util.List;
+import toystore.client.Deadline;
+import toystore.protocol.api.PoolUse;
+
+/** What checkouts need of the queues on the order leader. */
+public interface Queues {
+
+  /** The pools of a product, as far as the leader knows them. */
+  List<PoolUse> uses(String product);
+
+  /** Whether a request that wants units is willing to wait, or has a product with a queue. */
+  boolean concern(SaleAttempt attempt);
+
+  /** Gives each of these requests its answer, with an entry of the log. */
+  void decide(List<SaleAttempt> attempts, Deadline deadline) throws Exception;
+
+  /** Tells that the catalog knows a queue which {@link #concern} did not. */
+  void outdated();
+}

@@ -1,0 +1,197 @@
+package toystore.order.queue;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import toystore.order.checkout.SaleAttempt;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.Demand;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.QueueEntry;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
+
+/** Decides the new requests of a round, one after the other, behind everybody who already waits. */
+public final class Admission {
+
+  /** The most waiting checkouts in a store. */
+  static final int MAX_WAITING = 1_000_000;
+
+  /** The lengths of all queues fit into one message. */
+  static final int MAX_QUEUES = 2_000;
+
+  /** Keeps the different baskets within about 25 MB; see {@link Wish#weight}. */
+  static final long MAX_WEIGHT = 800_000;
+
+  static final Verdict CONTENDED =
+      new Refuse(new SaleAnswer.Undecided("purchases in progress hold the last units"));
+
+  /** What becomes of a request. */
+  public sealed interface Verdict {}
+
+  /** It gets its units. It has an entry if it was willing to wait. */
+  public record Serve(@Nullable QueueEntry entry) implements Verdict {}
+
+  /** It waits. The prices of its lines are in cents. */
+  public record Wait(QueueEntry entry, List<Long> prices) implements Verdict {}
+
+  /** It gets nothing. */
+  public record Refuse(SaleAnswer why) implements Verdict {}
+
+  private final RoundPlanner plan;
+  private final PlannedStock stock;
+  private final WaitingRoom room;
+  private final Set<String> entered = new HashSet<>();
+  private final Set<String> behindOpenHolds = new HashSet<>();
+  private long length;
+  private long weight;
+  private int queues;
+
+  /** Continues a plan whose turns are given. */
+  public Admission(RoundPlanner plan) {
+    this.plan = plan;
+    this.stock = plan.stock();
+    this.room = plan.room();
+    this.length = room.length();
+    this.weight = room.queues().values().stream().mapToLong(PoolQueue::weight).sum();
+    this.queues = room.queues().size();
+  }
+
+  /** Decides a request that wants units. */
+  public Verdict decide(SaleAttempt attempt) {
+    BasketHold wanted = requireNonNull(attempt.wanted());
+    Demand demand = stock.demand(wanted.lines(), wanted.hasCustomer());
+    SaleAnswer problem = demand.problem();
+    if (problem != null) {
+      return new Refuse(problem);
+    }
+    return attempt.request() instanceof SaleRequest.Create create && create.waits() != null
+        ? enter(create, demand)
+        : pass(wanted, attempt.customer(), demand);
+  }
+
+  private Verdict pass(BasketHold wanted, @Nullable String customer, Demand demand) {
+    SaleAnswer time = demand.outOfTime();
+    if (time != null) {
+      return new Refuse(time);
+    }
+    List<Refusal.Line> shortage = stock.shortage(demand);
+    List<Article> busy =
+        demand.queues().stream()
+            .filter(pool -> entered.contains(pool.name()) || plan.remaining(pool) > 0)
+            .toList();
+    for (Article pool : busy) {
+      if (!stock.mayFit(demand)
+          || !plan.isDue(pool)
+          || plan.obstacle(pool) == RoundPlanner.Obstacle.OTHERS_FIRST) {
+        return barred(Refusal.Reason.OTHERS_WAITING, pool);
+      }
+    }
+    if (busy.stream().anyMatch(this::hasObstacle)) {
+      return CONTENDED;
+    }
+    if (!shortage.isEmpty()) {
+      return stock.mayFit(demand) ? CONTENDED : new Refuse(new SaleAnswer.OutOfStock(shortage));
+    }
+    Verdict refused = byTerms(demand, wanted.expectedCents(), wanted.orLess() != null, customer);
+    if (refused != null) {
+      return refused;
+    }
+    busy.forEach(plan::countTurn);
+    stock.take(demand, customer);
+    return new Serve(null);
+  }
+
+  private boolean hasObstacle(Article pool) {
+    return plan.obstacle(pool) != null || behindOpenHolds.contains(pool.name());
+  }
+
+  private @Nullable Verdict byTerms(
+      Demand demand, @Nullable Long expectedCents, boolean orLess, @Nullable String customer) {
+    if (demand.missesTotal(expectedCents, orLess)) {
+      return new Refuse(new SaleAnswer.PriceChanged(demand.totalCents()));
+    }
+    List<Refusal.Line> over = stock.overLimit(demand, customer);
+    return over.isEmpty() ? null : new Refuse(new SaleAnswer.OverLimit(over));
+  }
+
+  private Verdict enter(SaleRequest.Create create, Demand demand) {
+    if (demand.queues().size() != 1
+        || !plan.usesQueue(create.lines(), demand.queues().getFirst().name())) {
+      return new Refuse(
+          new SaleAnswer.Failed(
+              new ApiProblem(
+                  400,
+                  "a checkout can wait only if all its products use the same pool with a queue; buy the others without wait")));
+    }
+    Article pool = demand.queues().getFirst();
+    String customer = requireNonNull(create.customer());
+    SaleAnswer.Barred time = demand.outOfTime();
+    if (time != null && !opensWith(pool, time)) {
+      return new Refuse(time);
+    }
+    if (stock.waits(customer, pool.name())) {
+      return barred(Refusal.Reason.ALREADY_WAITING, pool);
+    }
+    Verdict refused = byTerms(demand, create.expectedCents(), false, customer);
+    if (refused != null) {
+      return refused;
+    }
+    var entry = new QueueEntry(pool.name(), create.seconds(), create.expectedCents(), time != null);
+    if (time == null
+        && !hasObstacle(pool)
+        && plan.isDue(pool)
+        && stock.shortage(demand).isEmpty()) {
+      plan.countTurn(pool);
+      stock.take(demand, customer);
+      return new Serve(entry);
+    }
+    if (!makeRoom(pool, create.lines())) {
+      return barred(Refusal.Reason.QUEUE_FULL, pool);
+    }
+    if (time == null && stock.mayFit(demand)) {
+      behindOpenHolds.add(pool.name());
+    }
+    stock.addPlace(customer, pool.name(), 1);
+    return new Wait(
+        entry,
+        demand.needs().stream()
+            .limit(create.lines().size())
+            .map(need -> need.article().priceCents())
+            .toList());
+  }
+
+  /** Whether a basket that is not open will be when the pool of its queue opens. */
+  private static boolean opensWith(Article pool, SaleAnswer.Barred time) {
+    return time.reason() == Refusal.Reason.NOT_OPEN
+        && !pool.saleTerms().opened()
+        && Objects.equals(time.opensAtMs(), pool.saleTerms().opensAtMs());
+  }
+
+  private boolean makeRoom(Article pool, List<Basket.Line> lines) {
+    PoolQueue queue = room.queue(pool.name());
+    int newQueues = queue.length() == 0 && !entered.contains(pool.name()) ? 1 : 0;
+    int newWeight = queue.hasWish(lines) ? 0 : Wish.weight(lines);
+    if (length >= MAX_WAITING
+        || queues + newQueues > MAX_QUEUES
+        || (newWeight > 0 && weight + newWeight > MAX_WEIGHT)) {
+      return false;
+    }
+    length++;
+    queues += newQueues;
+    weight += newWeight;
+    entered.add(pool.name());
+    return true;
+  }
+
+  private static Verdict barred(Refusal.Reason reason, Article pool) {
+    return new Refuse(new SaleAnswer.Barred(reason, pool.name(), null));
+  }
+}

@@ -1,0 +1,83 @@
+package toystore.order.queue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import toystore.order.checkout.CustomerUnits;
+import toystore.order.checkout.SaleBook;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.Demand;
+
+/** The stock and the customers' units as they will be after the part of a round that is planned. */
+final class PlannedStock {
+
+  private record Customer(ToLongFunction<String> logged, Map<String, Long> planned) {}
+
+  private final SaleBook book;
+  private final Function<String, @Nullable Article> rows;
+  private final Map<String, Long> taken = new HashMap<>();
+  private final Map<String, Customer> customers = new HashMap<>();
+
+  PlannedStock(SaleBook book, Function<String, @Nullable Article> rows) {
+    this.book = book;
+    this.rows = rows;
+  }
+
+  @Nullable Article row(String name) {
+    return rows.apply(name);
+  }
+
+  Demand demand(List<Basket.Line> lines, boolean hasCustomer) {
+    return new Demand(lines, hasCustomer, rows);
+  }
+
+  private long free(Article article) {
+    return article.onHand() - taken.getOrDefault(article.name(), 0L);
+  }
+
+  List<Refusal.Line> shortage(Demand demand) {
+    return demand.beyond(this::free);
+  }
+
+  /** Whether a basket would fit if all open holds were released. */
+  boolean mayFit(Demand demand) {
+    return demand.beyond(article -> free(article) + article.held()).isEmpty();
+  }
+
+  List<Refusal.Line> overLimit(Demand demand, @Nullable String customer) {
+    return customer == null ? List.of() : demand.overLimit(name -> owned(customer, name));
+  }
+
+  boolean waits(String customer, String pool) {
+    return owned(customer, CustomerUnits.placeIn(pool)) > 0;
+  }
+
+  void take(Demand demand, @Nullable String customer) {
+    for (Demand.Need need : demand.needs()) {
+      taken.merge(need.article().name(), (long) need.units(), Long::sum);
+      if (customer != null) {
+        customer(customer).planned().merge(need.article().name(), (long) need.units(), Long::sum);
+      }
+    }
+  }
+
+  /** Notes that a customer gets a place, or with -1 gives one up. */
+  void addPlace(String customer, String pool, long places) {
+    customer(customer).planned().merge(CustomerUnits.placeIn(pool), places, Long::sum);
+  }
+
+  private long owned(String name, String article) {
+    Customer customer = customer(name);
+    return customer.logged().applyAsLong(article) + customer.planned().getOrDefault(article, 0L);
+  }
+
+  private Customer customer(String name) {
+    return customers.computeIfAbsent(
+        name, _ -> new Customer(new CustomerUnits(book, name).read(), new HashMap<>()));
+  }
+}

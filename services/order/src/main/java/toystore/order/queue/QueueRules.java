@@ -1,0 +1,163 @@
+package toystore.order.queue;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.order.checkout.SaleBook;
+import toystore.order.checkout.SaleRules;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Draw;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.PoolDrawn;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.QueueEntry;
+import toystore.protocol.sale.QueueRound;
+import toystore.protocol.sale.RequestKey;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
+
+/**
+ * Decides one round in the order log (docs/design/pools.md). The leader has chosen who is next;
+ * these rules make sure that nothing on which it counted has changed. They use neither storage nor
+ * network.
+ */
+public final class QueueRules {
+
+  private static final SaleAnswer NO_TURN = new SaleAnswer.Undecided("the turn has not come about");
+
+  private final SaleBook book;
+  private final WaitingRoom room;
+  private final JournalWriter writer;
+  private final SaleRules sales;
+
+  public QueueRules(SaleBook book, WaitingRoom room, JournalWriter writer) {
+    this.book = book;
+    this.room = room;
+    this.writer = writer;
+    this.sales = new SaleRules(book, writer);
+  }
+
+  /** The key of a checkout's turn, through which a doubtful hold is found. */
+  static UUID turnKey(UUID checkout) {
+    return SaleIds.of("turn", checkout.toString());
+  }
+
+  /** The checkout with this number, or null if it waits no more. */
+  static @Nullable CheckoutRow waiting(SaleBook book, long number) {
+    return requireNonNull(book.lastChange(number)).entry() instanceof CheckoutEntry.Waiting first
+        ? first.checkout()
+        : null;
+  }
+
+  public QueueRound.Outcome decide(QueueRound round) {
+    if (round.revision() != book.journal().value(WaitingRoom.REVISION)) {
+      return new QueueRound.Outcome(false, List.of());
+    }
+    round.draws().forEach(this::draw);
+
+    List<SaleAnswer> answers = new ArrayList<>();
+    for (QueueRound.Step step : round.steps()) {
+      SaleAnswer answer =
+          switch (step) {
+            case QueueRound.Turn turn -> turn(turn);
+            case QueueRound.Enter enter ->
+                requireNonNullElseGet(
+                    book.repeat(enter.request(), writer.timeMs()), () -> enter(enter));
+            case QueueRound.Pass pass -> sales.decide(pass.step(), pass.entry());
+          };
+      answers.add(answer);
+      SaleStep.Held held =
+          step instanceof QueueRound.Turn turn
+              ? turn.held()
+              : step instanceof QueueRound.Pass pass ? pass.step().held() : null;
+      if (held != null && SaleRules.releases(held, answer)) {
+        // A checkout that the leader has passed over may fit now.
+        return new QueueRound.Outcome(false, answers);
+      }
+    }
+    round.ends().forEach(number -> end(number, false));
+    return new QueueRound.Outcome(true, answers);
+  }
+
+  /** Ends the first of these waiting checkouts, within one {@link ByteBudget}, for a restore. */
+  void abandon(List<Long> numbers) {
+    ByteBudget budget = new ByteBudget();
+    numbers.stream()
+        .takeWhile(number -> budget.admits(book.journal().entry(number).bytes()))
+        .forEach(number -> end(number, true));
+  }
+
+  private void draw(QueueRound.Opening opening) {
+    Draw draw = new Draw(opening.pool(), opening.seed(), room.queue(opening.pool()).early());
+    writer.append(new PoolDrawn(draw, opening.openings()));
+  }
+
+  private void end(long number, boolean byRestore) {
+    CheckoutRow checkout = waiting(book, number);
+    if (checkout != null) {
+      writer.append(
+          new CheckoutEntry.Left(checkout.ended(Checkout.State.EXPIRED, true), byRestore));
+    }
+  }
+
+  private SaleAnswer turn(QueueRound.Turn turn) {
+    CheckoutRow before = waiting(book, turn.number());
+    SaleStep.Held held = turn.held();
+    if (before == null || sales.isVoid(held) || !sales.overLimit(before, held).isEmpty()) {
+      return NO_TURN;
+    }
+    QueueEntry entry = requireNonNull(before.entry());
+    UUID key = turnKey(before.id());
+    var basket =
+        new SaleRequest.Create(
+            key,
+            before.basket(),
+            before.customer(),
+            before.reference(),
+            entry.seconds(),
+            null,
+            false);
+    return done(
+        new CheckoutEntry.Turn(
+            new RequestKey(key, held.holdId()), sales.reserved(before.id(), basket, held, entry)));
+  }
+
+  private SaleAnswer enter(QueueRound.Enter enter) {
+    SaleRequest.Create create = enter.request();
+    List<CheckoutRow.Line> lines = new ArrayList<>();
+    for (Basket.Line line : create.lines()) {
+      lines.add(
+          new CheckoutRow.Line(line.name(), line.quantity(), enter.prices().get(lines.size()), 0));
+    }
+    CheckoutRow checkout =
+        new CheckoutRow(
+            SaleIds.checkout(enter.random(), book.journal().count()),
+            CheckoutRow.NO_HOLD,
+            Checkout.State.WAITING,
+            false,
+            create.customer(),
+            create.reference(),
+            writer.timeMs(),
+            0,
+            -1,
+            lines,
+            null,
+            enter.entry(),
+            null);
+    return done(new CheckoutEntry.Waiting(create.key(), checkout));
+  }
+
+  private SaleAnswer done(CheckoutEntry entry) {
+    writer.append(entry);
+    return new SaleAnswer.Done(entry.checkout(), writer.timeMs(), false);
+  }
+}

@@ -1,0 +1,232 @@
+package toystore.order.queue;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.order.checkout.BasketClient;
+import toystore.order.checkout.CheckoutFeature;
+import toystore.order.checkout.Queues;
+import toystore.order.checkout.SaleAttempt;
+import toystore.order.checkout.SaleBook;
+import toystore.order.log.LeaderTasks;
+import toystore.order.log.LevelUpgrade;
+import toystore.order.log.OrderLog;
+import toystore.order.log.OrderProposer;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.sale.QueueRound;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
+
+/**
+ * Serves the queues while this replica leads (docs/design/pools.md). One round runs at a time, for
+ * new requests or because the stock has changed.
+ */
+public final class QueueService implements Queues {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** How often the catalog is asked while nobody waits. */
+  private static final long IDLE_POLL_MS = 500;
+
+  private static final int SEED_BYTES = 32;
+
+  private final WaitingRoom room;
+  private final SaleBook book;
+  private final OrderProposer proposer;
+  private final BasketClient catalog;
+  private final SharedRows rows;
+  private final LevelUpgrade upgrade;
+  private final Pace pace;
+  private final SecureRandom random = new SecureRandom();
+  private final ReentrantLock lock = new ReentrantLock(true);
+
+  /** The values of {@link SharedRows#changes} and of the revision on which the last plan rested. */
+  private long plannedChanges = -1;
+
+  private long plannedRevision = -1;
+  private double againAtMs;
+  private boolean contended;
+  private volatile Deadline nextPoll = Deadline.in(Duration.ZERO);
+
+  public QueueService(
+      OrderLog log,
+      OrderProposer proposer,
+      BasketClient catalog,
+      SharedRows rows,
+      LevelUpgrade upgrade) {
+    this.room = log.feature(QueueFeature.class).room();
+    this.book = log.feature(CheckoutFeature.class).book();
+    this.proposer = proposer;
+    this.catalog = catalog;
+    this.rows = rows;
+    this.upgrade = upgrade;
+    this.pace = new Pace(book.journal());
+  }
+
+  /** A follower sorts its draws before a reader needs them. */
+  public void start(LeaderTasks tasks) {
+    tasks.repeat(
+        () -> {
+          boolean more = true;
+          while (more && !tasks.isClosed()) {
+            more = poll();
+          }
+        },
+        this::follow);
+  }
+
+  private void follow() {
+    room.queues().values().forEach(PoolQueue::sort);
+    if (lock.tryLock()) {
+      try {
+        rows.clear();
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+
+  @Override
+  public List<PoolUse> uses(String product) {
+    return rows.uses(product);
+  }
+
+  @Override
+  public boolean concern(SaleAttempt attempt) {
+    return (attempt.request() instanceof SaleRequest.Create create && create.waits() != null)
+        || requireNonNull(attempt.wanted()).lines().stream()
+            .anyMatch(line -> rows.hasQueue(line.name()));
+  }
+
+  @Override
+  public void outdated() {
+    nextPoll = Deadline.in(Duration.ZERO);
+  }
+
+  @Override
+  public void decide(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
+    if (!upgrade.reaches(FeatureLevel.POOLS)) {
+      var problem =
+          new ApiProblem(503, "this request needs all replicas upgraded: " + upgrade.obstacle());
+      attempts.forEach(attempt -> attempt.answer(new SaleAnswer.Failed(problem)));
+      return;
+    }
+    lock(deadline);
+    try {
+      round(attempts, deadline);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void lock(Deadline deadline) throws InterruptedException, TimeoutException {
+    if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new TimeoutException();
+    }
+  }
+
+  /**
+   * Asks the catalog for changes, which neither log records, and runs a round only if one may help.
+   *
+   * @return whether another round should follow at once
+   */
+  boolean poll() throws Exception {
+    if (book.journal().level() < FeatureLevel.POOLS
+        || (room.queues().isEmpty() && !nextPoll.passed())) {
+      return false;
+    }
+    nextPoll = Deadline.in(Duration.ofMillis(IDLE_POLL_MS));
+    Deadline deadline = Deadline.in(TIMEOUT);
+    lock(deadline);
+    try {
+      List<PoolChanges.Length> lengths =
+          room.queues().entrySet().stream()
+              .map(queue -> new PoolChanges.Length(queue.getKey(), queue.getValue().length()))
+              .toList();
+      var _ = rows.refresh(false, List.of(), contended, lengths, deadline);
+      contended &= !lengths.isEmpty();
+      boolean changed =
+          rows.changes() != plannedChanges
+              || book.journal().value(WaitingRoom.REVISION) != plannedRevision;
+      if (!rows.opened().isEmpty()
+          || (!lengths.isEmpty() && (changed || againAtMs <= proposer.timeMs()))) {
+        round(List.of(), deadline);
+        return againAtMs == 0;
+      }
+      return false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void round(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
+    plannedRevision = -1;
+    catalog.update(deadline);
+    Function<String, @Nullable Article> stock = current(attempts, deadline);
+    draw(stock, deadline);
+    long nowMs = proposer.timeMs();
+    RoundPlanner plan = new RoundPlanner(room, book, stock, pace, nowMs);
+    plan.serve(
+        attempts.stream().mapToInt(attempt -> requireNonNull(attempt.wanted()).bytes()).sum());
+    PlannedRound round = new PlannedRound(plan, attempts, catalog, proposer);
+    contended = round.isContended();
+    try {
+      if (round.run(deadline)) {
+        plannedChanges = rows.changes();
+        plannedRevision = plan.revision();
+      }
+    } catch (Exception e) {
+      catalog.disownHolds();
+      throw e;
+    }
+    againAtMs = plan.againAtMs() <= nowMs ? 0 : plan.againAtMs();
+  }
+
+  /** The shared rows, and the other products of these requests, in one state of the catalog. */
+  private Function<String, @Nullable Article> current(List<SaleAttempt> attempts, Deadline deadline)
+      throws IOException {
+    List<String> names =
+        attempts.stream()
+            .flatMap(attempt -> requireNonNull(attempt.wanted()).lines().stream())
+            .map(Basket.Line::name)
+            .distinct()
+            .toList();
+    return rows.refresh(true, names, contended, null, deadline);
+  }
+
+  /** The seeds are in the log before any turn is planned, so no failure can change a draw. */
+  private void draw(Function<String, @Nullable Article> stock, Deadline deadline) throws Exception {
+    while (true) {
+      RoundPlanner plan = new RoundPlanner(room, book, stock, pace, proposer.timeMs());
+      List<QueueRound.Opening> draws = plan.draws(rows.opened(), this::seed);
+      if (draws.isEmpty()) {
+        rows.opened().clear();
+        return;
+      }
+      var _ =
+          proposer.serve(
+              new QueueRound(plan.revision(), draws, List.of(), List.of()), deadline.timeLimit());
+    }
+  }
+
+  private String seed() {
+    byte[] seed = new byte[SEED_BYTES];
+    random.nextBytes(seed);
+    return HexFormat.of().formatHex(seed);
+  }
+}

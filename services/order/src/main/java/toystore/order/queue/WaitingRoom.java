@@ -1,0 +1,134 @@
+package toystore.order.queue;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import toystore.order.checkout.WaitingList;
+import toystore.order.journal.JournalRows;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Draw;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.PoolDrawn;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleIds;
+
+/**
+ * All queues of one replica. They follow from the journal alone, so every replica has the same
+ * order. The thread that applies the log changes them, and any thread may read.
+ */
+public final class WaitingRoom implements WaitingList, JournalRows.Index {
+
+  /** Names the number of the last record that has added a checkout, a turn or a draw. */
+  static final UUID REVISION = SaleIds.of("queue revision");
+
+  /** Names the list of all draws. */
+  static final UUID DRAWS = SaleIds.of("draws");
+
+  /** Only the queues in which somebody waits. */
+  private final Map<String, PoolQueue> queues = new ConcurrentHashMap<>();
+
+  /** Names the time of the log at the last turn in a queue. */
+  static UUID lastTurnIn(String pool) {
+    return SaleIds.of("last turn", pool);
+  }
+
+  /** Names the number of the last opening of a pool that has had its draw. */
+  static UUID drawnOpeningsOf(String pool) {
+    return SaleIds.of("openings", pool);
+  }
+
+  @Override
+  public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
+    switch (record.entry()) {
+      case PoolDrawn(Draw draw, long openings) -> {
+        lists.add(DRAWS);
+        values.put(drawnOpeningsOf(draw.name()), openings);
+        values.put(REVISION, record.number());
+      }
+      case CheckoutEntry.Waiting _ -> values.put(REVISION, record.number());
+      case CheckoutEntry change when isTurn(change) -> {
+        values.put(lastTurnIn(poolOf(change.checkout())), record.stamp().timeMs());
+        values.put(REVISION, record.number());
+      }
+      default -> {}
+    }
+  }
+
+  /** Whether a checkout is reserved in its turn, after waiting or at once. */
+  static boolean isTurn(CheckoutEntry change) {
+    return change.way().reserved() > 0 && change.checkout().entry() != null;
+  }
+
+  private static String poolOf(CheckoutRow checkout) {
+    return requireNonNull(checkout.entry()).pool();
+  }
+
+  /** Follows the next record of the journal. */
+  public void add(JournalRecord record) {
+    switch (record.entry()) {
+      case CheckoutEntry.Waiting(_, CheckoutRow checkout) ->
+          queues.computeIfAbsent(poolOf(checkout), _ -> new PoolQueue()).add(checkout);
+      case CheckoutEntry.Turn(_, CheckoutRow checkout) -> remove(checkout);
+      case CheckoutEntry.Left(CheckoutRow checkout, _) -> remove(checkout);
+      case PoolDrawn(Draw draw, _) -> queue(draw.name()).draw(draw);
+      default -> {}
+    }
+  }
+
+  private void remove(CheckoutRow checkout) {
+    PoolQueue queue = queue(poolOf(checkout));
+    queue.remove(checkout.number());
+    if (queue.length() == 0) {
+      queues.remove(poolOf(checkout));
+    }
+  }
+
+  /** The queue of a pool, which may be empty. */
+  PoolQueue queue(String pool) {
+    PoolQueue queue = queues.get(pool);
+    return queue == null ? new PoolQueue() : queue;
+  }
+
+  /** The queues in which somebody waits, by the name of the pool. */
+  Map<String, PoolQueue> queues() {
+    return Collections.unmodifiableMap(queues);
+  }
+
+  /** The number of waiting checkouts. */
+  long length() {
+    return queues.values().stream().mapToLong(PoolQueue::length).sum();
+  }
+
+  @Override
+  public List<Long> after(long number, int limit) {
+    TreeSet<Long> first = new TreeSet<>();
+    for (PoolQueue queue : queues.values()) {
+      queue
+          .entered(number, _ -> true)
+          .map(PoolQueue.Waiter::number)
+          .takeWhile(next -> first.size() < limit || next < first.last())
+          .forEach(
+              next -> {
+                first.add(next);
+                if (first.size() > limit) {
+                  first.removeLast();
+                }
+              });
+    }
+    return List.copyOf(first);
+  }
+
+  @Override
+  public @Nullable Long ahead(CheckoutRow checkout) {
+    return checkout.state() == Checkout.State.WAITING
+        ? queue(poolOf(checkout)).ahead(checkout.number())
+        : null;
+  }
+}

@@ -1,0 +1,5 @@
+/** The queues of pools: waiting checkouts, draws and turns (docs/design/pools.md). */
+@NullMarked
+package toystore.order.queue;
+
+import org.jspecify.annotations.NullMarked;
