@@ -31,14 +31,22 @@ public final class InstantLog implements ReplicatedLog {
             OrderTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             _ -> {});
-    state =
-        new OrderLog(
-            database,
-            new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
-            (_, _) -> {
-              throw new IOException("there is no other replica");
-            },
-            OrderMain::features);
+    state = open(database);
+  }
+
+  private static OrderLog open(Database database) {
+    return new OrderLog(
+        database,
+        new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
+        (_, _) -> {
+          throw new IOException("there is no other replica");
+        },
+        OrderMain::features);
+  }
+
+  /** The state that a new process would read from the file. */
+  public OrderLog restarted() {
+    return open(database);
   }
 
   public OrderLog state() {

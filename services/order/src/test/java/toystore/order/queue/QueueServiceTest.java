@@ -1,0 +1,534 @@
+package toystore.order.queue;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.protocol.api.Checkout.State.EXPIRED;
+import static toystore.protocol.api.Checkout.State.RELEASED;
+import static toystore.protocol.api.Checkout.State.RESERVED;
+import static toystore.protocol.api.Checkout.State.WAITING;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.Deadline;
+import toystore.client.http.NodeCaller;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.node.replica.PeerReader;
+import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.order.checkout.BasketClient;
+import toystore.order.checkout.CheckoutFeature;
+import toystore.order.checkout.SaleAttempt;
+import toystore.order.checkout.SaleBook;
+import toystore.order.checkout.SaleService;
+import toystore.order.log.InstantLog;
+import toystore.order.log.LevelUpgrade;
+import toystore.order.log.OrderLogCommand;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.PoolDrawn;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.Stock;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.QueueEntry;
+import toystore.protocol.sale.QueueRound;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.sale.SaleStep;
+
+/** The rules of the queue, between a catalog that the test plays and a real order log. */
+class QueueServiceTest {
+
+  private final PlayedCatalog catalog = new PlayedCatalog();
+  private final InstantLog log;
+  private final SaleBook book;
+  private final WaitingRoom room;
+  private final BasketClient baskets;
+  private final QueueService queues;
+  private final SaleService sales;
+
+  QueueServiceTest(@TempDir Path directory) throws Exception {
+    log = new InstantLog(directory);
+    StoreConfig config = StoreConfig.load(null);
+    NodeCaller caller = (_, body, _) -> catalog.call(requireNonNull(body));
+    baskets =
+        new BasketClient(
+            new LeaderClient(caller, () -> config, Role.CATALOG, LeaderObserver.NONE),
+            catalog,
+            log.state().journal());
+    var upgrade =
+        new LevelUpgrade(
+            log.state().journal(),
+            log.proposer(),
+            new PeerReader(caller, () -> config),
+            () -> config);
+    queues =
+        new QueueService(log.state(), log.proposer(), baskets, new SharedRows(catalog), upgrade);
+    sales = new SaleService(log.state(), log.proposer(), baskets, queues);
+    book = log.state().feature(CheckoutFeature.class).book();
+    room = log.state().feature(QueueFeature.class).room();
+    log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS).encode()).join();
+    settle();
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  /** Does the leader's periodic work until nothing is left. */
+  private void settle() throws Exception {
+    for (int calm = 0; calm < 2; ) {
+      baskets.update(Deadline.in(Duration.ofMinutes(1)));
+      queues.outdated();
+      calm = queues.poll() ? 0 : calm + 1;
+    }
+  }
+
+  private List<SaleAnswer> decide(SaleRequest... requests) throws Exception {
+    return sales.decide(List.of(requests), Deadline.in(Duration.ofMinutes(1)));
+  }
+
+  private CheckoutRow done(SaleRequest request) throws Exception {
+    return ((SaleAnswer.Done) decide(request).getFirst()).checkout();
+  }
+
+  private Refusal.Reason barred(SaleRequest request) throws Exception {
+    return ((SaleAnswer.Barred) decide(request).getFirst()).reason();
+  }
+
+  private static SaleRequest.Create waits(String customer, String product, int units) {
+    return waits(customer, product, units, null);
+  }
+
+  private static SaleRequest.Create waits(
+      String customer, String product, int units, @Nullable Long cents) {
+    return new SaleRequest.Create(
+        Uuids.fresh(),
+        List.of(new Basket.Line(product, units)),
+        customer,
+        null,
+        600,
+        cents,
+        false,
+        true);
+  }
+
+  private static SaleRequest buys(String customer, String product, int units) {
+    return new SaleRequest.Create(
+        Uuids.fresh(), List.of(new Basket.Line(product, units)), customer, null, 600, null, false);
+  }
+
+  private CheckoutRow now(CheckoutRow checkout) {
+    return requireNonNull(book.checkout(checkout.id()));
+  }
+
+  private List<Checkout.State> states(CheckoutRow... checkouts) {
+    return Stream.of(checkouts).map(each -> now(each).state()).toList();
+  }
+
+  private <T> List<T> entries(Class<T> kind) {
+    return log.state()
+        .journal()
+        .between(0, book.journal().count())
+        .map(JournalRecord::entry)
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .toList();
+  }
+
+  private List<CheckoutRow> enter(String prefix, int count) throws Exception {
+    return decide(
+            IntStream.range(0, count)
+                .mapToObj(i -> waits(prefix + i, "Adult", 1))
+                .toArray(SaleRequest[]::new))
+        .stream()
+        .map(answer -> ((SaleAnswer.Done) answer).checkout())
+        .toList();
+  }
+
+  private static List<CheckoutRow> byLot(PoolDrawn drawn, List<CheckoutRow> checkouts) {
+    return checkouts.stream()
+        .sorted(
+            Comparator.comparing(
+                each -> HexFormat.of().formatHex(drawn.draw().lot(each.id().toString()))))
+        .toList();
+  }
+
+  @Test
+  @DisplayName(
+      "Turns follow the draw, then the order of entry, then the next draw, over several rounds")
+  void turnsFollowTheDraws() throws Exception {
+    catalog.hall.onHand = 0;
+    catalog.hall.opensAtMs = 5L;
+    List<CheckoutRow> early = enter("early", 300);
+    assertThat(room.ahead(early.getFirst())).isNull();
+    catalog.open();
+    List<CheckoutRow> late = enter("late", 5);
+    catalog.hall.opensAtMs = 6L;
+    List<CheckoutRow> next = enter("next", 20);
+    catalog.open();
+    settle();
+
+    List<PoolDrawn> draws = entries(PoolDrawn.class);
+    assertThat(draws).map(each -> each.draw().entries()).containsExactly(300, 20);
+    List<CheckoutRow> order =
+        Stream.of(byLot(draws.get(0), early), late, byLot(draws.get(1), next))
+            .flatMap(List::stream)
+            .toList();
+    List<Long> places = LongStream.range(0, order.size()).boxed().toList();
+    assertThat(order).map(room::ahead).isEqualTo(places);
+    log.state().journalWritten(0).get(1, TimeUnit.MINUTES);
+    assertThat(order)
+        .as("after a restart")
+        .map(log.restarted().feature(QueueFeature.class).room()::ahead)
+        .isEqualTo(places);
+
+    catalog.hall.onHand = 320;
+    settle();
+    assertThat(entries(CheckoutEntry.Turn.class))
+        .map(turn -> turn.checkout().id())
+        .isEqualTo(order.stream().limit(320).map(CheckoutRow::id).toList());
+    assertThat(room.ahead(order.get(320))).isZero();
+    assertThat(catalog.openHolds()).isZero();
+    log.state().journalWritten(0).get(1, TimeUnit.MINUTES);
+    assertThat(log.restarted().feature(QueueFeature.class).room().length()).isEqualTo(5);
+  }
+
+  @Test
+  @DisplayName(
+      "An opening without entries is drawn once, also if a catalog with older files opens again")
+  void oneDrawForEachOpening() throws Exception {
+    for (int time = 0; time < 2; time++) {
+      catalog.hall.openings = 0;
+      catalog.hall.opensAtMs = 5L;
+      settle();
+      catalog.open();
+      settle();
+    }
+    assertThat(entries(PoolDrawn.class))
+        .singleElement()
+        .satisfies(drawn -> assertThat(drawn.draw().seed()).matches("[0-9a-f]{64}"));
+  }
+
+  @Test
+  @DisplayName("Returned units go to the queue first, and a basket that does not fit stops nobody")
+  void nobodyPassesAndNobodyBlocks() throws Exception {
+    catalog.hall.onHand = 3;
+    CheckoutRow first = done(waits("ann", "Adult", 2));
+    CheckoutRow family = done(waits("bob", "Family", 1));
+    CheckoutRow passer = done(buys("cy", "Adult", 1));
+    CheckoutRow pair = done(waits("di", "Adult", 2));
+    assertThat(states(first, family, passer, pair))
+        .containsExactly(RESERVED, WAITING, RESERVED, WAITING);
+    assertThat(barred(buys("ed", "Adult", 1))).isEqualTo(Refusal.Reason.OTHERS_WAITING);
+
+    done(new SaleRequest.Release(first.id()));
+    assertThat(barred(new SaleRequest.Purchase(Uuids.fresh(), new Basket.Line("Adult", 1), null)))
+        .isEqualTo(Refusal.Reason.OTHERS_WAITING);
+    assertThat(states(family, pair)).containsExactly(WAITING, RESERVED);
+  }
+
+  @Test
+  @DisplayName("A unit that fits nobody causes no entry, and no further round")
+  void idleIfNobodyFits() throws Exception {
+    catalog.hall.onHand = 0;
+    done(waits("ann", "Family", 1));
+    catalog.hall.onHand = 3;
+    int commands = log.commands().size();
+    settle();
+    catalog.asked.clear();
+    settle();
+    assertThat(log.commands()).hasSize(commands);
+    assertThat(catalog.asked)
+        .isNotEmpty()
+        .noneMatch(PoolChanges.Since::current)
+        .allMatch(since -> List.of(new PoolChanges.Length("Hall", 1)).equals(since.lengths()));
+  }
+
+  @Test
+  @DisplayName(
+      "Entry is refused for a later product, a second place, a limit, a total, a foreign line and a close")
+  void refusalsAtEntry() throws Exception {
+    catalog.hall.opensAtMs = 5L;
+    catalog.hall.limit = 4;
+    catalog.row("Family").opensAtMs = 6L;
+    catalog.row("Shirt").priceCents = 5;
+    assertThat(
+            decide(
+                waits("ann", "Family", 1),
+                buys("ann", "Adult", 1),
+                waits("ann", "Adult", 5),
+                waits("ann", "Adult", 1, 101L)))
+        .containsExactly(
+            new SaleAnswer.Barred(Refusal.Reason.NOT_OPEN, "Family", 6L),
+            new SaleAnswer.Barred(Refusal.Reason.NOT_OPEN, "Hall", 5L),
+            new SaleAnswer.OverLimit(List.of(new Refusal.Line("Hall", 5, 4))),
+            new SaleAnswer.PriceChanged(100));
+    assertThat(decide(waits("ann", "Shirt", 1)))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            SaleAnswer.Failed.class, failed -> assertThat(failed.problem().code()).isEqualTo(400));
+
+    SaleRequest entry = waits("ann", "Adult", 1);
+    assertThat(decide(entry, waits("ann", "Adult", 2)))
+        .hasExactlyElementsOfTypes(SaleAnswer.Done.class, SaleAnswer.Barred.class);
+    assertThat(barred(waits("ann", "Adult", 2))).isEqualTo(Refusal.Reason.ALREADY_WAITING);
+    assertThat(done(entry).state()).as("a repetition").isEqualTo(WAITING);
+    catalog.hall.closed = true;
+    assertThat(barred(waits("bob", "Adult", 1))).isEqualTo(Refusal.Reason.CLOSED);
+  }
+
+  @Test
+  @DisplayName("A customer who has left can enter again, however long the history is")
+  void leavingGivesUpThePlace() throws Exception {
+    catalog.hall.onHand = 0;
+    for (int i = 0; i < 20; i++) {
+      CheckoutRow waiting = done(waits("ann", "Adult", 1));
+      assertThat(barred(waits("ann", "Adult", 1))).isEqualTo(Refusal.Reason.ALREADY_WAITING);
+      assertThat(barred(new SaleRequest.Confirm(waiting.id(), true)))
+          .isEqualTo(Refusal.Reason.WAITING);
+      assertThat(barred(new SaleRequest.Extend(Uuids.fresh(), waiting.id(), 5)))
+          .isEqualTo(Refusal.Reason.WAITING);
+      assertThat(done(new SaleRequest.Release(waiting.id())).state()).isEqualTo(RELEASED);
+    }
+    assertThat(room.queues()).isEmpty();
+  }
+
+  @Test
+  @DisplayName(
+      "A turn has the prices of its moment, and ends a checkout that would pass its total or a limit")
+  void termsAtTheTurn() throws Exception {
+    catalog.hall.onHand = 0;
+    CheckoutRow dearer = done(waits("ann", "Adult", 1, 100L));
+    CheckoutRow greedy = done(waits("bob", "Adult", 5));
+    CheckoutRow cheaper = done(waits("cy", "Family", 1, 100L));
+    CheckoutRow any = done(waits("di", "Adult", 1));
+    catalog.row("Adult").priceCents = 101;
+    catalog.row("Family").priceCents = 99;
+    catalog.hall.limit = 4;
+    catalog.hall.onHand = 5;
+    settle();
+    assertThat(states(dearer, greedy, cheaper, any))
+        .containsExactly(EXPIRED, EXPIRED, RESERVED, RESERVED);
+    assertThat(List.of(now(cheaper).totalCents(), now(any).totalCents()))
+        .containsExactly(99L, 101L);
+    assertThat(decide(new SaleRequest.Confirm(dearer.id(), true)))
+        .containsExactly(new SaleAnswer.Ended(EXPIRED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pool closes",
+        "product closes",
+        "product retires",
+        "queue ends",
+        "product leaves"
+      })
+  @DisplayName(
+      "Waiting checkouts expire, all of them even if the change is undone after the first round")
+  void endsForGood(String change) throws Exception {
+    catalog.hall.onHand = 0;
+    List<CheckoutRow> waiting = enter("c", 300);
+    PlayedCatalog.Row adult = catalog.row("Adult");
+    List<PoolUse> uses = adult.uses;
+    catalog.hall.closed = change.equals("pool closes");
+    adult.closed = change.equals("product closes");
+    adult.retired = change.equals("product retires");
+    catalog.hall.queue = !change.equals("queue ends");
+    adult.uses = change.equals("product leaves") ? List.of() : uses;
+    assertThat(queues.poll()).as("more rounds are needed").isTrue();
+
+    catalog.hall.closed = false;
+    adult.closed = false;
+    adult.retired = false;
+    catalog.hall.queue = true;
+    adult.uses = uses;
+    CheckoutRow later = done(waits("later", "Adult", 1));
+    settle();
+    assertThat(waiting).map(this::now).allMatch(each -> each.state() == EXPIRED && each.closed());
+    assertThat(states(later)).containsExactly(WAITING);
+  }
+
+  @Test
+  @DisplayName("Nobody passes a checkout for which the holds of a dead leader would be enough")
+  void openHoldsStopTheQueue() throws Exception {
+    catalog.hall.onHand = 0;
+    CheckoutRow family = done(waits("ann", "Family", 1));
+    CheckoutRow single = done(waits("bob", "Adult", 1));
+    catalog.hall.onHand = 4;
+    UUID hold = catalog.holdForNobody("Hall", 3);
+    settle();
+    assertThat(decide(buys("cy", "Adult", 1)))
+        .singleElement()
+        .isInstanceOf(SaleAnswer.Undecided.class);
+    assertThat(catalog.asked.getLast().contended()).isTrue();
+    catalog.release(hold);
+    settle();
+    assertThat(states(family, single)).containsExactly(RESERVED, WAITING);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName(
+      "If a turn fails, in the log or at the catalog, the steps that counted on it are planned again")
+  void failedTurnVoidsTheRest(boolean inTheLog) throws Exception {
+    catalog.hall.onHand = 0;
+    CheckoutRow first = done(waits("ann", "Family", 1));
+    CheckoutRow second = done(waits("bob", "Adult", 5));
+    CheckoutRow third = done(waits("cy", "Adult", 1));
+    catalog.hall.onHand = 5;
+    var leaves =
+        new OrderLogCommand.Sell(
+            1,
+            1,
+            List.of(new SaleStep(new SaleRequest.Release(first.id()), null, null)),
+            List.of());
+    catalog.beforeHolds =
+        inTheLog
+            ? () -> log.submit(leaves.encode()).join()
+            : () -> catalog.row("Family").onHand = 0;
+    assertThat(decide(buys("di", "Adult", 1)))
+        .singleElement()
+        .isInstanceOf(SaleAnswer.Undecided.class);
+    settle();
+    assertThat(states(second, third)).containsExactly(RESERVED, WAITING);
+    assertThat(catalog.openHolds()).isZero();
+  }
+
+  @Test
+  @DisplayName(
+      "A round has no effect if an earlier one, whose outcome was unknown, is logged before it")
+  void lateRound() throws Exception {
+    catalog.hall.onHand = 1;
+    var enter =
+        new QueueRound.Enter(
+            waits("ann", "Adult", 1),
+            Uuids.fresh(),
+            List.of(100L),
+            new QueueEntry("Hall", 600, null, false));
+    var earlier =
+        new OrderLogCommand.Serve(1, 1, new QueueRound(0, List.of(), List.of(), List.of(enter)));
+    catalog.beforeHolds = () -> log.submit(earlier.encode()).join();
+    assertThat(decide(buys("bob", "Adult", 1)))
+        .singleElement()
+        .isInstanceOf(SaleAnswer.Undecided.class);
+    settle();
+    assertThat(entries(CheckoutEntry.Turn.class))
+        .map(turn -> turn.checkout().customer())
+        .containsExactly("ann");
+  }
+
+  @Test
+  @DisplayName("A late payment does not pass the queue, and every repetition learns the cause")
+  void latePaymentBehindTheQueue() throws Exception {
+    catalog.hall.onHand = 1;
+    CheckoutRow lapsed =
+        done(
+            new SaleRequest.Create(
+                Uuids.fresh(), List.of(new Basket.Line("Adult", 1)), "ann", null, 0, null, false));
+    CheckoutRow waiting = done(waits("bob", "Adult", 1));
+    decide(new SaleRequest.Confirm(lapsed.id(), true));
+    var refused = new SaleAnswer.Ended(EXPIRED, Refusal.Reason.OTHERS_WAITING);
+    done(waits("cy", "Adult", 1));
+    assertThat(decide(new SaleRequest.Retake(lapsed.id()))).containsExactly(refused);
+    assertThat(decide(new SaleRequest.Confirm(lapsed.id(), true))).containsExactly(refused);
+    assertThat(states(waiting)).containsExactly(RESERVED);
+  }
+
+  @Test
+  @DisplayName("A cancellation returns the pool's units as they were taken, and frees its limit")
+  void cancellationReturnsPoolUnits() throws Exception {
+    catalog.hall.queue = false;
+    catalog.hall.onHand = 10;
+    catalog.hall.limit = 8;
+    settle();
+    CheckoutRow paid = done(new SaleRequest.Confirm(done(buys("ann", "Family", 2)).id(), false));
+    assertThat(decide(buys("ann", "Adult", 1)))
+        .containsExactly(new SaleAnswer.OverLimit(List.of(new Refusal.Line("Hall", 1, 0))));
+    catalog.row("Family").uses = List.of();
+    decide(new SaleRequest.Cancel(Uuids.fresh(), paid.firstOrder(), 1, true, null));
+    assertThat(catalog.hall.onHand).isEqualTo(6);
+    assertThat(done(buys("ann", "Adult", 4)).state()).isEqualTo(RESERVED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 7, 60, 6_000})
+  @DisplayName(
+      "No minute has more turns than the pace, and a leader that looks ten times a second nearly reaches it")
+  void paceSpreadsTurns(int perMinute) {
+    var terms = new SaleTerms(true, List.of(), null, null, true, false, true, perMinute, 0, null);
+    Article pool = new Stock("Hall", 0, 0, 0, 0, 0, 1, false, null, null, null, null, terms);
+    Pace pace = new Pace(log.state().journal());
+    List<Long> turns = new ArrayList<>();
+    for (long nowMs = 1_000_000; nowMs < 1_125_000; nowMs += 103) {
+      while (pace.dueMs(pool) <= nowMs) {
+        pace.take(pool, nowMs);
+        turns.add(nowMs);
+      }
+    }
+    assertThat(turns).hasSizeGreaterThan(2 * perMinute);
+    assertThat(IntStream.range(perMinute, turns.size()))
+        .allMatch(i -> turns.get(i) - turns.get(i - perMinute) >= 60_000);
+  }
+
+  @Test
+  @DisplayName("While the pace keeps a checkout waiting, nobody takes the free units")
+  void paceKeepsOthersOut() throws Exception {
+    catalog.hall.pace = 1;
+    catalog.hall.onHand = 10;
+    Function<String, @Nullable Article> rows =
+        new SharedRows(catalog)
+            .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
+    RoundPlanner plan = new RoundPlanner(room, book, rows, new Pace(book.journal()), 1_000_000);
+    plan.serve(0);
+    Admission admission = new Admission(plan);
+    List<Admission.Verdict> verdicts = new ArrayList<>();
+    for (SaleRequest request :
+        List.of(
+            waits("ann", "Adult", 1),
+            buys("bob", "Adult", 1),
+            waits("cy", "Adult", 1),
+            buys("di", "Adult", 1))) {
+      SaleRequest.Create create = (SaleRequest.Create) request;
+      SaleAttempt attempt = new SaleAttempt(create);
+      attempt.want(
+          new BasketHold(Uuids.fresh(), create.keyId(), create.lines(), true, null),
+          create.customer());
+      verdicts.add(admission.decide(attempt));
+    }
+    assertThat(verdicts)
+        .hasExactlyElementsOfTypes(
+            Admission.Serve.class,
+            Admission.Serve.class,
+            Admission.Wait.class,
+            Admission.Refuse.class);
+  }
+}
