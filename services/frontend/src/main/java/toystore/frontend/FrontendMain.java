@@ -25,6 +25,7 @@ import toystore.frontend.http.LongBodies;
 import toystore.frontend.http.ReadMetrics;
 import toystore.frontend.leader.LeaderMetrics;
 import toystore.frontend.leader.OrderReader;
+import toystore.frontend.pool.PoolQueries;
 import toystore.frontend.product.CatalogReader;
 import toystore.frontend.product.LastKnownProducts;
 import toystore.frontend.product.ProductChangesRoute;
@@ -118,12 +119,14 @@ public final class FrontendMain {
     int maxBodyBytes = config.http().maxBodyBytes();
     NodeRoutes all =
         new FrontendRoutes(
-                new PurchaseRoute(purchases, withCustomer, products, requests, maxBodyBytes),
+                new PurchaseRoute(
+                    purchases, withCustomer, refusals, products, requests, maxBodyBytes),
                 new OrderQueries(orderReader, restores, orders, timeout),
                 new CheckoutRoutes(sales, refusals, new LongBodies(timeout), maxBodyBytes),
                 new CheckoutQueries(new JournalQueries(orderReader)),
                 new FeedRoutes(orderReader),
                 new ProductQueries(products, catalogReader),
+                new PoolQueries(catalogReader.pages()),
                 new ProductChangesRoute(catalog, config.http()),
                 streams,
                 cache)

@@ -16,6 +16,7 @@ import toystore.frontend.feed.FeedRoutes;
 import toystore.frontend.http.ReadMetrics;
 import toystore.frontend.page.PageFiles;
 import toystore.frontend.page.PageRoutes;
+import toystore.frontend.pool.PoolQueries;
 import toystore.frontend.product.ProductChangesRoute;
 import toystore.frontend.product.ProductQueries;
 import toystore.frontend.purchase.OrderQueries;
@@ -38,6 +39,7 @@ record FrontendRoutes(
     CheckoutQueries checkouts,
     FeedRoutes feed,
     ProductQueries products,
+    PoolQueries pools,
     ProductChangesRoute changes,
     EventStreams streams,
     @Nullable ProductCache cache) {
@@ -52,11 +54,13 @@ record FrontendRoutes(
         .get(READ, ApiPaths.ORDERS + "/{number}", reads.measured("order", orders::order))
         .get(READ, ApiPaths.PRODUCTS, reads.measured("products", products::products))
         .get(READ, ApiPaths.ORDERS, reads.measured("orders", orders::orders))
-        .post(BUY, ApiPaths.CHECKOUTS, steps.buying("create", sales::create))
+        .post(BUY, ApiPaths.CHECKOUTS, steps.creating(sales::create))
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", steps.buying("confirm", sales::confirm))
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/release", steps.measured("release", sales::release))
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/extend", steps.measured("extend", sales::extend))
         .get(BUY, ApiPaths.CHECKOUTS + "/{id}", checkouts::checkout)
+        .get(READ, ApiPaths.POOLS + "/{name}", reads.measured("pool", pools::pool))
+        .get(READ, ApiPaths.POOLS, reads.measured("pools", pools::pools))
         .get(SELL, ApiPaths.CHECKOUTS, checkouts::checkouts)
         .post(
             SELL,

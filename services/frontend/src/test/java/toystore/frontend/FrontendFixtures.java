@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.client.http.NodeCaller;
@@ -78,12 +79,18 @@ public final class FrontendFixtures {
    */
   public static <T> LeaderClient orderLeader(
       Class<T> type, Function<T, CompletableFuture<NodeReply>> answer) {
+    return orderLeader(type, (_, message) -> answer.apply(message));
+  }
+
+  /** Like the method above, for a leader that also looks at the path of a message. */
+  public static <T> LeaderClient orderLeader(
+      Class<T> type, BiFunction<String, T, CompletableFuture<NodeReply>> answer) {
     NodeCaller caller =
-        (_, body, _) -> {
+        (url, body, _) -> {
           try {
             return body == null
                 ? CompletableFuture.failedFuture(new IOException("no status"))
-                : answer.apply(MessageCodec.fromCbor(body, type));
+                : answer.apply(URI.create(url).getPath(), MessageCodec.fromCbor(body, type));
           } catch (IOException e) {
             throw new AssertionError("not a " + type, e);
           }

@@ -1,12 +1,16 @@
 package toystore.frontend.checkout;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.FailureStatus;
 import toystore.node.metrics.Meters;
 import toystore.node.metrics.TimerBuckets;
@@ -30,20 +34,36 @@ public final class CheckoutMetrics {
     return new NodeDetails.Purchases(bought.sum(), boughtNanos.sum() / 1e6);
   }
 
+  /** The handler of a step, whose checkout may have to wait in a queue. */
+  @FunctionalInterface
+  public interface Step {
+    /** Answers with status 200, and returns whether the checkout waits. */
+    boolean handle(ServerRequest request, ServerResponse response) throws Exception;
+  }
+
+  /** Like {@link #buying}, with the further outcome {@code waiting}, which reserves nothing. */
+  public Handler creating(Step create) {
+    return timed("create", create, counter("create", "waiting"), true);
+  }
+
   /** Like {@link #measured}, for a step that every buyer waits for. */
   public Handler buying(String step, Handler handler) {
-    return measured(
-        step,
-        (request, response) -> {
-          long begun = System.nanoTime();
-          handler.handle(request, response);
-          boughtNanos.add(System.nanoTime() - begun);
-          bought.increment();
-        });
+    return timed(step, neverWaiting(handler), null, true);
   }
 
   /** The time of a refusal counts too: a confirm that comes too late ends as one. */
   public Handler measured(String step, Handler handler) {
+    return timed(step, neverWaiting(handler), null, false);
+  }
+
+  private static Step neverWaiting(Handler handler) {
+    return (request, response) -> {
+      handler.handle(request, response);
+      return false;
+    };
+  }
+
+  private Handler timed(String step, Step handler, @Nullable Counter waiting, boolean buying) {
     Timer decided =
         TimerBuckets.CHECKOUT.timer(
             registry,
@@ -58,16 +78,22 @@ public final class CheckoutMetrics {
     return (request, response) -> {
       long begun = System.nanoTime();
       int status = 503;
+      Counter outcome = refused;
       try {
-        handler.handle(request, response);
+        outcome = handler.handle(request, response) ? requireNonNull(waiting) : ok;
         status = 200;
       } catch (RuntimeException e) {
         status = FailureStatus.of(e);
         throw e;
       } finally {
         if (status == 200 || status == 409) {
-          decided.record(System.nanoTime() - begun, NANOSECONDS);
-          (status == 200 ? ok : refused).increment();
+          long nanos = System.nanoTime() - begun;
+          decided.record(nanos, NANOSECONDS);
+          if (buying && status == 200) {
+            boughtNanos.add(nanos);
+            bought.increment();
+          }
+          outcome.increment();
         } else {
           (status < 500 ? badRequest : unavailable).increment();
         }

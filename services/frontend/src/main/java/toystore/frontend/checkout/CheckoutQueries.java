@@ -13,6 +13,7 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.codec.Json;
+import toystore.protocol.sale.SalePaths;
 
 /** Reads checkouts and cancellations from any order replica. */
 public record CheckoutQueries(JournalQueries journal) {
@@ -21,22 +22,29 @@ public record CheckoutQueries(JournalQueries journal) {
   }
 
   public void checkouts(ServerRequest request, ServerResponse response) throws Exception {
-    String[] parameters = {"customer", "reference", "state", "after", "limit"};
+    String[] parameters = {"customer", "reference", "state", "view", "after", "limit"};
     RequestParameters.allowOnly(request, parameters);
     String state = RequestParameters.text(request, "state");
     if (state != null
         && Stream.of(Checkout.State.values()).noneMatch(known -> known.toString().equals(state))) {
-      throw ApiException.badRequest("state must be reserved, confirmed, released or expired");
+      throw ApiException.badRequest(
+          "state must be waiting, reserved, confirmed, released or expired");
     }
     if (!request.query().contains("customer")
         && !request.query().contains("reference")
-        && !"reserved".equals(state)) {
+        && !"reserved".equals(state)
+        && !"waiting".equals(state)) {
       throw ApiException.badRequest(
-          "a list of checkouts needs customer, reference or state=reserved; "
+          "a list of checkouts needs customer, reference, state=reserved or state=waiting; "
               + ApiPaths.EVENTS
               + " has all checkouts");
     }
-    journal.relay(request, response, ApiPaths.CHECKOUTS, parameters);
+    boolean full = RequestParameters.wantsFullView(request);
+    if (!full && request.query().contains("view")) {
+      throw ApiException.badRequest("view must be full");
+    }
+    String prefix = full || "waiting".equals(state) ? SalePaths.FULL : "";
+    journal.relayBelow(prefix, request, response, ApiPaths.CHECKOUTS, parameters);
   }
 
   /** Unlike the cancellations, these sums have no reasons, so buyers may read them. */

@@ -16,6 +16,7 @@ import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleIds;
@@ -29,8 +30,13 @@ public record CheckoutRoutes(
 
   private static final BigDecimal MAX_TOTAL = BigDecimal.valueOf(Long.MAX_VALUE, 2);
 
-  public void create(ServerRequest request, ServerResponse response) throws Exception {
-    answer(request, response, basket(request));
+  /** Returns whether the checkout waits in a queue. */
+  public boolean create(ServerRequest request, ServerResponse response) throws Exception {
+    SaleRequest basket = basket(request);
+    SaleAnswer answer = leader.decide(basket);
+    answer(request, response, basket, answer);
+    return answer instanceof SaleAnswer.Done done
+        && done.checkout().state() == Checkout.State.WAITING;
   }
 
   private SaleRequest basket(ServerRequest request) throws Exception {
@@ -41,7 +47,14 @@ public record CheckoutRoutes(
   private static SaleRequest basket(ServerRequest request, byte[] bytes) {
     BodyFields body =
         BodyFields.parse(
-            bytes, "lines", "customer", "reference", "expires_in", "expected_total", "confirm");
+            bytes,
+            "lines",
+            "customer",
+            "reference",
+            "expires_in",
+            "expected_total",
+            "confirm",
+            "wait");
     return new SaleRequest.Create(
         keyId(request, ApiPaths.CHECKOUTS),
         lines(body.list("lines", Basket.MAX_LINES)),
@@ -49,7 +62,23 @@ public record CheckoutRoutes(
         body.optionalText("reference", InputLimits.MAX_LABEL),
         body.has("expires_in") ? seconds(body) : Basket.DEFAULT_SECONDS,
         body.has("expected_total") ? cents(body.decimal("expected_total")) : null,
-        body.has("confirm") && body.flag("confirm"));
+        body.has("confirm") && body.flag("confirm"),
+        waits(body) ? true : null);
+  }
+
+  private static boolean waits(BodyFields body) {
+    if (!body.has("wait") || !body.flag("wait")) {
+      return false;
+    }
+    if (!body.has("customer")) {
+      throw ApiException.badRequest(
+          "wait needs a customer, because each customer has one place in a queue");
+    }
+    if (body.has("confirm") && body.flag("confirm")) {
+      throw ApiException.badRequest(
+          "wait cannot be combined with confirm; confirm the checkout when it is reserved");
+    }
+    return true;
   }
 
   /** Adds up the lines of each product, in the order of their first mention. */
@@ -148,9 +177,14 @@ public record CheckoutRoutes(
 
   private void answer(ServerRequest request, ServerResponse response, SaleRequest sale)
       throws InterruptedException {
-    switch (leader.decide(sale)) {
-      case SaleAnswer.Done done ->
-          send(request, response, done.checkout().view(done.nowMs()), done.replayed());
+    answer(request, response, sale, leader.decide(sale));
+  }
+
+  private void answer(
+      ServerRequest request, ServerResponse response, SaleRequest sale, SaleAnswer answer)
+      throws InterruptedException {
+    switch (answer) {
+      case SaleAnswer.Done done -> send(request, response, done.view(), done.replayed());
       case SaleAnswer.Cancelled done ->
           send(request, response, done.cancellation(), done.replayed());
       case SaleAnswer.Failed(var problem)

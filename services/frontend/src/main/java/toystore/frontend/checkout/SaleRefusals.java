@@ -8,23 +8,28 @@ import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import toystore.frontend.product.UnknownProducts;
+import toystore.frontend.purchase.BasketErrors;
 import toystore.node.metrics.Meters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.pool.SaleTimes;
 import toystore.protocol.sale.SaleAnswer;
 
 /** Turns the answers that are no success into the errors of the API, and counts the refusals. */
-public final class SaleRefusals {
+public final class SaleRefusals implements BasketErrors {
   private final UnknownProducts products;
   private final Map<Refusal.Reason, Counter> counters = new EnumMap<>(Refusal.Reason.class);
 
   public SaleRefusals(UnknownProducts products, MeterRegistry metrics) {
     this.products = products;
-    for (Refusal.Reason reason :
-        EnumSet.range(Refusal.Reason.OUT_OF_STOCK, Refusal.Reason.TOO_MANY)) {
+    EnumSet<Refusal.Reason> reasons =
+        EnumSet.range(Refusal.Reason.OUT_OF_STOCK, Refusal.Reason.TOO_MANY);
+    reasons.addAll(EnumSet.range(Refusal.Reason.NOT_OPEN, Refusal.Reason.WAITING));
+    for (Refusal.Reason reason : reasons) {
       counters.put(
           reason,
           Meters.counter(
@@ -36,15 +41,17 @@ public final class SaleRefusals {
     }
   }
 
-  ApiException error(SaleAnswer answer) throws InterruptedException {
+  @Override
+  public ApiException error(SaleAnswer answer) throws InterruptedException {
     return switch (answer) {
       case SaleAnswer.OutOfStock(var lines) ->
           refused(
-              "not enough stock: " + describe(lines),
+              "not enough stock: " + describe(lines, "%d of '%s' left, %d wanted"),
               new Refusal(Refusal.Reason.OUT_OF_STOCK, lines, null, null));
       case SaleAnswer.OverLimit(var lines) ->
           refused(
-              "the customer would pass a limit: " + describe(lines),
+              "the customer would pass a limit: "
+                  + describe(lines, "it allows %d more of '%s', %d wanted"),
               new Refusal(Refusal.Reason.LIMIT_EXCEEDED, lines, null, null));
       case SaleAnswer.PriceChanged(long cents) -> {
         BigDecimal total = BigDecimal.valueOf(cents, 2);
@@ -52,11 +59,19 @@ public final class SaleRefusals {
             "the total is " + total + ", not the expected one",
             new Refusal(Refusal.Reason.PRICE_CHANGED, null, total, null));
       }
-      case SaleAnswer.Barred barred -> new ApiException(barred.problem());
-      case SaleAnswer.Ended(var state, _) ->
+      case SaleAnswer.Barred barred ->
           refused(
-              "the checkout has ended: it is " + state,
-              new Refusal(Refusal.Reason.valueOf(state.name())));
+              barred.problem(),
+              new Refusal(
+                  barred.reason(), null, null, null, SaleTimes.format(barred.opensAtMs()), null));
+      case SaleAnswer.Ended(var state, var cause) ->
+          refused(
+              "the checkout has ended: it is "
+                  + state
+                  + (cause == null
+                      ? ""
+                      : ", and its units could not be taken again (" + cause + ")"),
+              new Refusal(Refusal.Reason.valueOf(state.name()), null, null, null, null, cause));
       case SaleAnswer.TooMany(int remaining) ->
           refused(
               "the order has only " + remaining + " left to cancel",
@@ -85,19 +100,18 @@ public final class SaleRefusals {
         new ApiProblem(problem.code(), message, problem.requested(), problem.suggestion()));
   }
 
-  private static String describe(List<Refusal.Line> lines) {
+  private static String describe(List<Refusal.Line> lines, String format) {
     Refusal.Line first = lines.getFirst();
-    return first.available()
-        + " of '"
-        + first.name()
-        + "' left, "
-        + first.wanted()
-        + " wanted"
+    return String.format(Locale.ROOT, format, first.available(), first.name(), first.wanted())
         + (lines.size() == 1 ? "" : " (the first of " + lines.size() + " such lines)");
   }
 
   private ApiException refused(String message, Refusal refusal) {
+    return refused(new ApiProblem(409, message), refusal);
+  }
+
+  private ApiException refused(ApiProblem problem, Refusal refusal) {
     requireNonNull(counters.get(refusal.reason())).increment();
-    return ApiException.refused(new ApiProblem(409, message), refusal);
+    return ApiException.refused(problem, refusal);
   }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -53,7 +54,7 @@ public final class SaleSender implements AutoCloseable {
   /** What the requests to a checkout or with a key cost, as far as their answers have shown. */
   private final KnownSizes<Object> sizes = new KnownSizes<>();
 
-  /** Whether a leader has accepted a batch, which proves that all replicas are upgraded. */
+  /** Whether a leader has accepted a batch, which proves that all replicas know checkouts. */
   private volatile boolean accepted;
 
   public SaleSender(LeaderClient orders, StoreConfig config) {
@@ -128,11 +129,44 @@ public final class SaleSender implements AutoCloseable {
 
   private List<Attempt<SaleAnswer>> call(List<SaleRequest> part, Deadline deadline)
       throws IOException {
-    NodeReply reply =
-        orders.call(
-            SalePaths.REQUESTS,
-            MessageCodec.toCbor(new SaleRequest.Batch(deadline.left().toMillis(), part)),
-            deadline);
+    NodeReply reply = send(SalePaths.POOL_REQUESTS, part, deadline);
+    return reply.status() == 404 ? callOlderLeader(part, deadline) : attempts(reply, part);
+  }
+
+  /**
+   * A node from before pools has answered. It need not be the leader, and it is soon upgraded, so
+   * every batch tries the new path first. Such a node could not read a request that waits.
+   */
+  private List<Attempt<SaleAnswer>> callOlderLeader(List<SaleRequest> part, Deadline deadline)
+      throws IOException {
+    List<SaleRequest> older = part.stream().filter(request -> !waits(request)).toList();
+    Iterator<Attempt<SaleAnswer>> answers =
+        older.isEmpty()
+            ? Collections.emptyIterator()
+            : attempts(send(SalePaths.REQUESTS, older, deadline), older).iterator();
+    List<Attempt<SaleAnswer>> attempts = new ArrayList<>(part.size());
+    for (SaleRequest request : part) {
+      attempts.add(
+          waits(request)
+              ? new Attempt.Refused<>(NodeErrors.olderNode().problem())
+              : answers.next());
+    }
+    return attempts;
+  }
+
+  private static boolean waits(SaleRequest request) {
+    return request instanceof SaleRequest.Create create && create.waits() != null;
+  }
+
+  private NodeReply send(String path, List<SaleRequest> part, Deadline deadline) {
+    return orders.call(
+        path,
+        MessageCodec.toCbor(new SaleRequest.Batch(deadline.left().toMillis(), part)),
+        deadline);
+  }
+
+  private List<Attempt<SaleAnswer>> attempts(NodeReply reply, List<SaleRequest> part)
+      throws IOException {
     if (reply.ok()) {
       accepted = true;
     } else if (accepted && (reply.status() == 404 || reply.status() == SalePaths.NOT_UPGRADED)) {

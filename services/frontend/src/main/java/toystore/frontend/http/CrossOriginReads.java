@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Lets the pages of other sites read the products (CORS). It allows only reads without credentials,
- * so a page never reads with the password that its visitor has entered for the store.
+ * Lets the pages of other sites read the products and pools (CORS). It allows only reads without
+ * credentials, so a page never reads with the password that its visitor has entered for the store.
  *
  * @param origins the value of the setting {@code http.cors-origins}
  */
 public record CrossOriginReads(List<String> origins) implements Filter {
-  private static final Pattern PATHS = Pattern.compile("(/products(/[^/]+)?|/streams/products)/?");
+  private static final Pattern PATHS =
+      Pattern.compile("(/(products|pools)(/[^/]+)?|/streams/products)/?");
   private static final String READABLE = "Age, ETag, Link, Retry-After, X-Request-Id";
   private static final String SENDABLE =
       "Cache-Control, If-Match, If-None-Match, Last-Event-ID, traceparent, tracestate, X-Request-Id";

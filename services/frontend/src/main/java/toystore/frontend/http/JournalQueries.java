@@ -31,6 +31,17 @@ public record JournalQueries(OrderReader replicas) {
   public void relay(
       ServerRequest request, ServerResponse response, String path, String... parameters)
       throws Exception {
+    relayBelow("", request, response, path, parameters);
+  }
+
+  /** Like {@link #relay}, for a replica's path that has a prefix before the public one. */
+  public void relayBelow(
+      String prefix,
+      ServerRequest request,
+      ServerResponse response,
+      String path,
+      String... parameters)
+      throws Exception {
     RequestParameters.allowOnly(request, parameters);
     Map<String, String> query = new LinkedHashMap<>();
     for (String name : parameters) {
@@ -44,7 +55,7 @@ public record JournalQueries(OrderReader replicas) {
     String next;
     // A replica looks at a bounded number of records, of which none may be for this client.
     do {
-      found = replicas.readInTurn(ApiPaths.withQuery(path, query), Page::of);
+      found = replicas.readInTurn(ApiPaths.withQuery(prefix + path, query), Page::of);
       next = found.next();
     } while (next != null && !next.equals(query.put("after", next)) && found.empty());
     if (next != null && !next.equals(after)) {

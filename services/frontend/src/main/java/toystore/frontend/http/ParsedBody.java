@@ -22,7 +22,7 @@ import toystore.protocol.codec.Json;
  * @param tree a missing node if no value precedes the fault
  */
 public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
-  /** More than any valid body has. A tree of many small values needs 50 times their bytes. */
+  /** More than any basket has. A tree of many small values needs 50 times their bytes. */
   private static final int MAX_TOKENS = 20_000;
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -47,23 +47,28 @@ public record ParsedBody(JsonNode tree, @Nullable Fault fault) {
   }
 
   public static ParsedBody of(byte[] bytes) {
+    return of(bytes, MAX_TOKENS);
+  }
+
+  public static ParsedBody of(byte[] bytes, int maxTokens) {
     ArrayNode values = NODES.arrayNode();
     Fault fault;
     try (JsonParser json = Json.parser(bytes)) {
       // Jackson's own exception for a repeated field differs from the others only by its text.
-      fault = read(json.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION), values);
+      fault = read(json.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION), values, maxTokens);
     } catch (IOException _) {
       fault = Fault.SYNTAX;
     }
     return new ParsedBody(values.path(0), fault);
   }
 
-  private static @Nullable Fault read(JsonParser json, ArrayNode values) throws IOException {
+  private static @Nullable Fault read(JsonParser json, ArrayNode values, int maxTokens)
+      throws IOException {
     Deque<JsonNode> open = new ArrayDeque<>();
     open.push(values);
     for (int count = 0; json.nextToken() != null; count++) {
       JsonNode parent = open.element();
-      if (count == MAX_TOKENS) {
+      if (count == maxTokens) {
         return Fault.TOO_MANY_VALUES;
       } else if (json.currentToken().isStructEnd()) {
         open.pop();

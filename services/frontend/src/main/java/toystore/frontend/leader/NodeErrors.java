@@ -42,6 +42,20 @@ public final class NodeErrors {
     throw error(reply, Objects::isNull);
   }
 
+  /** Whether the reply to a message comes from an older node, which does not know its path. */
+  public static boolean lacksHandler(NodeReply reply) throws IOException {
+    return reply.status() == 404 && !Json.tree(reply.body()).path("error").hasNonNull("requested");
+  }
+
+  /** The error for a request that an older node cannot execute. */
+  public static ApiException olderNode() {
+    return notUpgraded("one runs an older version");
+  }
+
+  private static ApiException notUpgraded(String why) {
+    return ApiException.unavailable("this request needs all replicas upgraded: " + why);
+  }
+
   private static ApiException error(NodeReply reply, Predicate<@Nullable String> lacksRoute)
       throws IOException {
     JsonNode error = Json.tree(reply.body()).path("error");
@@ -50,9 +64,7 @@ public final class NodeErrors {
     boolean older = reply.status() == 404 && lacksRoute.test(requested);
     if (older || reply.status() == SalePaths.NOT_UPGRADED) {
       // An upgraded leader may have executed an earlier attempt, whose answer was lost.
-      return ApiException.unavailable(
-          "this request needs all replicas upgraded: "
-              + (older ? "one runs an older version" : message));
+      return older ? olderNode() : notUpgraded(message);
     }
     if (reply.status() == 401 || reply.status() == 403) {
       // This concerns the certificate of the front end, not its client.

@@ -4,19 +4,16 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
+import toystore.frontend.leader.CatalogPages;
+import toystore.frontend.leader.ListingPage;
 import toystore.frontend.leader.NodeErrors;
-import toystore.node.failure.OverloadedException;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.LeaderClient;
@@ -34,12 +31,6 @@ import toystore.protocol.sale.SalePaths;
 public final class CatalogReader implements AutoCloseable {
   private static final int LANES = 2;
 
-  /** The maximum number of pages in a batch, which bounds the memory that the pages occupy. */
-  private static final int MAX_PAGES = 16;
-
-  /** A query for no more products than this never waits behind longer pages. */
-  private static final int SHORT_PAGE = 100;
-
   private final LeaderClient catalog;
   private final Duration timeout;
   private final BatchSizes batchSizes;
@@ -47,9 +38,7 @@ public final class CatalogReader implements AutoCloseable {
   // A query may join a batch that waits, but not a batch that is in flight. The answer to a batch
   // in flight can describe a state from before the query began.
   private final Batcher<String, ProductReadRequest.Answer> reads;
-  private final Batcher<String, NodeReply> fullViews;
-  private final Batcher<String, ProductPage> shortPages;
-  private final Batcher<String, ProductPage> longPages;
+  private final CatalogPages pages;
 
   public CatalogReader(LeaderClient catalog, StoreConfig config, MeterRegistry metrics) {
     this.catalog = catalog;
@@ -58,19 +47,15 @@ public final class CatalogReader implements AutoCloseable {
     int maxBatch = config.batch().maxSize();
     int maxQueued = config.batch().maxQueued();
     this.reads = new Batcher<>("product-reads", maxBatch, maxQueued, LANES, new ProductBatches());
-    this.fullViews =
-        new Batcher<>(
-            "full-products",
-            MAX_PAGES,
-            maxQueued,
-            LANES,
-            paths -> fetchEach(paths, reply -> reply));
-    this.shortPages = new Batcher<>("product-pages", MAX_PAGES, maxQueued, LANES, this::fetchPages);
-    // With one lane, the catalog keeps a core for other requests.
-    this.longPages = new Batcher<>("long-pages", MAX_PAGES, maxQueued, 1, this::fetchPages);
+    this.pages = new CatalogPages(catalog, config);
   }
 
-  /** Requests one product. Use {@link #await} to wait for the answer. */
+  /** The reader of pages and uncached views, which the queries for pools share. */
+  public CatalogPages pages() {
+    return pages;
+  }
+
+  /** Requests one product. Use {@link CatalogPages#await} to wait for the answer. */
   CompletableFuture<ProductReadRequest.Answer> read(String name) {
     return reads.submit(name);
   }
@@ -82,11 +67,10 @@ public final class CatalogReader implements AutoCloseable {
    * @throws ApiException with status 404 if the product {@code after} does not exist, and with
    *     status 503 if the catalog does not answer in time
    */
-  ProductPage readPage(@Nullable String after, int limit, boolean full)
+  ListingPage readPage(@Nullable String after, int limit, boolean full)
       throws IOException, InterruptedException {
     String path = (full ? SalePaths.FULL : "") + ApiPaths.products(after, limit);
-    ProductPage page =
-        await((limit > SHORT_PAGE ? longPages : shortPages).submit(path), Deadline.in(timeout));
+    ListingPage page = pages.page(path, limit);
     NodeReply reply = page.reply();
     if (full) {
       var _ = NodeErrors.bodyOfGet(path, reply);
@@ -102,31 +86,7 @@ public final class CatalogReader implements AutoCloseable {
 
   /** Returns the full view of a product in JSON, which no cache keeps. */
   byte[] readFull(String path) throws IOException, InterruptedException {
-    String full = SalePaths.FULL + path;
-    return NodeErrors.bodyOfGet(full, await(fullViews.submit(full), Deadline.in(timeout)));
-  }
-
-  /**
-   * Waits for an answer of the catalog.
-   *
-   * @throws ApiException with status 503 if the catalog does not answer before the deadline
-   */
-  static <T> T await(CompletableFuture<T> answer, Deadline deadline) throws InterruptedException {
-    try {
-      return deadline.await(answer);
-    } catch (TimeoutException e) {
-      throw new ApiException(503, "the catalog does not answer", e);
-    } catch (ExecutionException e) {
-      throw unavailable(e);
-    }
-  }
-
-  private static RuntimeException unavailable(ExecutionException e) {
-    return switch (e.getCause()) {
-      case ApiException known -> known;
-      case OverloadedException overloaded -> overloaded;
-      case null, default -> new ApiException(503, "the catalog does not answer", e);
-    };
+    return pages.one(SalePaths.FULL + path);
   }
 
   /** Sends batches of queries for single products. Queries for the same name share one answer. */
@@ -171,29 +131,9 @@ public final class CatalogReader implements AutoCloseable {
     return answers;
   }
 
-  private List<ProductPage> fetchPages(List<String> paths) throws IOException {
-    return fetchEach(paths, ProductPage::of);
-  }
-
-  @FunctionalInterface
-  private interface Reading<T> {
-    T of(NodeReply reply) throws IOException;
-  }
-
-  /** Answers a batch of queries. Queries with the same path share one call to the catalog. */
-  private <T> List<T> fetchEach(List<String> paths, Reading<T> reading) throws IOException {
-    Map<String, T> answers = new HashMap<>();
-    for (String path : new LinkedHashSet<>(paths)) {
-      answers.put(path, reading.of(catalog.call(path, null, Deadline.in(timeout))));
-    }
-    return paths.stream().map(answers::get).toList();
-  }
-
   @Override
   public void close() {
     reads.close();
-    fullViews.close();
-    shortPages.close();
-    longPages.close();
+    pages.close();
   }
 }

@@ -17,6 +17,7 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
+import toystore.protocol.pool.TermsChange;
 
 /**
  * The body of {@code POST /product-changes}, for example {@code
@@ -25,6 +26,9 @@ import toystore.protocol.message.ProductChanges.Action;
 final class ProductChangesBody {
   private static final int MAX_CHANGES = 1_000;
   private static final int MAX_USER = 64;
+
+  /** A change with all fields and eight pools has 69 tokens. */
+  private static final int MAX_TOKENS = 80 * MAX_CHANGES;
 
   private ProductChangesBody() {}
 
@@ -37,7 +41,12 @@ final class ProductChangesBody {
    * @throws ApiException with status 400 if the body is not valid
    */
   static ProductChanges parse(byte[] bytes, UUID id, @Nullable String client) {
-    BodyFields body = ParsedBody.of(bytes).fields("user", "changes");
+    ParsedBody parsed = ParsedBody.of(bytes, MAX_TOKENS);
+    if (parsed.fault() == ParsedBody.Fault.TOO_MANY_VALUES) {
+      throw ApiException.badRequest(
+          "the body has too many values; a request has at most " + MAX_CHANGES + " changes");
+    }
+    BodyFields body = parsed.fields("user", "changes");
     JsonNode items = body.list("changes", MAX_CHANGES);
     List<ProductChanges.Change> changes = new ArrayList<>();
     items.forEach(item -> changes.add(change(item)));
@@ -60,33 +69,61 @@ final class ProductChangesBody {
     Action action = action(node.path("action"));
     String[] known =
         switch (action) {
-          case ADD -> new String[] {"action", "name", "price", "quantity", "restock", "limit"};
+          case ADD ->
+              new String[] {
+                "action",
+                "name",
+                "price",
+                "quantity",
+                "restock",
+                "limit",
+                "uses",
+                "opens_at",
+                "closes_at"
+              };
           case ADD_POOL ->
-              throw ApiException.badRequest(
-                  "action must be add, price, restock, retire, set, adjust or count");
+              new String[] {
+                "action", "name", "quantity", "limit", "opens_at", "closes_at", "queue", "pace"
+              };
           case PRICE -> new String[] {"action", "name", "price"};
           case RESTOCK -> new String[] {"action", "name", "quantity"};
           case RETIRE -> new String[] {"action", "name"};
-          case SET -> new String[] {"action", "name", "restock", "limit"};
+          case SET ->
+              new String[] {
+                "action",
+                "name",
+                "restock",
+                "limit",
+                "uses",
+                "opens_at",
+                "closes_at",
+                "queue",
+                "pace"
+              };
           case ADJUST -> new String[] {"action", "name", "quantity", "reason"};
           case COUNT -> new String[] {"action", "name", "quantity", "if_version", "reason"};
         };
     BodyFields change = BodyFields.of(node, "a change with the action " + action, known);
-    if (action == Action.SET && !change.has("restock") && !change.has("limit")) {
-      throw ApiException.badRequest("a change with the action set needs restock or limit");
+    TermsChange terms = TermsFields.read(change);
+    if (action == Action.SET && terms == null && !change.has("restock") && !change.has("limit")) {
+      throw ApiException.badRequest(
+          "a change with the action set needs restock, limit, uses, opens_at, closes_at, queue or pace");
     }
     String name = change.text("name");
     long least =
         action == Action.ADJUST ? -ProductCsv.MAX_QUANTITY : action == Action.RESTOCK ? 1 : 0;
     return new ProductChanges.Change(
         action,
-        action == Action.ADD ? InputLimits.checkNewName(name) : InputLimits.checkName(name),
+        action == Action.ADD || action == Action.ADD_POOL
+            ? InputLimits.checkNewName(name)
+            : InputLimits.checkName(name),
         action == Action.ADD || action == Action.PRICE ? priceCents(change.decimal("price")) : 0,
         action.hasQuantity() ? change.number("quantity", least, ProductCsv.MAX_QUANTITY) : 0,
         change.has("restock") ? RestockPolicy.named(node.path("restock").textValue()) : null,
         change.has("limit") ? change.number("limit", 0, ProductCsv.MAX_QUANTITY) : null,
         action == Action.COUNT ? change.number("if_version", 0, Long.MAX_VALUE) : null,
-        change.optionalText("reason", InputLimits.MAX_REASON));
+        change.optionalText("reason", InputLimits.MAX_REASON),
+        terms);
   }
 
   private static Action action(JsonNode node) {
@@ -96,7 +133,7 @@ final class ProductChangesBody {
         .orElseThrow(
             () ->
                 ApiException.badRequest(
-                    "action must be add, price, restock, retire, set, adjust or count"));
+                    "action must be add, add-pool, price, restock, retire, set, adjust or count"));
   }
 
   /**

@@ -15,6 +15,7 @@ import toystore.node.http.RequestParameters;
 import toystore.node.limit.Cost;
 import toystore.node.limit.CostlyWork;
 import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
@@ -32,6 +33,9 @@ public final class ProductChangesRoute {
 
   /** The catalog's log makes a change, and purchases wait meanwhile. */
   private static final int CHANGE_WEIGHT = 8;
+
+  /** The changes and their answer each fit into a message. Only a raised body limit allows more. */
+  private static final int MAX_POOL_EDIT_BYTES = 512 << 10;
 
   private final LeaderClient catalog;
   private final HttpSettings settings;
@@ -58,10 +62,18 @@ public final class ProductChangesRoute {
     ProductChanges changes =
         ProductChangesBody.parse(
             body, IdempotencyKey.id(request), client == null ? null : client.name());
-    String path =
-        changes.level() > FeatureLevel.NONE ? SalePaths.CHANGES : ApiPaths.PRODUCT_CHANGES;
-    byte[] answer =
-        NodeErrors.bodyOfMessage(catalog.call(path, MessageCodec.toCbor(changes), deadline));
+    int level = changes.level();
+    byte[] message = MessageCodec.toCbor(changes);
+    if (level >= FeatureLevel.POOLS && message.length > MAX_POOL_EDIT_BYTES) {
+      throw new ApiException(
+          413, "these changes are too large for one request; send fewer of them at a time");
+    }
+    NodeReply reply = catalog.call(SalePaths.POOL_EDITS, message, deadline);
+    if (level < FeatureLevel.POOLS && NodeErrors.lacksHandler(reply)) {
+      String older = level > FeatureLevel.NONE ? SalePaths.CHANGES : ApiPaths.PRODUCT_CHANGES;
+      reply = catalog.call(older, message, deadline);
+    }
+    byte[] answer = NodeErrors.bodyOfMessage(reply);
     return MessageCodec.fromCbor(answer, ProductChanges.Changed.class).products();
   }
 

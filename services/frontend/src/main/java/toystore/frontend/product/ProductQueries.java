@@ -4,6 +4,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import toystore.frontend.http.PathPrefix;
+import toystore.frontend.leader.ListingPage;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiPaths;
@@ -39,7 +40,7 @@ public final class ProductQueries {
     String after = RequestParameters.afterName(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
     boolean full = RequestParameters.wantsFullView(request);
-    ProductPage page = catalog.readPage(after, limit, full);
+    ListingPage page = catalog.readPage(after, limit, full);
     if (page.count() == limit) {
       String next = ApiPaths.products(page.last(), limit);
       PathPrefix.linkToNext(request, response, next + (full ? "&view=full" : ""));

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.cache.ProductCache;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
+import toystore.frontend.leader.CatalogPages;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.message.ProductReadRequest;
@@ -80,7 +81,7 @@ public final class ProductReader implements UnknownProducts {
     if (stale != null) {
       return Found.stale(stale);
     }
-    ProductReadRequest.Answer answer = CatalogReader.await(pending, deadline);
+    ProductReadRequest.Answer answer = CatalogPages.await(pending, deadline);
     Product.Versioned product = answer.product();
     if (product == null || product.retired()) {
       throw notFound(name, answer);
@@ -93,7 +94,7 @@ public final class ProductReader implements UnknownProducts {
 
   @Override
   public ApiException notFound(String name) throws InterruptedException {
-    return notFound(name, CatalogReader.await(catalog.read(name), Deadline.in(timeout)));
+    return notFound(name, CatalogPages.await(catalog.read(name), Deadline.in(timeout)));
   }
 
   private static ApiException notFound(String name, ProductReadRequest.Answer answer) {

@@ -13,11 +13,13 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.SaleAnswer;
 
 /** Handles purchases ({@code POST /orders}), and measures each. */
 public record PurchaseRoute(
     PurchaseSender leader,
     CustomerPurchases withCustomer,
+    BasketErrors baskets,
     UnknownProducts products,
     PurchaseMetrics metrics,
     int maxBodyBytes)
@@ -52,7 +54,10 @@ public record PurchaseRoute(
     String customer = body.customer();
     return switch (customer == null ? leader.buy(purchase) : withCustomer.buy(purchase, customer)) {
       case PurchaseRequest.Placed placed -> placed;
-      case PurchaseRequest.OutOfStock(long left, _) -> {
+      case PurchaseRequest.OutOfStock(long left, SaleAnswer why) -> {
+        if (why != null) {
+          throw baskets.error(why);
+        }
         String lack = left + " of '" + name + "' left, " + body.quantity() + " wanted";
         throw new ApiException(new ApiProblem(409, "not enough stock: " + lack, name, null));
       }

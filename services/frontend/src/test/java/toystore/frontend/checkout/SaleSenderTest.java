@@ -33,6 +33,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SalePaths;
 import toystore.protocol.sale.SaleRequest;
 
 class SaleSenderTest {
@@ -43,12 +44,17 @@ class SaleSenderTest {
   private final List<List<SaleRequest>> received = new CopyOnWriteArrayList<>();
   private final Queue<CompletableFuture<NodeReply>> replies = new ConcurrentLinkedQueue<>();
 
+  private volatile boolean beforePools;
+
   /** Its leader first gives the prepared replies, and then final answers. */
   private final SaleSender sender =
       new SaleSender(
           orderLeader(
               SaleRequest.Batch.class,
-              batch -> {
+              (path, batch) -> {
+                if (beforePools && path.equals(SalePaths.POOL_REQUESTS)) {
+                  return error(404, "no such message", null);
+                }
                 CompletableFuture<NodeReply> prepared = replies.poll();
                 received.add(batch.requests());
                 return prepared != null
@@ -71,6 +77,7 @@ class SaleSenderTest {
   @ValueSource(ints = {403, 404, 501})
   @DisplayName("A request that a node refuses at the first attempt gets status 503 at once")
   void firstRefusalIsFinal(int status) {
+    beforePools = status == 404;
     replies.add(error(status, "not now", null));
 
     assertThatThrownBy(() -> sender.decide(RELEASE))
@@ -82,6 +89,7 @@ class SaleSenderTest {
   @ValueSource(ints = {403, 404, 501})
   @DisplayName("A node's refusal does not end a request whose earlier attempt is undecided")
   void laterRefusalIsNotFinal(int status) throws InterruptedException {
+    beforePools = status == 404;
     replies.add(error(500, "internal error", null));
     replies.add(error(status, "not now", null));
     replies.add(answer(new SaleAnswer.Undecided("the leader has changed")));
@@ -111,6 +119,50 @@ class SaleSenderTest {
     assertThat(sender.decide(confirm)).isEqualTo(FINAL);
     List<SaleRequest> retake = List.of(new SaleRequest.Retake(CHECKOUT));
     assertThat(received).containsExactly(List.of(confirm), retake, retake);
+  }
+
+  @Test
+  @DisplayName("A leader from before pools decides all requests of a batch but those that wait")
+  void olderLeaderDecidesWhatItKnows() throws Exception {
+    beforePools = true;
+    CompletableFuture<NodeReply> held = new CompletableFuture<>();
+    replies.add(held);
+    var _ = start(sender, RELEASE);
+    await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
+    SaleRequest waiting =
+        new SaleRequest.Create(
+            Uuids.fresh(),
+            List.of(new Basket.Line("Adult", 1)),
+            "ada",
+            null,
+            60,
+            null,
+            false,
+            true);
+    FutureTask<SaleAnswer> refused = start(sender, waiting);
+    FutureTask<SaleAnswer> decided = start(sender, RELEASE);
+
+    held.complete(answer(FINAL).join());
+
+    assertThat(decided.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
+    assertThatThrownBy(() -> refused.get(1, TimeUnit.MINUTES))
+        .hasMessageContaining("needs all replicas upgraded");
+    assertThat(received).containsOnly(List.of(RELEASE));
+
+    beforePools = false;
+
+    assertThat(sender.decide(waiting)).isEqualTo(FINAL);
+  }
+
+  @Test
+  @DisplayName("After a lost answer, an older node that lacks the new path ends no request")
+  void lostAnswerIsAskedForAgain() throws InterruptedException {
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+    replies.add(CompletableFuture.failedFuture(new IOException("connection reset")));
+    replies.add(error(404, "no such message", null));
+    replies.add(error(501, "not all have answered yet", null));
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
   }
 
   /** Returns when the request waits for its answer. */

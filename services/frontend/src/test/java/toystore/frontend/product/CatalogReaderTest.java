@@ -20,6 +20,7 @@ import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;
+import toystore.frontend.leader.ListingPage;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.api.Price;
@@ -73,8 +74,8 @@ class CatalogReaderTest {
       }
 
       assertThat(reader.readPage(null, 10, false))
-          .returns(1, ProductPage::count)
-          .returns("Tux", ProductPage::last);
+          .returns(1, ListingPage::count)
+          .returns("Tux", ListingPage::last);
     } finally {
       mayAnswer.complete(true);
     }

@@ -20,7 +20,9 @@ import toystore.frontend.FrontendFixtures;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.sale.SaleAnswer;
 
 /** The route over a real connection. The name of the product chooses the leader's answer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -48,6 +50,7 @@ class PurchaseRouteTest {
                       (_, customer) -> {
                         throw ApiException.unavailable("the journal got " + customer);
                       },
+                      why -> new ApiException(((SaleAnswer.Barred) why).problem()),
                       ApiException::retired,
                       new PurchaseMetrics(registry),
                       1_000)));
@@ -57,6 +60,9 @@ class PurchaseRouteTest {
       case "new" -> new PurchaseRequest.Placed(4, 17, false);
       case "again" -> new PurchaseRequest.Placed(4, 17, true);
       case "scarce" -> new PurchaseRequest.OutOfStock(1);
+      case "ended" ->
+          new PurchaseRequest.OutOfStock(
+              0, new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null));
       case "reused" -> new PurchaseRequest.OrderIdReused(3);
       case "limited" -> new PurchaseRequest.NeedsCustomer();
       default -> new PurchaseRequest.UnknownProduct();
@@ -79,6 +85,7 @@ class PurchaseRouteTest {
           "again"                | true  | 200 | replayed        | "order_number":4
           "again"                | false | 200 | placed          | "order_number":4
           "scarce"               | true  | 409 | out_of_stock    | 1 of 'scarce' left, 2 wanted
+          "ended"                | true  | 409 | out_of_stock    | the sale of 'Hall' has closed
           "reused"               | true  | 422 | other_body      | another purchase, order 3
           "limited"              | true  | 400 | bad_request     | needs a customer
           "old"                  | true  | 410 | unknown_product | no longer sold

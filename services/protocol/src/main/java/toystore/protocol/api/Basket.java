@@ -1,9 +1,11 @@
 package toystore.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 
 /**
  * The body of {@code POST /checkouts}.
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiresIn the seconds for which the units are reserved; null for the default
  * @param expectedTotal the store refuses the basket if its total is another one
  * @param confirm whether the orders are placed at once
+ * @param waits true if the checkout joins the queue of its pool, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Basket(
@@ -21,7 +24,8 @@ public record Basket(
     @Nullable String reference,
     @Nullable Integer expiresIn,
     @Nullable BigDecimal expectedTotal,
-    boolean confirm) {
+    boolean confirm,
+    @Added @JsonProperty("wait") @Nullable Boolean waits) {
   public static final int MAX_LINES = 2_000;
   public static final int DEFAULT_SECONDS = 600;
 
@@ -36,6 +40,18 @@ public record Basket(
 
   public Basket {
     lines = List.copyOf(lines);
+    waits = Boolean.TRUE.equals(waits) ? waits : null;
+  }
+
+  /** A basket that does not wait. */
+  public Basket(
+      List<Line> lines,
+      @Nullable String customer,
+      @Nullable String reference,
+      @Nullable Integer expiresIn,
+      @Nullable BigDecimal expectedTotal,
+      boolean confirm) {
+    this(lines, customer, reference, expiresIn, expectedTotal, confirm, null);
   }
 
   /** A basket without options. */
@@ -44,22 +60,27 @@ public record Basket(
   }
 
   public Basket forCustomer(String name) {
-    return new Basket(lines, name, reference, expiresIn, expectedTotal, confirm);
+    return new Basket(lines, name, reference, expiresIn, expectedTotal, confirm, waits);
   }
 
   public Basket withReference(String text) {
-    return new Basket(lines, customer, text, expiresIn, expectedTotal, confirm);
+    return new Basket(lines, customer, text, expiresIn, expectedTotal, confirm, waits);
   }
 
   public Basket expiringIn(int seconds) {
-    return new Basket(lines, customer, reference, seconds, expectedTotal, confirm);
+    return new Basket(lines, customer, reference, seconds, expectedTotal, confirm, waits);
   }
 
   public Basket expectingTotal(BigDecimal total) {
-    return new Basket(lines, customer, reference, expiresIn, total, confirm);
+    return new Basket(lines, customer, reference, expiresIn, total, confirm, waits);
   }
 
   public Basket confirmedAtOnce() {
-    return new Basket(lines, customer, reference, expiresIn, expectedTotal, true);
+    return new Basket(lines, customer, reference, expiresIn, expectedTotal, true, waits);
+  }
+
+  /** This basket waits for its turn if it cannot be reserved at once. It needs a customer. */
+  public Basket waiting() {
+    return new Basket(lines, customer, reference, expiresIn, expectedTotal, confirm, true);
   }
 }

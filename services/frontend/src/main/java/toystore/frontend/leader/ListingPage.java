@@ -1,4 +1,4 @@
-package toystore.frontend.product;
+package toystore.frontend.leader;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
@@ -12,18 +12,18 @@ import toystore.protocol.message.NodeReply;
  * The catalog's reply to a query for a page, with all that takes time to derive from it. The thread
  * that fetches pages derives it, so pages cannot arrive faster than they are sent, and pile up.
  *
- * @param last the name of the last product, or null if the reply lists none
+ * @param last the name of the last product or pool, or null if the reply lists none
  */
-record ProductPage(NodeReply reply, String tag, int count, @Nullable String last) {
+public record ListingPage(NodeReply reply, String tag, int count, @Nullable String last) {
   private record Listing(List<Named> data) {}
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Named(String name) {}
 
-  static ProductPage of(NodeReply reply) throws IOException {
+  static ListingPage of(NodeReply reply) throws IOException {
     List<Named> listed =
         reply.ok() ? Json.mapper().readValue(reply.body(), Listing.class).data() : List.of();
     String last = listed.isEmpty() ? null : listed.getLast().name();
-    return new ProductPage(reply, ContentTag.of(reply.body()), listed.size(), last);
+    return new ListingPage(reply, ContentTag.of(reply.body()), listed.size(), last);
   }
 }

@@ -1,0 +1,42 @@
+package toystore.frontend.pool;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.PathPrefix;
+import toystore.frontend.leader.CatalogPages;
+import toystore.frontend.leader.ListingPage;
+import toystore.frontend.leader.NodeErrors;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.InputLimits;
+
+/** Answers the queries for pools. They come from the catalog leader, and no cache keeps them. */
+public record PoolQueries(CatalogPages catalog) {
+
+  public void pool(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request);
+    String name = InputLimits.checkName(request.path().pathParameters().get("name"));
+    ApiResponses.sendTagged(request, response, catalog.one(ApiPaths.pool(name)));
+  }
+
+  public void pools(ServerRequest request, ServerResponse response) throws Exception {
+    RequestParameters.allowOnly(request, "after", "limit");
+    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
+    String path = pageAfter(RequestParameters.afterName(request), limit);
+    ListingPage page = catalog.page(path, limit);
+    byte[] body = NodeErrors.bodyOfGet(path, page.reply());
+    if (page.count() == limit) {
+      PathPrefix.linkToNext(request, response, pageAfter(page.last(), limit));
+    }
+    response.header(HeaderNames.ETAG, page.tag());
+    ApiResponses.sendLarge(request, response, body);
+  }
+
+  private static String pageAfter(@Nullable String name, int limit) {
+    String after = name == null ? "" : "after=" + ApiPaths.encode(name) + "&";
+    return ApiPaths.POOLS + "?" + after + "limit=" + limit;
+  }
+}

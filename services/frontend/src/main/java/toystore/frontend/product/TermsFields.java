@@ -1,0 +1,63 @@
+package toystore.frontend.product;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.frontend.http.BodyFields;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
+
+/** Reads the fields of a change that concern pools, sale times and queues. */
+final class TermsFields {
+
+  private TermsFields() {}
+
+  /** Returns null if the change has none of these fields. */
+  static @Nullable TermsChange read(BodyFields change) {
+    TermsChange terms =
+        new TermsChange(
+            change.has("uses") ? uses(change.object().path("uses")) : null,
+            time(change, "opens_at"),
+            time(change, "closes_at"),
+            change.has("queue") ? change.flag("queue") : null,
+            change.has("pace") ? (int) change.number("pace", 0, TermsChange.MAX_PACE) : null);
+    return terms.equals(TermsChange.NONE) ? null : terms;
+  }
+
+  private static @Nullable Long time(BodyFields change, String field) {
+    // A value that is no string gets the message with the example, too.
+    return change.has(field) ? SaleTimes.parse(field, change.object().path(field).asText()) : null;
+  }
+
+  private static List<PoolUse> uses(JsonNode items) {
+    if (!items.isArray() || items.size() > PoolUse.MAX_POOLS) {
+      throw ApiException.badRequest(
+          "uses must be a list of at most "
+              + PoolUse.MAX_POOLS
+              + " pools, each with name and quantity");
+    }
+    List<PoolUse> uses = new ArrayList<>();
+    for (JsonNode item : items) {
+      PoolUse use = use(item, "entry " + (uses.size() + 1) + " of uses");
+      if (uses.stream().anyMatch(earlier -> earlier.name().equals(use.name()))) {
+        throw ApiException.badRequest(
+            "uses names '" + use.name() + "' twice; give each pool once, with all its units");
+      }
+      uses.add(use);
+    }
+    return uses;
+  }
+
+  private static PoolUse use(JsonNode item, String what) {
+    BodyFields use = BodyFields.of(item, what, "name", "quantity");
+    try {
+      return new PoolUse(InputLimits.checkName(use.text("name")), use.quantity());
+    } catch (ApiException e) {
+      throw new ApiException(400, what + ": " + e.getMessage(), e);
+    }
+  }
+}
