@@ -54,6 +54,10 @@ local requests = {
     local id = table.remove(reserved)
     return id and post("/checkouts/" .. id .. "/confirm", "") or basket()
   end,
+  wait = function()
+    local key = new_key()
+    return post("/checkouts", string.format('{"lines":[%s],"customer":"%s","wait":true}', line(any_product()), key), key)
+  end,
   -- etcd expects keys and values in base64.
   put = function()
     return post("/v3/kv/put", '{"key":"' .. any_product() .. '","value":"VHV4LDE="}')

@@ -27,6 +27,7 @@ class Store(System):
     name = "store"
     workloads = ("purchase", "keyless", "browse", "checkout", "refusal", "read")
     programs = ("wrk",)
+    launcher = TOYCTL
     scheme = "http"
     environment = {}
     headers = ()
@@ -40,11 +41,11 @@ class Store(System):
         self.catalog.write_text("\n".join(["name,price,quantity,restock", *rows]) + "\n", encoding="utf-8")
 
     def toyctl(self, *arguments, **options):
-        return run([TOYCTL, "--data", self.data, "--port-base", str(self.base), *arguments],
+        return run([self.launcher, "--data", self.data, "--port-base", str(self.base), *arguments],
                    env={**os.environ, **self.environment}, **options)
 
     def prepare(self):
-        run([TOYCTL, "version"], limit=1800)  # builds the distribution if it does not exist
+        run([self.launcher, "version"], limit=1800)  # builds the distribution if it does not exist
 
     def start(self):
         # The nodes use ports up to 299 above the port base.
