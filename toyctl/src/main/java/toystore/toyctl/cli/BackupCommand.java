@@ -252,7 +252,7 @@ final class BackupCommand {
       })
   static final class RestoreCommand implements Callable<Integer> {
     private static final String CHANGES_LOST =
-        "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never";
+        "changes of products after the backup are lost; repeat them, above all prices, limits and --restock never, and changes of pools and sale times";
 
     private final CommandContext context;
 
@@ -278,7 +278,8 @@ final class BackupCommand {
         String data,
         List<String> replicas,
         List<RestoreEffects.Reservation> closedCheckouts,
-        List<String> tokens) {}
+        List<String> tokens,
+        long endedWaiting) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -296,7 +297,7 @@ final class BackupCommand {
         files = directory.open(context).find(name, restorer.ownBackups(client, context.timeout()));
         announce(files);
         replicas = restorer.restoreCatalog(files, data, client, context.timeout());
-        report = new RestoreReport(List.of(), List.of(), List.of(CHANGES_LOST));
+        report = new RestoreReport(List.of(), 0, List.of(), List.of(CHANGES_LOST));
       } else {
         files = directory.open(context).find(name);
         announce(files);
@@ -317,7 +318,13 @@ final class BackupCommand {
       context
           .output()
           .outcome(
-              new Restored(backup, data.toString(), replicas, report.closed(), report.tokens()),
+              new Restored(
+                  backup,
+                  data.toString(),
+                  replicas,
+                  report.closed(),
+                  report.tokens(),
+                  report.waiting()),
               () ->
                   "restored "
                       + (catalogOnly ? "the catalog with " : backup.orders() + " orders and ")

@@ -33,6 +33,7 @@ import toystore.protocol.journal.SaleChain;
 import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.QueueEntry;
 import toystore.protocol.sale.RequestKey;
 import toystore.protocol.token.TokenChange;
 import toystore.tls.CertificateFiles;
@@ -212,6 +213,53 @@ class BackupRestoreTest {
     assertThat(text.out()).containsPattern(open.id() + " +3.00 +ada +cart-1\n");
     assertThat(json.json().path("closed_checkouts").findValuesAsText("reference"))
         .containsExactly("cart-1");
+  }
+
+  private CheckoutRow enterQueue() {
+    UUID id = new UUID(0, journal.size());
+    var row =
+        new CheckoutRow(
+            id,
+            CheckoutRow.NO_HOLD,
+            Checkout.State.WAITING,
+            false,
+            "c" + id,
+            null,
+            1,
+            0,
+            -1,
+            List.of(new CheckoutRow.Line("Tux", 1, 150, 0)),
+            null,
+            new QueueEntry("Hall", 60, null, false),
+            null);
+    journal.add(new CheckoutEntry.Waiting(new RequestKey(id, id), row));
+    return row;
+  }
+
+  @Test
+  @DisplayName("A restore counts the waiting checkouts that it ends, and no others")
+  void countsWaitingCheckouts() throws Exception {
+    CheckoutRow earlier = enterQueue();
+    journal.add(new JournalEntry.Restored());
+    journal.add(new CheckoutEntry.Left(earlier.ended(Checkout.State.EXPIRED, true), true));
+    CheckoutRow served = enterQueue();
+    CheckoutRow gone = enterQueue();
+    var _ = enterQueue();
+    var _ = enterQueue();
+    UUID turn = new UUID(1, 1);
+    journal.add(
+        new CheckoutEntry.Turn(
+            new RequestKey(turn, turn), served.ended(Checkout.State.RESERVED, false)));
+    journal.add(new CheckoutEntry.Left(gone.ended(Checkout.State.RELEASED, false), false));
+    backup("only", 1, "a");
+
+    CliHarness.Result result = cli.run("backup", "restore", "-o", "json");
+
+    assertThat(result.err())
+        .contains("2 waiting checkouts have expired", "1 reservation is closed");
+    assertThat(result.json().path("ended_waiting").asLong()).isEqualTo(2);
+    assertThat(result.json().path("closed_checkouts").findValuesAsText("id"))
+        .containsExactly(served.id().toString());
   }
 
   @Test

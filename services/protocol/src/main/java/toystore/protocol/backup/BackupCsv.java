@@ -1,7 +1,16 @@
 package toystore.protocol.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.SequenceWriter;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
@@ -14,11 +23,14 @@ import toystore.protocol.codec.RecordShape;
 import toystore.protocol.codec.StrictMapper;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.TermsChange;
 
 /**
  * The CSV files of a backup. Each file has a header line with the names of the columns, which are
  * the fields of a record. An older file may lack the columns of added fields. An unknown column is
- * refused, because a restore would lose it. An empty cell without quotes is null.
+ * refused, because a restore would lose it. An empty cell without quotes is null. The terms of a
+ * sale are one cell with JSON.
  *
  * @param <T> the type of a row
  */
@@ -29,6 +41,8 @@ final class BackupCsv<T> {
               .disable(CsvParser.Feature.FAIL_ON_MISSING_HEADER_COLUMNS)
               .enable(CsvParser.Feature.EMPTY_UNQUOTED_STRING_AS_NULL)
               .enable(CsvGenerator.Feature.ALWAYS_QUOTE_EMPTY_STRINGS)
+              .addModule(asJson(SaleTerms.class))
+              .addModule(asJson(TermsChange.class))
               .annotationIntrospector(new Json.DeclaredNulls()));
 
   static final BackupCsv<LoggedOrder> ORDERS = new BackupCsv<>(LoggedOrder.class);
@@ -50,6 +64,28 @@ final class BackupCsv<T> {
             .setUseHeader(true)
             .setReorderColumns(true)
             .build();
+  }
+
+  private static <V> SimpleModule asJson(Class<V> nested) {
+    return new SimpleModule(nested.getName())
+        .addSerializer(
+            nested,
+            new JsonSerializer<V>() {
+              @Override
+              public void serialize(V value, JsonGenerator out, SerializerProvider unused)
+                  throws IOException {
+                out.writeString(new String(Json.toJson(value), UTF_8));
+              }
+            })
+        .addDeserializer(
+            nested,
+            new JsonDeserializer<V>() {
+              @Override
+              public V deserialize(JsonParser in, DeserializationContext unused)
+                  throws IOException {
+                return Json.fromJson(in.getText().getBytes(UTF_8), nested);
+              }
+            });
   }
 
   /** Closing the writer closes the stream. */

@@ -84,8 +84,8 @@ public final class BackupFiles {
   }
 
   /**
-   * The products in the order of listings. No piece is held: each piece is on hand, reserved or
-   * sold.
+   * The products and the pools in the order of listings. No piece is held: each piece is on hand,
+   * reserved or sold.
    *
    * @throws IOException if the file with the products is missing or damaged
    */
@@ -132,7 +132,7 @@ public final class BackupFiles {
     return hasHash(directory.resolve(file.name()), file.sha256());
   }
 
-  /** Reads and checks the whole journal, and returns its units by product. */
+  /** Reads and checks the whole journal, and returns its units by product and pool. */
   public Map<String, SaleChain.Units> journalUnits() throws IOException {
     BackupManifest.Journal stated = manifest.journal();
     if (stated == null) {
@@ -170,11 +170,12 @@ public final class BackupFiles {
     return hex(digest);
   }
 
-  /** Writes the file with the products, and returns its description for the manifest. */
+  /** Writes the file with the products and pools, and returns its description for the manifest. */
   public static BackupManifest.Products writeProducts(
       Path directory, List<Stock> products, long logIndex) throws IOException {
     String sha256 = write(directory.resolve(PRODUCTS), products, BackupCsv.PRODUCTS);
-    return new BackupManifest.Products(PRODUCTS, products.size(), logIndex, sha256);
+    long count = products.stream().filter(row -> !row.saleTerms().pool()).count();
+    return new BackupManifest.Products(PRODUCTS, count, logIndex, sha256);
   }
 
   /** Writes the settings file, and returns its description. */

@@ -69,8 +69,9 @@ public record BackupManifest(
   public record OrderFile(String name, long first, long count, String sha256) {}
 
   /**
-   * The file with the products.
+   * The file with the products and pools.
    *
+   * @param count the number of products, without the pools
    * @param logIndex the index in the log of the catalog at which the products were read
    * @param sha256 the SHA-256 hash of the file, in lower-case hex
    */

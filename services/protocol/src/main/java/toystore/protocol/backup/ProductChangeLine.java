@@ -8,11 +8,13 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 import toystore.protocol.message.ProductChanges.Recorded;
+import toystore.protocol.pool.TermsChange;
 
 /**
  * A line of the file with the changes of products.
  *
  * @param changeId the id of the request; null in a backup of an older store
+ * @param pool true if the change concerns a pool, otherwise null
  */
 public record ProductChangeLine(
     long number,
@@ -27,15 +29,51 @@ public record ProductChangeLine(
     @Added @Nullable Long limit,
     @Added @Nullable Long ifVersion,
     @Added @Nullable String reason,
-    @Added @Nullable UUID changeId) {
+    @Added @Nullable UUID changeId,
+    @Added @Nullable TermsChange terms,
+    @Added @Nullable Boolean pool) {
+  /** A change of a product that sets no terms. */
+  public ProductChangeLine(
+      long number,
+      long timeMs,
+      String user,
+      String action,
+      String name,
+      long priceCents,
+      long quantity,
+      long version,
+      @Nullable RestockPolicy restock,
+      @Nullable Long limit,
+      @Nullable Long ifVersion,
+      @Nullable String reason,
+      @Nullable UUID changeId) {
+    this(
+        number,
+        timeMs,
+        user,
+        action,
+        name,
+        priceCents,
+        quantity,
+        version,
+        restock,
+        limit,
+        ifVersion,
+        reason,
+        changeId,
+        null,
+        null);
+  }
+
   public Recorded recorded() {
-    Action known = Action.valueOf(action.toUpperCase(Locale.ROOT));
+    Action known = Action.valueOf(action.toUpperCase(Locale.ROOT).replace('-', '_'));
     return new Recorded(
         number,
         timeMs,
         user,
         new ProductChanges.Change(
-            known, name, priceCents, quantity, restock, limit, ifVersion, reason),
-        version);
+            known, name, priceCents, quantity, restock, limit, ifVersion, reason, terms),
+        version,
+        pool);
   }
 }

@@ -17,9 +17,13 @@ import toystore.protocol.token.TokenTable;
  * @param closed the checkouts that were reserved, oldest first
  * @param tokens the names of the valid tokens, or null if the log has not taken them over
  * @param tokenChanges the ids of all changes of tokens in the journal
+ * @param waiting the number of checkouts that lose their place in a queue
  */
 public record RestoreEffects(
-    List<Reservation> closed, @Nullable List<String> tokens, List<UUID> tokenChanges) {
+    List<Reservation> closed,
+    @Nullable List<String> tokens,
+    List<UUID> tokenChanges,
+    long waiting) {
 
   /** What a shop needs to find the payment of a checkout. */
   public record Reservation(
@@ -31,6 +35,8 @@ public record RestoreEffects(
     private final List<UUID> justClosed = new ArrayList<>();
     private final List<UUID> tokenChanges = new ArrayList<>();
     private TokenTable tokens = TokenTable.NONE;
+    private long waiting;
+    private long justLeft;
 
     public void add(JournalRecord record) {
       JournalEntry entry = record.entry();
@@ -38,11 +44,20 @@ public record RestoreEffects(
         // The store has run since the restore that closed these.
         justClosed.forEach(open::remove);
         justClosed.clear();
+        waiting -= justLeft;
+        justLeft = 0;
       }
       if (entry instanceof TokensChanged changed) {
         tokenChanges.add(changed.change().id());
         tokens = TokensChanged.after(tokens, record);
+      } else if (entry instanceof CheckoutEntry.Waiting) {
+        waiting++;
+      } else if (entry instanceof CheckoutEntry.Left && entry.fromRestore()) {
+        justLeft++;
       } else if (entry instanceof CheckoutEntry change) {
+        if (entry instanceof CheckoutEntry.Turn || entry instanceof CheckoutEntry.Left) {
+          waiting--;
+        }
         CheckoutRow row = change.checkout();
         if (entry.fromRestore()) {
           justClosed.add(row.id());
@@ -62,7 +77,8 @@ public record RestoreEffects(
           tokens.takenOver()
               ? tokens.at(wallMs).tokens().stream().map(StoredToken::name).distinct().toList()
               : null,
-          List.copyOf(tokenChanges));
+          List.copyOf(tokenChanges),
+          waiting);
     }
   }
 }

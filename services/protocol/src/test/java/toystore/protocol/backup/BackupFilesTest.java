@@ -13,10 +13,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.TermsChange;
 
 class BackupFilesTest {
   private static final List<String> NAMES =
@@ -101,6 +104,69 @@ class BackupFilesTest {
     }
     assertThat(read).isEqualTo(orders);
     assertThat(directory.resolve("README.txt")).content().contains("running hash");
+  }
+
+  @Test
+  @DisplayName(
+      "Pools, uses and sale times return with their history, and a pool counts as no product")
+  void returnsTerms() throws IOException {
+    String hall = "a, \"b\" 🦒";
+    List<PoolUse> uses = List.of(new PoolUse(hall, 4));
+    var pool = new SaleTerms(true, List.of(), 5L, 9L, true, true, true, 60, 2, null);
+    var family = new SaleTerms(false, uses, null, null, true, false, false, 0, 0, -3L);
+    List<Stock> rows =
+        List.of(
+            new Stock(hall, 0, 9, 1, 0, 4, 7, false, 4L, null, RestockPolicy.NEVER, 6L, pool),
+            new Stock(
+                "Family", 900, 9, 7, 0, 1, 3, false, 1L, null, RestockPolicy.NEVER, null, family));
+    var opening = new TermsChange(null, 5L, TermsChange.NO_TIME, true, 60);
+    List<ProductChangeLine> history =
+        List.of(
+            new ProductChangeLine(
+                0, 1, "ada", "add-pool", hall, 0, 9, 1, null, 6L, null, null, null, opening, true),
+            new ProductChangeLine(
+                1,
+                1,
+                "ada",
+                "set",
+                "Family",
+                0,
+                0,
+                2,
+                null,
+                null,
+                null,
+                null,
+                null,
+                new TermsChange(uses, null, null, null, null),
+                null));
+    BackupFiles.writeManifest(
+        directory,
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            "2026-12-23T04:10:05Z",
+            "toystore",
+            BackupFiles.open(directory).manifest().orders(),
+            BackupFiles.writeProducts(directory, rows, 20),
+            ChangesFile.write(directory, last -> history.stream().skip(last + 1).toList())));
+
+    BackupFiles backup = BackupFiles.open(directory);
+
+    assertThat(backup.products()).isEqualTo(rows);
+    assertThat(backup.manifest().products().count()).isEqualTo(1);
+    try (ChangesFile file = backup.changes()) {
+      assertThat(file.nextPage()).isEqualTo(history);
+    }
+    assertThat(history.getFirst().recorded())
+        .isEqualTo(
+            new ProductChanges.Recorded(
+                0,
+                1,
+                "ada",
+                new ProductChanges.Change(
+                    ProductChanges.Action.ADD_POOL, hall, 0, 9, null, 6L, null, null, opening),
+                1,
+                true));
   }
 
   @Test

@@ -14,10 +14,14 @@ import toystore.toyctl.cluster.TextTable;
 /**
  * Tells the operator what a restore or a recovery has done besides keeping the orders.
  *
+ * @param waiting the number of waiting checkouts that have expired
  * @param tokens the names of the tokens that the store accepts afterwards
  */
 public record RestoreReport(
-    List<RestoreEffects.Reservation> closed, List<String> tokens, List<String> warnings) {
+    List<RestoreEffects.Reservation> closed,
+    long waiting,
+    List<String> tokens,
+    List<String> warnings) {
 
   /**
    * Describes the effects on this host.
@@ -42,6 +46,13 @@ public record RestoreReport(
               + (closed == 1 ? " reservation is" : " reservations are")
               + " closed for good, like all expired checkouts; refund what was paid for them");
     }
+    long waiting = effects.waiting();
+    if (waiting > 0) {
+      warnings.add(
+          waiting
+              + (waiting == 1 ? " waiting checkout has" : " waiting checkouts have")
+              + " expired for good; the queues are empty, and customers must enter them again");
+    }
     if (!tokens.isEmpty()) {
       warnings.add(
           "these access tokens are valid again, even if you revoked or replaced them "
@@ -49,7 +60,7 @@ public record RestoreReport(
               + ": "
               + String.join(", ", tokens));
     }
-    return new RestoreReport(effects.closed(), tokens, warnings);
+    return new RestoreReport(effects.closed(), waiting, tokens, warnings);
   }
 
   /** The front ends of this host pass on to the log what it lacks of their files of tokens. */

@@ -62,6 +62,7 @@ public final class RecoverCommand implements Callable<Integer> {
    * @param lastOrder when the newest order was placed
    * @param closedCheckouts null like {@code orders}
    * @param tokens the names of the valid access tokens; null like {@code orders}
+   * @param endedWaiting the number of waiting checkouts that have expired; null like {@code orders}
    */
   record Recovered(
       List<String> nodes,
@@ -70,7 +71,8 @@ public final class RecoverCommand implements Callable<Integer> {
       @Nullable String lastOrder,
       List<String> warnings,
       @Nullable List<RestoreEffects.Reservation> closedCheckouts,
-      @Nullable List<String> tokens) {
+      @Nullable List<String> tokens,
+      @Nullable Long endedWaiting) {
     String text() {
       return (orders == null ? "the store was recovered before" : "recovered " + orders + " orders")
           + (lastOrder == null ? "" : ", the last one from " + lastOrder)
@@ -190,7 +192,8 @@ public final class RecoverCommand implements Callable<Integer> {
                 ? List.of()
                 : Stream.concat(result.warnings().stream(), report.warnings().stream()).toList(),
             report == null ? null : report.closed(),
-            report == null ? null : report.tokens());
+            report == null ? null : report.tokens(),
+            report == null ? null : report.waiting());
     context.output().outcome(recovered, recovered::text);
     context
         .output()

@@ -1,5 +1,6 @@
 package toystore.toyctl.cluster.backup;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -143,14 +146,22 @@ public final class BackupCheck {
                 + orders.hash());
       }
     }
-    List<String> expected = products.stream().map(BackupCheck::afterRestore).toList();
+    Map<Boolean, List<Stock>> arePools =
+        products.stream().collect(Collectors.partitioningBy(row -> row.saleTerms().pool()));
+    differences.addAll(differences("product", requireNonNull(arePools.get(false)), report.stock()));
+    differences.addAll(differences("pool", requireNonNull(arePools.get(true)), report.pools()));
+    return differences;
+  }
+
+  private static List<String> differences(
+      String kind, List<Stock> saved, List<VerifyReport.Product> verified) {
+    List<String> differences = new ArrayList<>();
+    List<String> expected = saved.stream().map(BackupCheck::afterRestore).toList();
     List<String> restored =
-        report.stock().stream()
-            .map(p -> stock(p.name(), p.stocked(), p.onHand(), p.sold()))
-            .toList();
+        verified.stream().map(p -> stock(p.name(), p.stocked(), p.onHand(), p.sold())).toList();
     for (int i = 0; i < Math.max(expected.size(), restored.size()); i++) {
-      String one = i < expected.size() ? expected.get(i) : "no product";
-      String other = i < restored.size() ? restored.get(i) : "no product";
+      String one = i < expected.size() ? expected.get(i) : "no " + kind;
+      String other = i < restored.size() ? restored.get(i) : "no " + kind;
       if (!one.equals(other)) {
         differences.add("the backup has " + one + ", but the restored catalog has " + other);
       }

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -254,7 +254,7 @@ public final class BackupCreator {
   }
 
   /**
-   * The stock after exactly the orders of the backup.
+   * The stock after exactly the orders of the backup. The journal has all units of the pools.
    *
    * @param sold the quantity of each product in these orders
    * @param ahead whether the stock reflects later records. Units may then have returned and been
@@ -265,12 +265,15 @@ public final class BackupCreator {
       Map<String, Long> sold,
       Map<String, SaleChain.Units> journal,
       boolean ahead) {
-    Set<String> unknown = new HashSet<>(sold.keySet());
+    Set<String> unknown = new TreeSet<>(sold.keySet());
+    unknown.addAll(journal.keySet());
     List<Stock> after = new ArrayList<>();
     for (Stock product : stock) {
       unknown.remove(product.name());
       SaleChain.Units units = journal.getOrDefault(product.name(), SaleChain.Units.NONE);
-      long quantity = sold.getOrDefault(product.name(), 0L) - units.returned();
+      long ordered =
+          product.saleTerms().pool() ? units.ordered() : sold.getOrDefault(product.name(), 0L);
+      long quantity = ordered - units.returned();
       long taken = quantity + units.reserved();
       long known = product.stocked() - requireNonNullElse(product.shortfall(), 0L);
       if (taken > product.stocked() && !ahead) {
@@ -295,10 +298,12 @@ public final class BackupCreator {
               units.reserved() == 0 ? null : units.reserved(),
               taken > known ? taken - known : null,
               product.restock(),
-              product.limit()));
+              product.limit(),
+              product.terms()));
     }
     if (!unknown.isEmpty()) {
-      throw inconsistent("the catalog lacks ordered products: " + String.join(", ", unknown));
+      throw inconsistent(
+          "the catalog lacks ordered products or their pools: " + String.join(", ", unknown));
     }
     return after;
   }

@@ -22,6 +22,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.Stock;
@@ -111,10 +112,14 @@ final class OrderCopy implements Closeable {
       files.add(file);
       next += file.count();
     }
+    Map<String, SaleChain.Units> journal = base.journalUnits();
     for (Stock product : base.products()) {
-      sold.put(product.name(), product.sold());
+      if (!product.saleTerms().pool()) {
+        sold.put(
+            product.name(),
+            product.sold() + journal.getOrDefault(product.name(), SaleChain.Units.NONE).returned());
+      }
     }
-    base.journalUnits().forEach((name, units) -> sold.merge(name, units.returned(), Long::sum));
     this.archived = archived;
     baseOrders = base.ordersFrom(next);
     counted = base.manifest().orders().count();

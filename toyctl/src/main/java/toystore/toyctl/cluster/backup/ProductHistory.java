@@ -8,13 +8,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.ProductChangeLine;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.StockReader;
@@ -63,8 +67,25 @@ record ProductHistory(StockReader catalog, Duration timeout) {
       ObjectNode line = change.deepCopy();
       line.put("price_cents", price == null ? 0 : Price.of(price.decimalValue()).cents());
       line.put("quantity", change.path("quantity").longValue());
+      line.set("terms", Json.mapper().valueToTree(terms(change)));
       page.add(Json.lenient(line, ProductChangeLine.class));
     }
     return page;
+  }
+
+  /** The terms that a listed change sets, or null if it sets none. */
+  private static @Nullable TermsChange terms(JsonNode change) throws IOException {
+    var terms =
+        new TermsChange(
+            change.has("uses") ? List.of(Json.lenient(change.path("uses"), PoolUse[].class)) : null,
+            time(change, "opens_at"),
+            time(change, "closes_at"),
+            change.has("queue") ? change.path("queue").booleanValue() : null,
+            change.has("pace") ? change.path("pace").intValue() : null);
+    return terms.equals(TermsChange.NONE) ? null : terms;
+  }
+
+  private static @Nullable Long time(JsonNode change, String field) {
+    return change.has(field) ? SaleTimes.parse(field, change.path(field).asText()) : null;
   }
 }
