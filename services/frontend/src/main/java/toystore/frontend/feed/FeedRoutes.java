@@ -11,24 +11,42 @@ import toystore.frontend.http.JournalQueries;
 import toystore.frontend.leader.OrderReader;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.PagedStream;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.codec.Json;
+import toystore.protocol.sale.SalePaths;
 
 /** Serves the feed, which any order replica can read from its journal. */
 public record FeedRoutes(OrderReader replicas) {
   public void page(ServerRequest request, ServerResponse response) throws Exception {
-    new JournalQueries(replicas).relay(request, response, ApiPaths.EVENTS, "after", "limit");
+    new JournalQueries(replicas)
+        .relayBelow(prefix(request), request, response, ApiPaths.EVENTS, "after", "limit", "view");
   }
 
   /** The readers of the feed are a few back offices, so each can have its own pages. */
   public Handler stream(EventStreams streams) {
-    return streams.paged(this::read, FeedEvent.MAX_PAGE);
+    return streams.paged(
+        request -> {
+          String path = prefix(request) + ApiPaths.EVENTS;
+          return (after, limit) -> read(path, after, limit);
+        },
+        FeedEvent.MAX_PAGE);
   }
 
-  private PagedStream.Page read(@Nullable String after, int limit) throws Exception {
+  /** What precedes the path at the replicas, for the view that a client asks for. */
+  private static String prefix(ServerRequest request) {
+    return switch (RequestParameters.text(request, "view")) {
+      case null -> "";
+      case "full" -> SalePaths.FULL;
+      default -> throw ApiException.badRequest("view must be full, or be left out");
+    };
+  }
+
+  private PagedStream.Page read(String path, @Nullable String after, int limit) throws Exception {
     String place = after == null ? "" : "&after=" + ApiPaths.encode(after);
-    JsonNode page = Json.tree(replicas.read(ApiPaths.EVENTS + "?limit=" + limit + place));
+    JsonNode page = Json.tree(replicas.read(path + "?limit=" + limit + place));
     List<PagedStream.Event> events = new ArrayList<>();
     for (JsonNode event : page.path("data")) {
       events.add(

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.OrderView;
@@ -266,17 +267,17 @@ public final class EventStreams implements AutoCloseable {
         });
   }
 
-  /** Returns a route that streams the events of a source from the place that the client names. */
-  public Handler paged(PagedStream.Source source, int pageSize) {
-    PagedStream pages =
-        new PagedStream(
-            source,
-            pageSize,
-            memory,
-            this::awaitFreeMemory,
-            new CostlyWork("readers of long pages"));
+  /**
+   * Returns a route that streams the events of a source. The client names both it and the place.
+   */
+  public Handler paged(Function<ServerRequest, PagedStream.Source> sources, int pageSize) {
+    Semaphore reads = new Semaphore(PagedStream.READS, true);
+    CostlyWork longPages = new CostlyWork("readers of long pages");
     return (request, response) -> {
       StreamRequest.requireEventsAccepted(request);
+      PagedStream pages =
+          new PagedStream(
+              sources.apply(request), pageSize, memory, this::awaitFreeMemory, reads, longPages);
       PagedStream.Start start = pages.check(StreamRequest.place(request));
       open(request, response, stream -> pages.send(stream, start));
     };

@@ -22,6 +22,9 @@ import toystore.protocol.sale.ByteBudget;
  * slow. It suits few clients.
  */
 public final class PagedStream {
+  /** Many readers must not slow down purchases. */
+  static final int READS = 2;
+
   private static final Duration INTERVAL = Duration.ofMillis(200);
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
@@ -48,8 +51,8 @@ public final class PagedStream {
   private final EventMemory memory;
   private final EarlierOrders.FreeMemory freeMemory;
 
-  /** Many readers must not slow down purchases. */
-  private final Semaphore reads = new Semaphore(2, true);
+  /** All streams of a route share these turns, and those for long pages. */
+  private final Semaphore reads;
 
   /** Readers that are far behind must not delay those that are up to date. */
   private final CostlyWork longPages;
@@ -59,7 +62,9 @@ public final class PagedStream {
       int pageSize,
       EventMemory memory,
       EarlierOrders.FreeMemory freeMemory,
+      Semaphore reads,
       CostlyWork longPages) {
+    this.reads = reads;
     this.longPages = longPages;
     this.source = source;
     this.pageSize = pageSize;

@@ -65,7 +65,7 @@ final class StreamRequest {
 
   /** Like {@link #position} for a {@link PagedStream}. Null stands for its beginning. */
   static @Nullable String place(ServerRequest request) {
-    RequestParameters.allowOnly(request, "after");
+    RequestParameters.allowOnly(request, "after", "view");
     String id = lastEventId(request);
     String place = id != null ? id : RequestParameters.text(request, "after");
     return place == null

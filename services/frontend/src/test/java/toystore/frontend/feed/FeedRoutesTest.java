@@ -13,6 +13,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.frontend.FrontendFixtures;
 import toystore.frontend.leader.OrderReader;
 import toystore.frontend.stream.EventStreams;
@@ -29,6 +31,8 @@ import toystore.tests.http.EventReader;
 class FeedRoutesTest {
   private static final String EVENT = "{\"id\":\"c\",\"type\":\"order.placed\"}";
 
+  private static final String FULL = "{\"id\":\"d\",\"type\":\"pool.drawn\"}";
+
   private final FeedRoutes feed =
       new FeedRoutes(
           new OrderReader((url, _, _) -> replica(url), FrontendFixtures::patient, _ -> false));
@@ -39,6 +43,11 @@ class FeedRoutesTest {
 
   private static CompletableFuture<NodeReply> replica(String url) {
     String after = url.substring(url.indexOf("after=") + "after=".length());
+    if (url.contains("/full/events")) {
+      return after.startsWith("old")
+          ? error(404, "no such path", "/full/events")
+          : reply(200, ("{\"data\":[" + FULL + "],\"next\":\"d\"}").getBytes(UTF_8));
+    }
     if (after.matches("[0-9]+")) {
       String next = after.equals("1000") ? "b" : String.valueOf(Integer.parseInt(after) + 1);
       return reply(200, ("{\"data\":[],\"next\":\"" + next + "\"}").getBytes(UTF_8));
@@ -86,5 +95,31 @@ class FeedRoutesTest {
     try (EventReader stream = server.open("/streams/events?after=0")) {
       assertThat(stream.next()).isNotNull().returns("c", EventReader.Event::id);
     }
+  }
+
+  @Test
+  @DisplayName("Pages and streams have the full view on request, and its link keeps the view")
+  void fullView() throws Exception {
+    HttpResponse<String> page = server.get("/events?view=full&after=a");
+
+    assertThat(page.body()).isEqualTo("{\"data\":[" + FULL + "]}");
+    assertThat(page.headers().firstValue("Link"))
+        .hasValue("</events?after=d&view=full>; rel=\"next\"");
+    try (EventReader stream = server.open("/streams/events?view=full&after=a")) {
+      assertThat(stream.next("pool.drawn")).isEqualTo(FULL);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/events", "/streams/events"})
+  @DisplayName("Another view gets 400, and the full view of an older replica a 503 that says why")
+  void refusesViews(String path) throws Exception {
+    HttpResponse<String> unknown = server.get(path + "?view=ful&after=a");
+    HttpResponse<String> older = server.get(path + "?view=full&after=old");
+
+    assertThat(unknown.statusCode()).isEqualTo(400);
+    assertThat(unknown.body()).contains("view must be full");
+    assertThat(older.statusCode()).isEqualTo(503);
+    assertThat(older.body()).contains("needs all replicas upgraded");
   }
 }

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -42,7 +43,13 @@ class PagedStreamTest {
   @DisplayName("A client that resumes at the end needs no turn among the readers of long pages")
   void upToDateClientNeedsNoTurn() throws Exception {
     PagedStream pages =
-        new PagedStream(this::read, PAGE, memory, () -> {}, new CostlyWork(0, "pages"));
+        new PagedStream(
+            this::read,
+            PAGE,
+            memory,
+            () -> {},
+            new Semaphore(PagedStream.READS),
+            new CostlyWork(0, "pages"));
 
     pages.send(stream, pages.check("last"));
 
@@ -54,7 +61,9 @@ class PagedStreamTest {
   void waitForMemoryHoldsNoTurn() throws Exception {
     AtomicInteger waits = new AtomicInteger();
     CostlyWork oneTurn = new CostlyWork(1, "pages");
-    PagedStream others = new PagedStream(this::read, PAGE, memory, () -> {}, oneTurn);
+    PagedStream others =
+        new PagedStream(
+            this::read, PAGE, memory, () -> {}, new Semaphore(PagedStream.READS), oneTurn);
     EarlierOrders.FreeMemory freeMemory =
         () -> {
           assertThatNoException().isThrownBy(() -> others.check("now"));
@@ -65,7 +74,9 @@ class PagedStreamTest {
             unsent.release();
           }
         };
-    PagedStream pages = new PagedStream(this::read, PAGE, memory, freeMemory, oneTurn);
+    PagedStream pages =
+        new PagedStream(
+            this::read, PAGE, memory, freeMemory, new Semaphore(PagedStream.READS), oneTurn);
 
     PagedStream.Start start = pages.check(null);
     assertThat(waits).as("a check keeps no events").hasValue(0);

@@ -26,15 +26,8 @@ public final class FeedGaps implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("feed-gaps").factory());
 
-  /** The number of the last record of each known gap, by that of its first one. */
-  private final ConcurrentSkipListMap<Long, Long> gaps = new ConcurrentSkipListMap<>();
-
-  private long next = STEP;
-
-  /** The first record of the gap that the search is in, and the number of orders before it. */
-  private long first = OUTSIDE;
-
-  private long orders;
+  private final Search plain = new Search(FeedView.PLAIN);
+  private final Search full = new Search(FeedView.FULL);
 
   public FeedGaps(Journal.View journal) {
     this.journal = journal;
@@ -60,54 +53,78 @@ public final class FeedGaps implements AutoCloseable {
   /** Continues up to the newest record. Only one thread calls this method. */
   void search() {
     long end = journal.count();
-    while (next < end && !timer.isShutdown()) {
-      if (first == OUTSIDE) {
-        probe();
-      } else {
-        follow(Math.min(end, next + STEP));
-      }
-    }
-  }
-
-  private void probe() {
-    JournalRecord record = requireNonNull(journal.record(next));
-    if (hasEvents(record)) {
-      next += STEP;
-    } else {
-      first = next++;
-      orders = record.orders();
-    }
-  }
-
-  private void follow(long end) {
-    Iterator<JournalRecord> records = journal.between(next, end).iterator();
-    while (records.hasNext()) {
-      JournalRecord record = records.next();
-      if (record.orders() != orders || hasEvents(record)) {
-        first = OUTSIDE;
-        next += STEP;
-        return;
-      }
-      if (next - first >= STEP) {
-        gaps.put(first, next);
-      }
-      next++;
-    }
-  }
-
-  private boolean hasEvents(JournalRecord record) {
-    return record.ordersAfter() > record.orders()
-        || record.entry().inFeed(journal::entry).event("", record.stamp()) != null;
+    plain.continueTo(end);
+    full.continueTo(end);
   }
 
   /** The number of the last record of the known gap that has this record, or else its own. */
-  long lastOf(long record) {
-    Map.Entry<Long, Long> gap = gaps.floorEntry(record);
+  long lastOf(FeedView view, long record) {
+    Map.Entry<Long, Long> gap = (view == FeedView.FULL ? full : plain).gaps.floorEntry(record);
     return gap == null ? record : Math.max(record, gap.getValue());
   }
 
   @Override
   public void close() {
     timer.shutdown();
+  }
+
+  /** The gaps of one view. The entries of a queue are a gap only in the plain one. */
+  private final class Search {
+    private final FeedView view;
+
+    /** The number of the last record of each known gap, by that of its first one. */
+    private final ConcurrentSkipListMap<Long, Long> gaps = new ConcurrentSkipListMap<>();
+
+    private long next = STEP;
+
+    /** The first record of the gap that the search is in, and the number of orders before it. */
+    private long first = OUTSIDE;
+
+    private long orders;
+
+    Search(FeedView view) {
+      this.view = view;
+    }
+
+    void continueTo(long end) {
+      while (next < end && !timer.isShutdown()) {
+        if (first == OUTSIDE) {
+          probe();
+        } else {
+          follow(Math.min(end, next + STEP));
+        }
+      }
+    }
+
+    private void probe() {
+      JournalRecord record = requireNonNull(journal.record(next));
+      if (hasEvents(record)) {
+        next += STEP;
+      } else {
+        first = next++;
+        orders = record.orders();
+      }
+    }
+
+    private void follow(long end) {
+      Iterator<JournalRecord> records = journal.between(next, end).iterator();
+      while (records.hasNext()) {
+        JournalRecord record = records.next();
+        if (record.orders() != orders || hasEvents(record)) {
+          first = OUTSIDE;
+          next += STEP;
+          return;
+        }
+        if (next - first >= STEP) {
+          gaps.put(first, next);
+        }
+        next++;
+      }
+    }
+
+    private boolean hasEvents(JournalRecord record) {
+      return record.ordersAfter() > record.orders()
+          || view.event(record.entry().inFeed(journal::entry), "", record.stamp()) != null;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package toystore.order.feed;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.node.limit.CostlyWork;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalTables;
 import toystore.order.log.FullOrders;
@@ -20,6 +22,7 @@ import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.sale.ByteBudget;
 
@@ -39,9 +42,15 @@ public final class FeedReader {
   private final OrderLog log;
   private final Journal.View journal;
   private final FeedGaps gaps;
+  private final FeedView view;
   private final OrderLog.Counts end;
   private LogPrefix orders;
   private @Nullable JournalRecord record;
+
+  /** Finds a place in the plain view. */
+  public FeedReader(OrderLog log, FeedGaps gaps, @Nullable String after) {
+    this(log, gaps, FeedView.PLAIN, after);
+  }
 
   /**
    * Finds a place.
@@ -49,7 +58,8 @@ public final class FeedReader {
    * @param after the id of an event, {@link #NOW}, or null for the first order that is not archived
    * @throws ApiException with status 400 if the text is no id, and 410 if the place is gone
    */
-  public FeedReader(OrderLog log, FeedGaps gaps, @Nullable String after) {
+  public FeedReader(OrderLog log, FeedGaps gaps, FeedView view, @Nullable String after) {
+    this.view = view;
     this.log = log;
     this.gaps = gaps;
     this.journal = log.journal();
@@ -76,7 +86,7 @@ public final class FeedReader {
   }
 
   /** About what a page costs, found without reading it. */
-  static int bytes(OrderLog log, @Nullable String after, int limit) {
+  static int bytes(OrderLog log, FeedView view, @Nullable String after, int limit) {
     OrderLog.Counts end = log.counts();
     Matcher parts = ID.matcher(after == null ? "" : after);
     if (!parts.matches()) {
@@ -89,7 +99,18 @@ public final class FeedReader {
     long last = Math.min(end.records(), first + Math.max(limit, JournalTables.RECORDS_PER_QUERY));
     Journal.View journal = log.journal();
     Stream<Long> read = LongStream.range(first - 1, last).mapToObj(n -> shownBy(journal, n));
-    return journal.bytesOfPage(read) + orders * ByteBudget.FIXED;
+    int bytes = journal.bytesOfPage(read) + orders * ByteBudget.FIXED;
+    for (long n = first;
+        view == FeedView.FULL && n < last && bytes <= CostlyWork.CHEAP_BYTES;
+        n++) {
+      bytes += bytesOfPlacing(new FullOrders(journal), journal.entry(n));
+    }
+    return bytes;
+  }
+
+  /** What it costs to find the checkout of the order that an entry cancels. */
+  private static int bytesOfPlacing(FullOrders views, JournalEntry entry) {
+    return entry instanceof OrderCancelled made ? views.bytesOfCheckout(made.from().order()) : 0;
   }
 
   /** The record that has the data for the event of a record. Decodes only a short record. */
@@ -144,14 +165,15 @@ public final class FeedReader {
       if (next != null && next.orders() <= orders.orders()) {
 
         JournalEntry entry = next.entry().inFeed(journal::entry);
-        if (!budget.admits(entry.bytes())) {
+        if (!budget.admits(
+            entry.bytes() + (view == FeedView.FULL ? bytesOfPlacing(views, entry) : 0))) {
           break;
         }
         record = next;
-        FeedEvent event = entry.event(id(), next.stamp());
-        long last = Math.min(gaps.lastOf(next.number()), end.records() - 1);
+        FeedEvent event = view.event(entry, id(), next.stamp());
+        long last = Math.min(gaps.lastOf(view, next.number()), end.records() - 1);
         if (event != null) {
-          events.add(event);
+          events.add(view == FeedView.FULL ? completed(event, next, views) : event);
         } else if (last > next.number()) {
           record = journal.record(last);
           records = journal.between(records(), end.records()).iterator();
@@ -167,11 +189,26 @@ public final class FeedReader {
           break;
         }
         orders = LogPrefix.upTo(row);
-        events.add(new FeedEvent(id(), FeedEvent.ORDER_PLACED, order));
+        events.add(
+            new FeedEvent(
+                id(),
+                FeedEvent.ORDER_PLACED,
+                order,
+                view == FeedView.FULL ? order.placedAt() : null));
       } else {
         break;
       }
     }
     return events;
+  }
+
+  /** Adds what the full view has beyond the entry. The journal also knows archived orders. */
+  private static FeedEvent completed(FeedEvent event, JournalRecord record, FullOrders views) {
+    Object data =
+        record.entry() instanceof OrderCancelled made
+            ? made.full(views.checkoutOf(made.from().order()))
+            : event.data();
+    return new FeedEvent(
+        event.id(), event.type(), data, Instant.ofEpochMilli(record.stamp().wallMs()).toString());
   }
 }

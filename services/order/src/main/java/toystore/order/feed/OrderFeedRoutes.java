@@ -15,21 +15,25 @@ import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.sale.SalePaths;
 
 /** The endpoints of an order replica for the feed, and for the restores that can interrupt it. */
 public record OrderFeedRoutes(
     Replica<OrderLog> replica, FeedGaps gaps, JournalReads reads, Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
-        .get(ApiPaths.EVENTS, reads.handler(this::events))
+        .get(ApiPaths.EVENTS, reads.handler(request -> events(request, FeedView.PLAIN)))
+        .get(
+            SalePaths.FULL + ApiPaths.EVENTS,
+            reads.handler(request -> events(request, FeedView.FULL)))
         .get(ApiPaths.RESTORES, this::restores);
   }
 
-  private JournalReads.Found events(ServerRequest request) {
+  private JournalReads.Found events(ServerRequest request, FeedView view) {
     String after = RequestParameters.text(request, "after");
     int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE);
-    CheapRead.check(request, () -> FeedReader.bytes(replica.state(), after, limit));
-    FeedReader feed = new FeedReader(replica.state(), gaps, after);
+    CheapRead.check(request, () -> FeedReader.bytes(replica.state(), view, after, limit));
+    FeedReader feed = new FeedReader(replica.state(), gaps, view, after);
     List<FeedEvent> events = feed.next(limit);
     return new JournalReads.Found(events, feed.id());
   }

@@ -10,7 +10,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.message.OrdersSince;
 import toystore.protocol.sale.SaleIds;
 
 /**
@@ -33,12 +33,35 @@ public final class FullOrders {
     if (!SaleIds.isFromJournal(order.holdId())) {
       return withoutBuyer(order);
     }
-    if (last == null || order.number() < last.orders() || order.number() >= last.ordersAfter()) {
-      last = requireNonNull(journal.placing(order.number()));
+    CheckoutEntry placed = placing(order.number());
+    return view(order, idOf(placed), placed.checkout().customer(), placed.checkout().reference());
+  }
+
+  /** The id of the checkout that has placed an order, or null if a purchase has. */
+  public @Nullable String checkoutOf(OrdersSince.Sale order) {
+    return SaleIds.isFromJournal(order.holdId()) ? idOf(placing(order.number())) : null;
+  }
+
+  /** About how many bytes {@link #checkoutOf} would read now. */
+  public int bytesOfCheckout(OrdersSince.Sale order) {
+    return SaleIds.isFromJournal(order.holdId()) && !hasRead(order.number())
+        ? journal.bytesOfPlacing(order.number())
+        : 0;
+  }
+
+  private boolean hasRead(long order) {
+    return last != null && order >= last.orders() && order < last.ordersAfter();
+  }
+
+  private CheckoutEntry placing(long order) {
+    if (!hasRead(order)) {
+      last = journal.placing(order);
     }
-    CheckoutRow checkout = ((CheckoutEntry) last.entry()).checkout();
-    String id = last.entry() instanceof CheckoutEntry.Purchased ? null : checkout.id().toString();
-    return view(order, id, checkout.customer(), checkout.reference());
+    return (CheckoutEntry) requireNonNull(last).entry();
+  }
+
+  private static @Nullable String idOf(CheckoutEntry placed) {
+    return placed instanceof CheckoutEntry.Purchased ? null : placed.checkout().id().toString();
   }
 
   private static FullOrder view(

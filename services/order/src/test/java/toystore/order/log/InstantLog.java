@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import toystore.db.log.GroupContact;
 import toystore.db.log.GroupMembership;
 import toystore.db.log.LogPosition;
@@ -16,15 +17,22 @@ import toystore.db.log.ReplicatedLog;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.order.OrderMain;
+import toystore.order.journal.Journal;
 
 /** An order log in a real file, whose leader commits each entry at once. */
 public final class InstantLog implements ReplicatedLog {
   private final Database database;
+  private final Function<Journal, List<OrderFeature>> features;
   private final OrderLog state;
   private final List<OrderLogCommand> commands = new ArrayList<>();
   private boolean leads = true;
 
   public InstantLog(Path directory) {
+    this(directory, OrderMain::features);
+  }
+
+  public InstantLog(Path directory, Function<Journal, List<OrderFeature>> features) {
+    this.features = features;
     database =
         Database.open(
             EmptyOrderFile.TEMPLATE.at(directory.resolve("orders")),
@@ -34,14 +42,14 @@ public final class InstantLog implements ReplicatedLog {
     state = open(database);
   }
 
-  private static OrderLog open(Database database) {
+  private OrderLog open(Database database) {
     return new OrderLog(
         database,
         new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
         (_, _) -> {
           throw new IOException("there is no other replica");
         },
-        OrderMain::features);
+        features);
   }
 
   /** The state that a new process would read from the file. */

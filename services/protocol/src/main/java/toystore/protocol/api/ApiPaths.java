@@ -214,6 +214,6 @@ public final class ApiPaths {
 
   /** The path of one pool. */
   public static String pool(String name) {
-    return POOLS + "/" + encode(name);
+    return below(POOLS, name, "the name of a pool");
   }
 }

@@ -90,6 +90,13 @@ public sealed interface CheckoutEntry extends JournalEntry {
   }
 
   @Override
+  default @Nullable FeedEvent fullEvent(String id, JournalRecord.Stamp stamp) {
+    return this instanceof Waiting || this instanceof Left
+        ? new FeedEvent(id, "checkout." + checkout().state(), checkout().view(stamp.timeMs()))
+        : event(id, stamp);
+  }
+
+  @Override
   default int bytes() {
     return checkout().bytes();
   }

@@ -57,6 +57,11 @@ public sealed interface JournalEntry
     return null;
   }
 
+  /** The event of the full view, without its time. It exists wherever {@link #event} does. */
+  default @Nullable FeedEvent fullEvent(String id, JournalRecord.Stamp stamp) {
+    return event(id, stamp);
+  }
+
   /** Whether a restore has added this entry. All such entries of one restore have one index. */
   default boolean fromRestore() {
     return false;

@@ -3,9 +3,12 @@ package toystore.protocol.journal;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullCancellation;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BoughtOrder;
@@ -51,6 +54,20 @@ public record OrderCancelled(RequestKey key, BoughtOrder from, Cancellation canc
   @Override
   public FeedEvent event(String id, JournalRecord.Stamp stamp) {
     return new FeedEvent(id, FeedEvent.ORDER_CANCELLED, cancellation);
+  }
+
+  /** The data of the event in the full view, given the checkout that has placed the order. */
+  public FullCancellation full(@Nullable String checkout) {
+    return new FullCancellation(
+        cancellation.orderNumber(),
+        cancellation.quantity(),
+        cancellation.restock(),
+        cancellation.reason(),
+        cancellation.remaining(),
+        from.order().name(),
+        new Price(from.order().unitPriceCents()),
+        checkout,
+        from.customer());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package toystore.protocol.journal;
 
 import toystore.protocol.api.Draw;
+import toystore.protocol.api.FeedEvent;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.sale.ByteBudget;
 
@@ -11,6 +12,11 @@ import toystore.protocol.sale.ByteBudget;
  */
 @CborTag(5)
 public record PoolDrawn(Draw draw, long openings) implements JournalEntry {
+
+  @Override
+  public FeedEvent fullEvent(String id, JournalRecord.Stamp stamp) {
+    return new FeedEvent(id, FeedEvent.POOL_DRAWN, draw);
+  }
 
   @Override
   public int bytes() {
