@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,15 +23,18 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullCancellation;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.UnsendableTextException;
 import toystore.protocol.codec.Json;
 
 /**
- * Checkouts, cancellations, the full views and the feed; see {@link ToyStore#sales}.
+ * Checkouts, pools, cancellations, the full views and the feed; see {@link ToyStore#sales}.
  *
  * <p>Each method repeats its request until a front end answers or the time limit has passed. It
  * throws a {@link StoreException} if the store refuses ({@link StoreException#refusal}) or does not
@@ -63,7 +68,10 @@ public final class Sales {
    */
   public record Page<T>(List<T> items, @Nullable String next) {}
 
-  /** Takes all lines of a basket or none, once for each key. */
+  /**
+   * Takes all lines of a basket or none, once for each key. A basket that may wait can also get a
+   * place in a queue; see {@link #awaitTurn}.
+   */
   public Checkout create(Basket basket, String key) throws InterruptedException {
     return send(ApiPaths.CHECKOUTS, basket, key, one(Checkout.class));
   }
@@ -83,7 +91,40 @@ public final class Sales {
   }
 
   /**
-   * Places the orders of a checkout. A refusal is final, so the payment can then be refunded.
+   * Reads a checkout until it no longer waits, or until the time is up. The further back it is, the
+   * less often this method asks. A store that fails after the first answer only delays it.
+   *
+   * @return the checkout as it was last read: reserved if it has its turn, released or expired if
+   *     it has lost its place, and waiting if the time is up. It then keeps its place
+   */
+  public Checkout awaitTurn(String id, Duration longest) throws InterruptedException {
+    Deadline end = Deadline.in(longest);
+    Checkout checkout = checkout(id);
+    while (checkout.state() == Checkout.State.WAITING) {
+      end.pause(pauseBehind(checkout.ahead()));
+      if (end.passed()) {
+        break;
+      }
+      try {
+        checkout = new Sales(client, end.atMost(timeLimit), waitForStart).checkout(id);
+      } catch (StoreException e) {
+        if (!e.failure().temporary() || client.isClosed()) {
+          throw e;
+        }
+      }
+    }
+    return checkout;
+  }
+
+  /** A random pause, so that those who entered together do not ask together. */
+  private static Duration pauseBehind(@Nullable Long ahead) {
+    long ms = ahead == null ? 2_000 : Math.clamp(10 * ahead, 400, 5_000);
+    return Duration.ofMillis(ThreadLocalRandom.current().nextLong(ms / 2, ms));
+  }
+
+  /**
+   * Places the orders of a checkout. A refusal is final, so the payment can then be refunded. Only
+   * the reason {@code waiting} is not: that checkout has not had its turn yet.
    *
    * @param retryIfExpired whether an expired checkout takes its units again, if it can
    */
@@ -105,8 +146,33 @@ public final class Sales {
         ApiPaths.checkout(id) + "/extend", Map.of("expires_in", seconds), key, one(Checkout.class));
   }
 
-  /** Lists checkouts, oldest first. It needs a customer, a reference or the state reserved. */
+  /**
+   * Lists checkouts, oldest first. It needs a customer, a reference, or the state reserved or
+   * waiting. Only the state waiting lists checkouts that have not had their turn.
+   */
   public Page<Checkout> checkouts(
+      @Nullable String customer,
+      @Nullable String reference,
+      Checkout.@Nullable State state,
+      @Nullable String after,
+      int limit)
+      throws InterruptedException {
+    return checkouts(null, customer, reference, state, after, limit);
+  }
+
+  /** Like {@link #checkouts}, but also lists those that wait, or have ended without their turn. */
+  public Page<Checkout> fullCheckouts(
+      @Nullable String customer,
+      @Nullable String reference,
+      Checkout.@Nullable State state,
+      @Nullable String after,
+      int limit)
+      throws InterruptedException {
+    return checkouts("full", customer, reference, state, after, limit);
+  }
+
+  private Page<Checkout> checkouts(
+      @Nullable String view,
       @Nullable String customer,
       @Nullable String reference,
       Checkout.@Nullable State state,
@@ -117,6 +183,8 @@ public final class Sales {
         ApiPaths.withQuery(
             ApiPaths.CHECKOUTS,
             given(
+                "view",
+                view,
                 "customer",
                 customer,
                 "reference",
@@ -180,18 +248,29 @@ public final class Sales {
 
   /** All products, in the order of the catalog. */
   public List<FullProduct> products() throws InterruptedException {
-    List<FullProduct> all = new ArrayList<>();
-    List<FullProduct> page;
+    return all(ApiPaths.PRODUCTS, "full", FullProduct.class, FullProduct::name);
+  }
+
+  public Pool pool(String name) throws InterruptedException {
+    return get(ApiPaths.pool(name), one(Pool.class));
+  }
+
+  /** All pools that are not retired, in the order of the catalog. */
+  public List<Pool> pools() throws InterruptedException {
+    return all(ApiPaths.POOLS, null, Pool.class, Pool::name);
+  }
+
+  private <T> List<T> all(
+      String path, @Nullable String view, Class<T> type, Function<T, String> name)
+      throws InterruptedException {
+    List<T> all = new ArrayList<>();
+    Page<T> page;
     do {
-      page =
-          get(
-                  ApiPaths.withQuery(
-                      ApiPaths.PRODUCTS,
-                      given("view", "full", "after", all.isEmpty() ? null : all.getLast().name())),
-                  page(FullProduct.class))
-              .items();
-      all.addAll(page);
-    } while (page.size() == ApiPaths.PRODUCT_PAGE);
+      String after = all.isEmpty() ? null : name.apply(all.getLast());
+      page = get(ApiPaths.withQuery(path, given("view", view, "after", after)), page(type));
+      all.addAll(page.items());
+    } while (page.items().size() == ApiPaths.PRODUCT_PAGE
+        || (page.next() != null && !page.items().isEmpty()));
     return all;
   }
 
@@ -201,8 +280,22 @@ public final class Sales {
    * @param after the id of the last event that the caller has, or null for the beginning
    */
   public List<FeedEvent> events(@Nullable String after, int limit) throws InterruptedException {
+    return events(false, after, limit);
+  }
+
+  /**
+   * Like {@link #events}, in the full view. It has the times of events, waiting checkouts, draws,
+   * and more of each cancellation. The id of an event works in both views.
+   */
+  public List<FeedEvent> fullEvents(@Nullable String after, int limit) throws InterruptedException {
+    return events(true, after, limit);
+  }
+
+  private List<FeedEvent> events(boolean full, @Nullable String after, int limit)
+      throws InterruptedException {
     return get(
-        ApiPaths.withQuery(ApiPaths.EVENTS, given("after", after, "limit", limit)),
+        ApiPaths.withQuery(
+            ApiPaths.EVENTS, given("view", full ? "full" : null, "after", after, "limit", limit)),
         response -> {
           List<FeedEvent> events = new ArrayList<>();
           for (JsonNode event : data(response)) {
@@ -210,12 +303,17 @@ public final class Sales {
             Class<?> content =
                 switch (type) {
                   case FeedEvent.ORDER_PLACED -> FullOrder.class;
-                  case FeedEvent.ORDER_CANCELLED -> Cancellation.class;
+                  case FeedEvent.ORDER_CANCELLED ->
+                      full ? FullCancellation.class : Cancellation.class;
+                  case FeedEvent.POOL_DRAWN -> Draw.class;
                   default -> type.startsWith("checkout.") ? Checkout.class : JsonNode.class;
                 };
             events.add(
                 new FeedEvent(
-                    event.path("id").asText(), type, Json.lenient(event.path("data"), content)));
+                    event.path("id").asText(),
+                    type,
+                    Json.lenient(event.path("data"), content),
+                    event.path("time").textValue()));
           }
           return events;
         });

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Restore;
@@ -176,10 +178,11 @@ public final class StoreClient {
   }
 
   /**
-   * Sends one request that changes products. The store makes either all changes or none.
+   * Sends one request that changes products or pools. The store makes either all changes or none.
    *
    * @param user who requests the changes
-   * @param changes the fields of each change, as in the API
+   * @param changes the fields of each change, as in the API. Times are RFC 3339 texts, and {@code
+   *     uses} is a list of {@link PoolUse}
    * @param key the value of the Idempotency-Key header
    * @return the states of the changed products
    */
@@ -204,7 +207,8 @@ public final class StoreClient {
   }
 
   /**
-   * Reads one page of the changes of products. The full view also contains the automatic restocks.
+   * Reads one page of the changes of products. The full view also contains the automatic restocks,
+   * and the changes of pools.
    */
   public StoreResult<JsonNode> productChanges(
       long after, int limit, boolean full, Deadline deadline) throws InterruptedException {
@@ -287,13 +291,27 @@ public final class StoreClient {
   public PurchaseOutcome buyUntilDecided(
       String name, long quantity, String key, Deadline deadline, BooleanSupplier worthWaiting)
       throws InterruptedException {
+    return buyUntilDecided(name, quantity, key, deadline, worthWaiting, _ -> {});
+  }
+
+  /** Also passes on the refusal of each answer with status 409, or null if it has none. */
+  PurchaseOutcome buyUntilDecided(
+      String name,
+      long quantity,
+      String key,
+      Deadline deadline,
+      BooleanSupplier worthWaiting,
+      Consumer<@Nullable Refusal> onConflict)
+      throws InterruptedException {
+    byte[] body = purchaseBody(name, quantity);
     Retries retries = new Retries(http, frontEnds.count(), deadline);
     boolean sent = false;
     boolean lost = false;
     StoreResult.Failed<Purchase> untrusted = null;
     for (int attempt = 1; ; attempt++) {
       StoreResult.Failed<Purchase> failure;
-      switch (buy(name, quantity, key, retries.nextAttempt())) {
+      switch (exchange(
+          ApiPaths.ORDERS, body, key, retries.nextAttempt(), StoreClient::purchase, onConflict)) {
         case StoreResult.Answered<Purchase>(Purchase purchase) -> {
           return new PurchaseOutcome.Placed(purchase, attempt);
         }
@@ -327,7 +345,7 @@ public final class StoreClient {
     }
   }
 
-  /** Sends one request of {@link Sales}, which is a POST if it has a body. */
+  /** Sends one request, which is a POST if it has a body. */
   <T> StoreResult<T> exchange(
       String path,
       byte @Nullable [] body,
@@ -343,11 +361,23 @@ public final class StoreClient {
                   ? http.get(frontEnd + path, deadline.timeLimit())
                   : http.post(frontEnd + path, body, key, deadline.timeLimit());
           if (response.status() == 409) {
-            onConflict.accept(Refusal.in(Json.tree(response.body()).path("error")));
+            onConflict.accept(refusalIn(response));
           }
           return response;
         },
         content);
+  }
+
+  private static @Nullable Refusal refusalIn(ApiHttpClient.Response response) {
+    try {
+      return Refusal.in(Json.tree(response.body()).path("error"));
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  boolean isClosed() throws InterruptedException {
+    return http.isClosedWithin(Duration.ZERO);
   }
 
   private <T> StoreResult<T> get(String path, TypeReference<Data<T>> type, Deadline deadline)

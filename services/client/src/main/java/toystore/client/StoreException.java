@@ -30,7 +30,7 @@ public class StoreException extends RuntimeException {
     return failure instanceof StoreResult.Refused<?> refused ? refused.status() : 0;
   }
 
-  /** Why the store has refused a request of {@link Sales} with status 409, or null. */
+  /** Why the store has refused the request with status 409, or null if it has named no reason. */
   public @Nullable Refusal refusal() {
     return refusal;
   }

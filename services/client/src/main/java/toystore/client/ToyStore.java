@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Product;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.UnsendableTextException;
 
@@ -98,7 +100,7 @@ public final class ToyStore implements AutoCloseable {
     return uri.getScheme() + "://" + uri.getAuthority() + uri.getRawPath().replaceFirst("/$", "");
   }
 
-  /** Checkouts, cancellations and the feed, on the connections of this client. */
+  /** Checkouts, pools, cancellations and the feed, on the connections of this client. */
   public Sales sales() {
     return new Sales(client, timeLimit, true);
   }
@@ -196,12 +198,13 @@ public final class ToyStore implements AutoCloseable {
   public StoreClient.Purchase buy(String name, long quantity, String key)
       throws InterruptedException {
     String what = "the purchase of " + quantity + " " + name;
+    AtomicReference<@Nullable Refusal> refusal = new AtomicReference<>();
     return switch (client.buyUntilDecided(
-        name, quantity, key, Deadline.in(timeLimit), () -> true)) {
+        name, quantity, key, Deadline.in(timeLimit), () -> true, refusal::set)) {
       case PurchaseOutcome.Placed placed -> placed.purchase();
       case PurchaseOutcome.Failed(var failure)
           when failure instanceof StoreResult.Refused<?> refused && refused.status() < 500 ->
-          throw new StoreException(text(what, failure), failure);
+          throw new StoreException(text(what, failure), failure, refusal.get());
       case PurchaseOutcome.Failed(var failure) -> throw undecided(what, key, failure);
       case PurchaseOutcome.Undecided(var failure) -> throw undecided(what, key, failure);
     };

@@ -20,6 +20,7 @@ import toystore.client.UndecidedPurchaseException;
 import toystore.config.NameAppearance;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.Order;
+import toystore.protocol.api.Pool;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.Spelling;
@@ -42,6 +43,7 @@ public final class ThrowingStoreClient {
   /** What a request is about, and the commands that help if the store refuses it. */
   private enum Topic {
     PRODUCT("toyctl product list", "toyctl product list", "toyctl product --help"),
+    POOL("toyctl pool list", "toyctl pool list", "toyctl pool --help"),
     ORDER("toyctl order list", "toyctl archive check", "toyctl --help"),
     PURCHASE("toyctl order list", "toyctl product list", "toyctl buy --help"),
     OTHER("toyctl order list", "toyctl product list", "toyctl --help");
@@ -121,16 +123,49 @@ public final class ThrowingStoreClient {
    */
   public ProductChanges.State changeProduct(String name, Map<String, Object> change, Duration limit)
       throws InterruptedException {
-    Map<String, Object> named = new HashMap<>(change);
-    named.put("name", name);
     Deadline deadline = Deadline.in(limit);
-    return switch (sendChanges(List.of(named), deadline)) {
+    return switch (sendChanges(List.of(named(name, change)), deadline)) {
       case StoreResult.Answered<List<ProductChanges.State>>(var products) -> products.getFirst();
-      case StoreResult.Refused<?> refused when refused.status() == NOT_FOUND ->
+      // With "uses", the missing one can also be a pool.
+      case StoreResult.Refused<?> refused
+          when refused.status() == NOT_FOUND && !change.containsKey("uses") ->
           throw unknownProduct(name, "toyctl product get ", "", refused, deadline);
       case StoreResult.Failed<?> failed ->
-          throw changeFailure("product " + shown(name), failed, deadline);
+          throw changeFailure(Topic.PRODUCT, "product " + shown(name), failed, deadline);
     };
+  }
+
+  /** Like {@link #changeProduct}, for a pool. */
+  public void changePool(String name, Map<String, Object> change, Duration limit)
+      throws InterruptedException {
+    Deadline deadline = Deadline.in(limit);
+    if (sendChanges(List.of(named(name, change)), deadline)
+        instanceof StoreResult.Failed<?> failed) {
+      throw changeFailure(Topic.POOL, "pool " + shown(name), failed, deadline);
+    }
+  }
+
+  private static Map<String, Object> named(String name, Map<String, Object> change) {
+    Map<String, Object> named = new HashMap<>(change);
+    named.put("name", name);
+    return named;
+  }
+
+  public Pool pool(String name, Duration limit) throws InterruptedException {
+    return ofPools("pool " + shown(name), limit, sales -> sales.pool(name));
+  }
+
+  public List<Pool> pools(Duration limit) throws InterruptedException {
+    return ofPools("pools", limit, Sales::pools);
+  }
+
+  private <T> T ofPools(String what, Duration limit, SalesCall<T> read)
+      throws InterruptedException {
+    try {
+      return read.on(new Sales(client, limit, false));
+    } catch (StoreException e) {
+      throw failure(Topic.POOL, what, e.failure(), ExitCode.FAILED);
+    }
   }
 
   /**
@@ -142,7 +177,7 @@ public final class ThrowingStoreClient {
       throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
     if (sendChanges(changes, deadline) instanceof StoreResult.Failed<?> failed) {
-      throw changeFailure("product", failed, deadline);
+      throw changeFailure(Topic.PRODUCT, "product", failed, deadline);
     }
   }
 
@@ -155,7 +190,7 @@ public final class ThrowingStoreClient {
   }
 
   private ToyctlException changeFailure(
-      String what, StoreResult.Failed<?> failed, Deadline deadline) {
+      Topic topic, String what, StoreResult.Failed<?> failed, Deadline deadline) {
     boolean isSent =
         !(failed instanceof StoreResult.Unanswered<?> unanswered
             && unanswered.reason() == StoreResult.Reason.UNREACHABLE);
@@ -169,7 +204,7 @@ public final class ThrowingStoreClient {
                 + ErrorText.reason(failed)
                 + "); the change may still happen",
             "toyctl product history")
-        : failure(Topic.PRODUCT, what, failed, ExitCode.FAILED);
+        : failure(topic, what, failed, ExitCode.FAILED);
   }
 
   /**
