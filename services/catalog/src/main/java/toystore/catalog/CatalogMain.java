@@ -72,13 +72,16 @@ public final class CatalogMain {
         new CatalogOpening(
             replica.state(), proposer, publisher, sessions, firstProducts, stock::addNewProducts);
     AccountedOrders accounted = new AccountedOrders();
+    SaleClock clock = new SaleClock(replica.state(), proposer, System::currentTimeMillis);
     CatalogService service =
         new CatalogService(
-            replica.state(), proposer, opening, publisher, accounted, node.metrics());
+            replica.state(), proposer, opening, publisher, accounted, clock, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, LeaderObserver.NONE);
     OrderComparison comparison =
         new OrderComparison(service, opening, replica.state(), accounted, orders);
     service.onUnknownHold(comparison::start);
+    PoolRoutes pools =
+        new PoolRoutes(replica, service, opening, clock, config.http().requestDeadline());
     replica.onLeadership(opening);
     replica.onLeadership(comparison);
     replica.onLeadership(new TransferPreparation(opening, sessions, replica.state(), proposer));
@@ -92,6 +95,7 @@ public final class CatalogMain {
             comparison,
             orders,
             stock,
+            clock,
             config.catalog(),
             node.metrics()));
     node.onStop(
@@ -103,10 +107,13 @@ public final class CatalogMain {
             new ReachabilityMonitor.Service("the order replicas", orders::findLeader)));
     bindMetrics(node.metrics(), replica, sessions);
     replica.onceCaughtUp(() -> {});
+    ProductViews views = new ProductViews(replica.state(), publisher);
     node.serve(
         replica.withMemberRoutes(
-            new CatalogRoutes(replica, service, opening, comparison, publisher, sessions, config)
-                .routes()),
+            pools.addTo(
+                new CatalogRoutes(
+                        replica, service, opening, comparison, views, clock, sessions, config)
+                    .routes())),
         () -> {
           NodeStatus status =
               replica.status(opening.isReady(), "catalog", "catalog", null, null, null);

@@ -20,9 +20,9 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 
 /**
- * The periodic tasks of the catalog leader: restocking, the resolution of doubtful holds by the
- * order log, metrics of new products, and the deletion of old ended holds. On followers, only the
- * task that frees the list of the first products runs.
+ * The periodic tasks of the catalog leader: sale times, restocking, the resolution of doubtful
+ * holds by the order log, metrics of new products, and the deletion of old ended holds. On
+ * followers, only the task that frees the list of the first products runs.
  */
 final class CatalogMaintenance implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(CatalogMaintenance.class.getName());
@@ -30,6 +30,7 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final int PRUNES_PER_RETENTION = 1_440;
   private static final long MEMORY_CHECK_MS = 1_000;
   private static final Duration RESOLVE_INTERVAL = Duration.ofMillis(100);
+  private static final Duration CLOCK_INTERVAL = Duration.ofMillis(100);
   private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
 
   /** The order leader normally reports the outcome of a hold within 100 ms. */
@@ -53,6 +54,10 @@ final class CatalogMaintenance implements AutoCloseable {
   private final Counter released;
   private final ScheduledThreadPoolExecutor timer;
 
+  /** The other tasks can wait for the order leader, and must not delay an opening. */
+  private final ScheduledThreadPoolExecutor clockTimer =
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("sale-clock").factory());
+
   private static Counter doubtful(MeterRegistry metrics, String outcome) {
     return Meters.counter(
         metrics,
@@ -70,6 +75,7 @@ final class CatalogMaintenance implements AutoCloseable {
       OrderComparison comparison,
       LeaderClient orders,
       StockMetrics stock,
+      SaleClock clock,
       CatalogSettings settings,
       MeterRegistry metrics) {
     this.service = service;
@@ -88,6 +94,7 @@ final class CatalogMaintenance implements AutoCloseable {
             2, Thread.ofPlatform().daemon().name("catalog-maintenance").factory());
     timer.scheduleWithFixedDelay(
         opening::releaseFirstProducts, MEMORY_CHECK_MS, MEMORY_CHECK_MS, TimeUnit.MILLISECONDS);
+    every(clockTimer, CLOCK_INTERVAL, "logging sale times", clock::advance);
     every(settings.restockInterval(), "restocking", this::restock);
     every(
         Collections.min(List.of(RESOLVE_INTERVAL, settings.doubtAfter().dividedBy(10))),
@@ -104,8 +111,13 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   private void every(Duration period, String name, Task task) {
+    every(timer, period, name, task);
+  }
+
+  private void every(
+      ScheduledThreadPoolExecutor executor, Duration period, String name, Task task) {
     long periodMs = Math.max(50, period.toMillis());
-    timer.scheduleWithFixedDelay(
+    executor.scheduleWithFixedDelay(
         () -> {
           try {
             if (opening.leads()) {
@@ -169,5 +181,6 @@ final class CatalogMaintenance implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdown();
+    clockTimer.shutdown();
   }
 }

@@ -1,5 +1,7 @@
 package toystore.catalog;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +16,7 @@ import toystore.catalog.state.CatalogState;
 import toystore.config.ProductCsv;
 import toystore.node.replica.LeadershipListener;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.pool.TermsChange;
 
 /**
  * Decides when this catalog may publish products. A catalog that becomes leader opens after one
@@ -25,8 +28,8 @@ final class CatalogOpening implements LeadershipListener {
   private static final long RETRY_MS = 200;
 
   /**
-   * The number of products in one log entry of the first import. With the longest names, the entry
-   * still fits in one message between replicas.
+   * The number of plain products in one log entry of the first import. With the longest names, the
+   * entry still fits in one message between replicas.
    */
   private static final int PART = 2_000;
 
@@ -116,7 +119,7 @@ final class CatalogOpening implements LeadershipListener {
   private synchronized void publishAndOpen(CompletableFuture<Void> leadership) {
     // A catalog that was deposed while it waited must wait again if it leads again.
     if (isCurrent(leadership)) {
-      publisher.publishAtOnce(CatalogService.versioned(state.products()));
+      publisher.publishAtOnce(ProductViews.toPublish(state.products()));
       sessions.open();
       onOpen.run();
       leadership.complete(null);
@@ -207,9 +210,12 @@ final class CatalogOpening implements LeadershipListener {
       throws Exception {
     int end = products.size();
     while (end > 0 && isCurrent(leadership)) {
-      int position = Math.max(0, end - PART);
+      int position = partBefore(products, end);
+      long wallMs = System.currentTimeMillis();
       List<CatalogCommand.Line> lines =
-          products.subList(position, end).stream().map(CatalogCommand.Line::of).toList();
+          products.subList(position, end).stream()
+              .map(item -> CatalogCommand.Line.of(item, wallMs))
+              .toList();
       var _ =
           proposer.apply(
               new CatalogCommand.Import(proposer.timeMs(), products.size(), position, lines));
@@ -219,6 +225,18 @@ final class CatalogOpening implements LeadershipListener {
       // The JDK would load locale data to format a number, which would delay the start.
       LOG.log(Level.INFO, "imported {0} products", Integer.toString(products.size()));
     }
+  }
+
+  /**
+   * Where the part begins that ends here. Terms, and each pool in them, count as one more product.
+   */
+  static int partBefore(List<ProductCsv.Item> products, int end) {
+    int position = end;
+    for (int size = 0; position > 0 && size < PART; size++) {
+      TermsChange terms = products.get(--position).terms();
+      size += terms == null ? 0 : 1 + requireNonNullElse(terms.uses(), List.of()).size();
+    }
+    return position;
   }
 
   /**

@@ -1,25 +1,19 @@
 package toystore.catalog;
 
-import static java.util.Objects.requireNonNull;
 
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import toystore.cache.CacheSessions;
-import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCatchUp;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.EndedHoldKey;
-import toystore.catalog.state.ProductRow;
 import toystore.config.CacheSettings;
 import toystore.config.StoreConfig;
 import toystore.db.log.NotLeaderException;
@@ -33,7 +27,6 @@ import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
-import toystore.protocol.api.Product;
 import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.ProductChanges;
@@ -54,7 +47,8 @@ final class CatalogRoutes {
   private final CatalogService service;
   private final CatalogOpening opening;
   private final OrderComparison comparison;
-  private final ChangePublisher publisher;
+  private final ProductViews views;
+  private final SaleClock clock;
   private final CacheSessions sessions;
   private final Duration timeout;
   private final CacheSettings cache;
@@ -68,14 +62,16 @@ final class CatalogRoutes {
       CatalogService service,
       CatalogOpening opening,
       OrderComparison comparison,
-      ChangePublisher publisher,
+      ProductViews views,
+      SaleClock clock,
       CacheSessions sessions,
       StoreConfig config) {
     this.replica = replica;
     this.service = service;
     this.opening = opening;
     this.comparison = comparison;
-    this.publisher = publisher;
+    this.views = views;
+    this.clock = clock;
     this.sessions = sessions;
     this.timeout = config.http().requestDeadline();
     this.cache = config.cache();
@@ -100,7 +96,7 @@ final class CatalogRoutes {
             ApiPaths.PRODUCT_CHANGES,
             ProductChanges.class,
             Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::changeProducts))
+            replica.readGuard().leaderOnly(this::changeWithoutPools))
         .message(
             ApiPaths.PRODUCT_PAGES,
             ProductPageRequest.class,
@@ -123,6 +119,11 @@ final class CatalogRoutes {
             replica.readGuard().leaderOnly(this::baskets))
         .message(
             SalePaths.CHANGES,
+            ProductChanges.class,
+            Set.of(PeerRole.FRONTEND),
+            replica.readGuard().leaderOnly(this::changeWithoutPools))
+        .message(
+            SalePaths.POOL_EDITS,
             ProductChanges.class,
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::changeProducts))
@@ -158,40 +159,42 @@ final class CatalogRoutes {
     return service.baskets(batch);
   }
 
+  private static boolean wantsFull(ServerRequest request) {
+    return request.path().path().startsWith(SalePaths.FULL);
+  }
+
   /** The view of a product that a request asks for. */
-  private Object view(ServerRequest request, Product.Versioned published) {
-    return request.path().path().startsWith(SalePaths.FULL)
-        ? requireNonNull(replica.state().product(published.product().name()))
-            .full(published, refills)
-        : published.product();
+  private Object view(ServerRequest request, ProductViews.Shown shown) {
+    return wantsFull(request) ? views.full(shown, refills) : shown.product().product();
+  }
+
+  /** Makes a read linearizable. Only the full view depends on sale times. */
+  private void awaitCurrent(ServerRequest request) throws Exception {
+    readCheck.await();
+    if (wantsFull(request)) {
+      clock.advance();
+    }
   }
 
   private ProductReadRequest.Answers productReads(ProductReadRequest reads) throws Exception {
     var _ = service.proof().by(this::confirmLeadership);
-    return new ProductReadRequest.Answers(reads.names().stream().map(publisher::read).toList());
+    return new ProductReadRequest.Answers(reads.names().stream().map(views::read).toList());
   }
 
   private void product(ServerRequest request, ServerResponse response) throws Exception {
     String name = InputLimits.checkName(request.path().pathParameters().get("name"));
-    readCheck.await();
-    ProductReadRequest.Answer answer = publisher.read(name);
-    Product.Versioned product = answer.product();
-    if (product == null) {
-      throw ApiException.notFound("product not found", name, answer.suggestion());
-    }
-    if (product.retired()) {
-      throw ApiException.retired(name);
-    }
-    response.header(ETAG, "\"" + product.version() + "\"");
-    ApiResponses.sendData(request, response, view(request, product));
+    awaitCurrent(request);
+    ProductViews.Shown shown = views.product(name);
+    response.header(ETAG, "\"" + shown.product().version() + "\"");
+    ApiResponses.sendData(request, response, view(request, shown));
   }
 
   private void products(ServerRequest request, ServerResponse response) throws Exception {
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
-    readCheck.await();
+    awaitCurrent(request);
     String after = RequestParameters.afterName(request);
     List<Object> products =
-        published(after, limit).stream().map(product -> view(request, product)).toList();
+        views.page(after, limit).stream().map(product -> view(request, product)).toList();
     ApiResponses.sendData(request, response, products);
   }
 
@@ -199,43 +202,17 @@ final class CatalogRoutes {
     readCheck.await();
     int limit = Math.clamp(page.limit(), 1, ApiPaths.PRODUCT_PAGE);
     return new ProductReadRequest.Answers(
-        published(page.after(), limit).stream()
-            .map(product -> new ProductReadRequest.Answer(product, false, null))
+        views.page(page.after(), limit).stream()
+            .map(shown -> new ProductReadRequest.Answer(shown.product(), false, null))
             .toList());
   }
 
-  /**
-   * The published states of the products after the named one. Contains fewer products than {@code
-   * limit} only if no more follow.
-   */
-  private List<Product.Versioned> published(@Nullable String after, int limit) {
-    List<Product.Versioned> page = new ArrayList<>();
-    int place = place(after);
-    while (page.size() < limit) {
-      List<ProductRow> rows = replica.state().productsAfter(place, limit - page.size());
-      if (rows.isEmpty()) {
-        break;
-      }
-      rows.stream()
-          .map(product -> publisher.product(product.name()))
-          .flatMap(Stream::ofNullable)
-          .filter(product -> !product.retired())
-          .forEach(page::add);
-      place = rows.getLast().place();
-    }
-    return page;
-  }
-
-  /** The place of the product after which a page begins, or -1 for the first page. */
-  private int place(@Nullable String name) {
-    if (name == null) {
-      return -1;
-    }
-    ProductRow last = replica.state().product(name);
-    if (last == null) {
-      throw ApiException.notFound("product not found", name, null);
-    }
-    return last.place();
+  /** Answers in the form that a front end from before pools can read. */
+  private ProductChanges.Changed changeWithoutPools(ProductChanges changes) throws Exception {
+    return new ProductChanges.Changed(
+        changeProducts(changes).products().stream()
+            .map(ProductChanges.State::withoutPools)
+            .toList());
   }
 
   private ProductChanges.Changed changeProducts(ProductChanges changes) throws Exception {

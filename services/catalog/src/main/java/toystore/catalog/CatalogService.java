@@ -8,7 +8,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ChangePublisher;
 import toystore.catalog.state.BasketRules;
@@ -39,8 +39,10 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.PoolChanges;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.KeyIds;
+import toystore.protocol.sale.SalePaths;
 import toystore.protocol.sale.StockMove;
 
 /**
@@ -67,6 +69,7 @@ final class CatalogService {
   private final CatalogOpening opening;
   private final ChangePublisher publisher;
   private final AccountedOrders accounted;
+  private final SaleClock clock;
   private final LookalikeCheck lookalikes;
   private volatile Runnable onUnknownHold = () -> {};
 
@@ -96,12 +99,14 @@ final class CatalogService {
       CatalogOpening opening,
       ChangePublisher publisher,
       AccountedOrders accounted,
+      SaleClock clock,
       MeterRegistry metrics) {
     this.state = state;
     this.proposer = proposer;
     this.opening = opening;
     this.publisher = publisher;
     this.accounted = accounted;
+    this.clock = clock;
     this.lookalikes = new LookalikeCheck(state);
     this.holdCounters =
         Map.of(
@@ -114,10 +119,6 @@ final class CatalogService {
   private static Counter holds(MeterRegistry metrics, String outcome) {
     return Meters.counter(
         metrics, "toystore.holds", "Requests to hold stock, by outcome.", "outcome", outcome);
-  }
-
-  static List<Product.Versioned> versioned(Collection<ProductRow> rows) {
-    return rows.stream().map(ProductRow::product).toList();
   }
 
   /**
@@ -178,7 +179,7 @@ final class CatalogService {
     if (result == null || !opening.isCurrent(leadership)) {
       return null;
     }
-    publisher.publish(versioned(result.visible().values()), CatalogProposer.TIMEOUT);
+    publisher.publish(ProductViews.toPublish(result.visible().values()), CatalogProposer.TIMEOUT);
     return result;
   }
 
@@ -206,13 +207,44 @@ final class CatalogService {
     return answers;
   }
 
+  /**
+   * Answers the order leader's call for the shared rows, and publishes what the answer describes.
+   */
+  PoolChanges.Page poolChanges(PoolChanges.Since since) throws Exception {
+    CompletableFuture<Void> leadership = openLeadership();
+    if (since.contended()) {
+      doubtOldHolds();
+    }
+    if (since.current()) {
+      accounted.awaitCompared(CatalogProposer.TIMEOUT);
+      proposer.confirmLeadership();
+      clock.advance();
+    }
+    PoolChanges.Page page = state.poolChanges(since, UUID::randomUUID);
+    if (!opening.isCurrent(leadership)) {
+      throw new NotLeaderException(proposer.leader());
+    }
+    List<ProductRow> described =
+        Stream.concat(page.rows().stream(), page.asked().stream())
+            .map(row -> state.product(row.name()))
+            .flatMap(Stream::ofNullable)
+            .toList();
+    publisher.publish(ProductViews.toPublish(described), CatalogProposer.TIMEOUT);
+    return page;
+  }
+
   /** Commits a {@link CatalogCommand.Baskets}. */
   BasketHold.Answers follow(StockMove.Page moves, List<UUID> released, List<BasketHold> holds)
       throws Exception {
     Set<String> announced = new HashSet<>();
     holds.stream()
         .map(BasketHold::lines)
-        .filter(lines -> lines.stream().allMatch(line -> isPublished(line.name(), line.quantity())))
+        .filter(
+            lines ->
+                lines.stream()
+                    .allMatch(
+                        line ->
+                            isUncached(line.name()) || isPublished(line.name(), line.quantity())))
         .forEach(lines -> lines.forEach(line -> announced.add(line.name())));
     List<Hold.Settled> orders = new ArrayList<>();
     for (StockMove move : moves.moves()) {
@@ -226,6 +258,9 @@ final class CatalogService {
     }
     following.lockInterruptibly();
     try {
+      if (!holds.isEmpty()) {
+        clock.advance();
+      }
       CatalogCommand.Result result =
           commit(new CatalogCommand.Baskets(proposer.timeMs(), moves, released, holds), announced);
       publishMissed();
@@ -259,6 +294,16 @@ final class CatalogService {
   }
 
   /**
+   * Waits until the stock was compared with the order log, and the store has a feature level.
+   *
+   * @throws ApiException with the status {@link SalePaths#NOT_UPGRADED} if its level stays lower
+   */
+  void awaitLevel(int needed) throws InterruptedException {
+    accounted.awaitCompared(CatalogProposer.TIMEOUT);
+    gate.await(() -> level() >= needed, () -> "one runs an older version or does not answer");
+  }
+
+  /**
    * Makes the stock count the pieces of these orders as sold, and publishes the changed products.
    *
    * @param ordersBelow after this command, the stock accounts for all orders with numbers below
@@ -288,9 +333,13 @@ final class CatalogService {
    */
   private Set<String> expectedToChange(List<Hold> holds) {
     return holds.stream()
-        .filter(hold -> isPublished(hold.name(), hold.quantity()))
+        .filter(hold -> !isUncached(hold.name()) && isPublished(hold.name(), hold.quantity()))
         .map(Hold::name)
         .collect(Collectors.toSet());
+  }
+
+  private boolean isUncached(String name) {
+    return ProductViews.isUncached(publisher.product(name));
   }
 
   private boolean isPublished(String name, int quantity) {
@@ -320,7 +369,8 @@ final class CatalogService {
   private CatalogCommand.Result commitAndPublish(CatalogCommand command, Set<String> announced)
       throws Exception {
     CompletableFuture<Void> leadership = openLeadership();
-    try (ChangePublisher.Announcement change = publisher.announce(announced)) {
+    List<String> cacheable = announced.stream().filter(name -> !isUncached(name)).toList();
+    try (ChangePublisher.Announcement change = publisher.announce(cacheable)) {
       CompletableFuture<ReplicatedLog.Applied> applied = proposer.submit(command);
       try {
         if (!applied.isCompletedExceptionally()) {
@@ -332,7 +382,7 @@ final class CatalogService {
           throw new IndeterminateException(
               "the leader has changed since the request arrived", null);
         }
-        change.publish(versioned(result.visible().values()), CatalogProposer.TIMEOUT);
+        change.publish(ProductViews.toPublish(result.visible().values()), CatalogProposer.TIMEOUT);
         return result;
       } catch (Exception e) {
         // The command might still be applied. Its changes are then not published yet.
@@ -420,8 +470,7 @@ final class CatalogService {
     int needed = request.level();
     if (needed > FeatureLevel.NONE) {
       // A correction needs a stock that is right.
-      accounted.awaitCompared(CatalogProposer.TIMEOUT);
-      gate.await(() -> level() >= needed, () -> "one runs an older version or does not answer");
+      awaitLevel(needed);
     }
     boolean ownKey =
         identified
@@ -436,7 +485,10 @@ final class CatalogService {
             request.id(),
             request.user(),
             request.changes(),
-            ownKey ? true : null);
+            ownKey ? true : null,
+            request.changes().stream().anyMatch(change -> change.terms() != null)
+                ? clock.nowMs()
+                : null);
     CatalogCommand.Result result = lookalikes.before(edit.changes(), () -> commit(edit, names));
     if (result.refusal() != null) {
       throw ApiException.refused(
@@ -452,8 +504,7 @@ final class CatalogService {
                   LOG.log(
                       Level.INFO, "{0}: {1} {2}", request.user(), change.action(), change.name()));
     }
-    return new ProductChanges.Changed(
-        result.visible().values().stream().map(ProductRow::changed).toList());
+    return new ProductChanges.Changed(result.edited());
   }
 
   /** The last restock by this node since its start, or null if there was none. */
@@ -471,7 +522,7 @@ final class CatalogService {
     try {
       if (unpublished) {
         unpublished = false;
-        publisher.publish(versioned(state.products()), CatalogProposer.TIMEOUT);
+        publisher.publish(ProductViews.toPublish(state.products()), CatalogProposer.TIMEOUT);
       }
     } catch (Exception e) {
       unpublished = true;

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.ProductRow;
 import toystore.config.NameAppearance;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
@@ -14,8 +15,8 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ProductChanges;
 
 /**
- * Refuses new products that look like other products. The leader checks this before it proposes the
- * changes. The state cannot: logs contain such products, and older replicas would add them.
+ * Refuses new products and pools that look like others. The leader checks this before it proposes
+ * the changes. The state cannot: logs contain such products, and older replicas would add them.
  */
 final class LookalikeCheck {
   private final CatalogState state;
@@ -35,7 +36,7 @@ final class LookalikeCheck {
   <T> T before(List<ProductChanges.Change> changes, Callable<T> commit) throws Exception {
     List<String> added =
         changes.stream()
-            .filter(change -> change.action() == ProductChanges.Action.ADD)
+            .filter(change -> change.action().adds())
             .map(ProductChanges.Change::name)
             .toList();
     if (added.isEmpty()) {
@@ -45,14 +46,14 @@ final class LookalikeCheck {
       throw ApiException.unavailable("the catalog is busy with other new products; try again");
     }
     try {
-      check(added);
+      check(added, changes);
       return commit.call();
     } finally {
       adding.unlock();
     }
   }
 
-  private void check(List<String> added) {
+  private void check(List<String> added, List<ProductChanges.Change> changes) {
     Map<String, String> inRequest = new HashMap<>();
     for (String name : added) {
       if (state.product(name) != null) {
@@ -64,10 +65,24 @@ final class LookalikeCheck {
       if (other != null
           && !ProductName.ignoringCase(other).equals(ProductName.ignoringCase(name))) {
         String message =
-            "'%s' and the product '%s' look the same; use that name, or one that people can tell apart"
-                .formatted(NameAppearance.spelled(name), NameAppearance.spelled(other));
+            "'%s' and the %s '%s' look the same; use that name, or one that people can tell apart"
+                .formatted(
+                    NameAppearance.spelled(name),
+                    isPool(other, changes) ? "pool" : "product",
+                    NameAppearance.spelled(other));
         throw new ApiException(new ApiProblem(409, message, name, other));
       }
     }
+  }
+
+  private boolean isPool(String name, List<ProductChanges.Change> changes) {
+    ProductRow known = state.product(name);
+    return known != null
+        ? known.pool()
+        : changes.stream()
+            .anyMatch(
+                change ->
+                    change.action() == ProductChanges.Action.ADD_POOL
+                        && change.name().equals(name));
   }
 }

@@ -1,22 +1,31 @@
 package toystore.catalog;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import toystore.catalog.state.CatalogState;
 import toystore.catalog.state.ProductRow;
 import toystore.node.metrics.Meters;
 
 /**
- * Gauges for the number of products and for the stock of the first products in listing order. The
- * number of products with gauges of their own is limited, because Prometheus stores each gauge as a
- * time series of its own.
+ * Gauges for the number of products and for the stock of the first products and pools in listing
+ * order. The number of products with gauges of their own is limited, because Prometheus stores each
+ * gauge as a time series of its own.
  */
 final class StockMetrics {
   private final CatalogState state;
   private final int maxProducts;
   private final MeterRegistry metrics;
 
-  /** The place of the last product that has gauges, or -1. */
+  /** The pools that have gauges. They have the same limit as the products, but count apart. */
+  private final Set<String> pools = new HashSet<>();
+
+  /** The number of products that have gauges. */
+  private int products;
+
+  /** The place of the last row that was looked at for these, or -1. */
   private int last = -1;
 
   /** Registers the gauge for the number of products. */
@@ -27,16 +36,42 @@ final class StockMetrics {
     Meters.gauge(metrics, "toystore.products", "Products in the catalog.", state::productCount);
   }
 
-  /** Registers gauges for the products that were added since the last call. */
+  /** Registers gauges for the products and pools that were added since the last call. */
   synchronized void addNewProducts() {
-
-    for (ProductRow product : state.productsAfter(last, maxProducts - last - 1)) {
-      gauge(product.name(), "on_hand", ProductRow::onHand);
-      gauge(product.name(), "held", ProductRow::held);
-      gauge(product.name(), "reserved", ProductRow::reservedUnits);
-      gauge(product.name(), "sold", ProductRow::sold);
-      last = product.place();
+    List<ProductRow> rows;
+    do {
+      rows = state.productsAfter(last, maxProducts - products);
+      for (ProductRow row : rows) {
+        if (!row.pool()) {
+          gauge(row.name(), "on_hand", ProductRow::onHand);
+          gauge(row.name(), "held", ProductRow::held);
+          gauge(row.name(), "reserved", ProductRow::reservedUnits);
+          gauge(row.name(), "sold", ProductRow::sold);
+          products++;
+        }
+        last = row.place();
+      }
+    } while (!rows.isEmpty());
+    // A pool that was retired can return to its place, so the search begins at the first.
+    for (ProductRow pool : state.poolsAfter(-1, maxProducts)) {
+      if (pools.size() < maxProducts && pools.add(pool.name())) {
+        poolGauge(pool.name(), "free", ProductRow::onHand);
+        poolGauge(pool.name(), "reserved", ProductRow::reservedUnits);
+        poolGauge(pool.name(), "sold", ProductRow::sold);
+      }
     }
+  }
+
+  private void poolGauge(String name, String kind, ToLongFunction<ProductRow> value) {
+    Meters.gauge(
+        metrics,
+        "toystore.pool.units",
+        "Units of a pool, by state.",
+        () -> current(name, value),
+        "pool",
+        name,
+        "state",
+        kind);
   }
 
   private void gauge(String name, String kind, ToLongFunction<ProductRow> value) {

@@ -23,6 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -190,6 +191,7 @@ class CatalogServiceTest {
   private final LinkedBlockingQueue<Invalidation> invalidations = new LinkedBlockingQueue<>();
   private final TestSessions sessions = new TestSessions();
   private PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final AtomicLong wallMs = new AtomicLong();
   private final AtomicInteger timesOpened = new AtomicInteger();
 
   private @Nullable Database database;
@@ -280,7 +282,14 @@ class CatalogServiceTest {
     AccountedOrders accounted = new AccountedOrders();
     accounted.begin(0).complete(null);
     service =
-        new CatalogService(stock, proposer, catalogOpening, changePublisher, accounted, metrics);
+        new CatalogService(
+            stock,
+            proposer,
+            catalogOpening,
+            changePublisher,
+            accounted,
+            new SaleClock(stock, proposer, wallMs::get),
+            metrics);
     soon().until(raft::leads);
     // The catalog has no products, so it does not wait for leases.
     opening().leadershipStarted(1);

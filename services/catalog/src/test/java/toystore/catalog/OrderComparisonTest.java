@@ -207,7 +207,14 @@ class OrderComparisonTest {
             List.of(new ProductCsv.Item("Tux", new Price(1599), STOCKED)),
             () -> {});
     CatalogService operations =
-        new CatalogService(stock, proposer, opening, changes, accounted, metrics);
+        new CatalogService(
+            stock,
+            proposer,
+            opening,
+            changes,
+            accounted,
+            new SaleClock(stock, proposer, () -> 0),
+            metrics);
     service = operations;
     StoreConfig config = StoreConfig.load(null);
     comparison =

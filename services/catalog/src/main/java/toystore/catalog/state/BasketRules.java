@@ -1,20 +1,25 @@
 package toystore.catalog.state;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.api.ApiException;
-import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.pool.Demand;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleIds;
@@ -32,6 +37,11 @@ public final class BasketRules {
   private static final BasketHold.Answer SAME_CUSTOMER =
       denied(new SaleAnswer.Undecided("other requests of this customer may use up a limit"));
 
+  private static final BasketHold.Answer OTHER_POOLS =
+      denied(new SaleAnswer.Undecided("a product has changed since this request got its hold"));
+  private static final BasketHold.Answer LEVEL_TOO_LOW =
+      denied(new SaleAnswer.Undecided("the order log does not know pools and sale times yet"));
+
   private BasketRules() {}
 
   /** Whether a basket waits for open holds. No other undecided answer depends on them. */
@@ -39,83 +49,147 @@ public final class BasketRules {
     return answer.equals(CONTENDED);
   }
 
-  /** Holds each line under a hold of its own, or none. A repetition has no further effect. */
+  /** Holds a basket that is alone in its command, at the newest feature level. */
   static BasketHold.Answer hold(HoldRules.Inventory inventory, BasketHold basket, long timeMs) {
-    List<Hold> lines = IntStream.range(0, basket.lines().size()).mapToObj(basket::line).toList();
-    List<Hold> missing =
-        lines.stream().filter(line -> inventory.openHold(line.holdId()) == null).toList();
-    if (missing.stream().anyMatch(line -> HoldRules.hasEnded(inventory, line.holdId()))) {
+    return hold(inventory, basket, timeMs, FeatureLevel.NEWEST, new ByteBudget());
+  }
+
+  /**
+   * Holds each line and each pool under a hold of its own, or none. A repetition has no further
+   * effect.
+   *
+   * @param level the feature level of the order log, which must be able to record the answer
+   * @param room bounds the pools in all answers of one command, which the request's size does not
+   */
+  static BasketHold.Answer hold(
+      HoldRules.Inventory inventory, BasketHold basket, long timeMs, int level, ByteBudget room) {
+    int lines = basket.lines().size();
+    List<UUID> missing =
+        IntStream.range(0, lines)
+            .mapToObj(i -> SaleIds.line(basket.holdId(), i))
+            .filter(id -> inventory.openHold(id) == null)
+            .toList();
+    if (missing.stream().anyMatch(id -> HoldRules.hasEnded(inventory, id))) {
       return ENDED;
     }
-    BasketHold.Answer obstacle = missing.isEmpty() ? null : obstacle(inventory, basket);
+    if (missing.isEmpty()
+        && basket.lines().stream()
+            .noneMatch(line -> requireNonNull(inventory.product(line.name())).shared())) {
+      return grant(inventory, basket, List.of(), timeMs);
+    }
+    Demand demand = new Demand(basket.lines(), basket.hasCustomer(), inventory::product);
+    BasketHold.Answer obstacle =
+        missing.isEmpty()
+            ? mismatch(inventory, basket, demand)
+            : obstacle(inventory, basket, demand, level);
     if (obstacle != null) {
       return obstacle;
     }
+    return demand.shares().isEmpty() || room.admits(PoolShare.bytes(demand.shares()))
+        ? grant(inventory, basket, demand.shares(), timeMs)
+        : denied(new SaleAnswer.NoRoom());
+  }
+
+  private static BasketHold.Granted grant(
+      HoldRules.Inventory inventory, BasketHold basket, List<PoolShare> shares, long timeMs) {
+    // The pools come first, so that each line gets the version after the whole basket.
+    List<BasketHold.PoolTerms> pools = new ArrayList<>();
+    for (PoolShare share : shares) {
+      ProductRow pool = requireNonNull(inventory.product(share.name()));
+      UUID id = SaleIds.line(basket.holdId(), basket.lines().size() + pools.size());
+      var _ =
+          open(inventory, pool, new Hold(id, share.name(), share.units(), basket.keyId()), timeMs);
+      pools.add(new BasketHold.PoolTerms(share, pool.unitsPerCustomer()));
+    }
     List<BasketHold.Terms> terms = new ArrayList<>();
-    for (Hold line : lines) {
+    for (int i = 0; i < basket.lines().size(); i++) {
+      Hold line = basket.line(i);
       ProductRow product = requireNonNull(inventory.product(line.name()));
-      HoldRow open = inventory.openHold(line.holdId());
-      HoldRow held = open == null ? HoldRules.open(inventory, product, line, timeMs) : open;
+      HoldRow held = open(inventory, product, line, timeMs);
       terms.add(
           new BasketHold.Terms(held.unitPriceCents(), held.version(), product.unitsPerCustomer()));
     }
-    return new BasketHold.Granted(terms);
+    return new BasketHold.Granted(terms, pools.isEmpty() ? null : pools);
+  }
+
+  private static HoldRow open(
+      HoldRules.Inventory inventory, ProductRow row, Hold wanted, long timeMs) {
+    HoldRow open = inventory.openHold(wanted.holdId());
+    return open == null ? HoldRules.open(inventory, row, wanted, timeMs) : open;
+  }
+
+  /** Why the open holds of a repeated basket are not those that it needs today, or null. */
+  private static BasketHold.@Nullable Answer mismatch(
+      HoldRules.Inventory inventory, BasketHold basket, Demand demand) {
+    if (demand.problem() != null) {
+      return OTHER_POOLS;
+    }
+    List<Demand.Need> needs = demand.needs();
+    for (int i = basket.lines().size(); i < needs.size(); i++) {
+      HoldRow open = inventory.openHold(SaleIds.line(basket.holdId(), i));
+      if (open == null
+          || !open.name().equals(needs.get(i).article().name())
+          || open.quantity() != needs.get(i).units()) {
+        return OTHER_POOLS;
+      }
+    }
+    HoldRow further = inventory.openHold(SaleIds.line(basket.holdId(), needs.size()));
+    return further != null && basket.keyId().equals(further.orderId()) ? OTHER_POOLS : null;
   }
 
   private static BasketHold.@Nullable Answer obstacle(
-      HoldRules.Inventory inventory, BasketHold basket) {
-    List<Refusal.Line> lacking = new ArrayList<>();
-    boolean certain = false;
-    long totalCents = 0;
-    for (Basket.Line line : basket.lines()) {
-      ProductRow product = inventory.product(line.name());
-      if (product == null || product.retired()) {
-        return denied(new SaleAnswer.NoProduct(line.name()));
-      }
-      if (product.unitsPerCustomer() > 0 && !basket.hasCustomer()) {
-        return denied(new SaleAnswer.Failed(ApiException.needsCustomer(line.name()).problem()));
-      }
-      if (product.onHand() < line.quantity()) {
-        lacking.add(new Refusal.Line(line.name(), line.quantity(), product.onHand()));
-        certain |= !product.mayCover(line.quantity());
-      }
-      totalCents += product.priceCents() * line.quantity();
+      HoldRules.Inventory inventory, BasketHold basket, Demand demand, int level) {
+    if (level < FeatureLevel.POOLS
+        && basket.lines().stream()
+            .map(line -> inventory.product(line.name()))
+            .anyMatch(row -> row != null && row.needsBasket())) {
+      return LEVEL_TOO_LOW;
     }
+    SaleAnswer problem = demand.problem() != null ? demand.problem() : demand.outOfTime();
+    if (problem != null) {
+      return denied(problem);
+    }
+    // The holds of a basket that no record uses can be released one by one, in any order.
+    for (int i = basket.lines().size(); i < demand.needs().size(); i++) {
+      UUID id = SaleIds.line(basket.holdId(), i);
+      if (inventory.openHold(id) != null || HoldRules.hasEnded(inventory, id)) {
+        return ENDED;
+      }
+    }
+    if (basket.inTurn() == null && !demand.queues().isEmpty()) {
+      return BasketHold.NOT_IN_TURN;
+    }
+    List<Refusal.Line> lacking = demand.shortage();
     if (!lacking.isEmpty()) {
-      return certain ? denied(new SaleAnswer.OutOfStock(lacking)) : CONTENDED;
+      return demand.holdsMayCover() ? CONTENDED : denied(new SaleAnswer.OutOfStock(lacking));
     }
-    Long expected = basket.expectedCents();
-    return expected == null || expected == totalCents
-        ? limitObstacle(inventory, basket)
-        : denied(new SaleAnswer.PriceChanged(totalCents));
+    return demand.missesTotal(basket.expectedCents(), basket.orLess() != null)
+        ? denied(new SaleAnswer.PriceChanged(demand.totalCents()))
+        : limitObstacle(basket, demand);
   }
 
-  private static BasketHold.@Nullable Answer limitObstacle(
-      HoldRules.Inventory inventory, BasketHold basket) {
-    List<BasketHold.Claim> claims = basket.claims();
-    if (claims == null) {
+  private static BasketHold.@Nullable Answer limitObstacle(BasketHold basket, Demand demand) {
+    if (basket.claims() == null && basket.poolClaims() == null) {
       return null;
     }
-    Map<Integer, BasketHold.Claim> byLine = new HashMap<>();
-    claims.forEach(claim -> byLine.put(claim.line(), claim));
-    List<Refusal.Line> over = new ArrayList<>();
-    boolean waits = false;
-    for (int i = 0; i < basket.lines().size(); i++) {
-      Basket.Line line = basket.lines().get(i);
-      long limit = requireNonNull(inventory.product(line.name())).unitsPerCustomer();
-      if (limit > 0) {
-        BasketHold.Claim claim = byLine.getOrDefault(i, new BasketHold.Claim(i, 0, 0));
-        long available = Math.max(0, limit - claim.owned());
-        if (available < line.quantity()) {
-          over.add(new Refusal.Line(line.name(), line.quantity(), available));
-        }
-        waits |= available - claim.pending() < line.quantity();
-      }
+    Map<String, Long> owned = new HashMap<>();
+    Map<String, Long> wanted = new HashMap<>();
+    for (BasketHold.Claim claim :
+        requireNonNullElse(basket.claims(), List.<BasketHold.Claim>of())) {
+      String name = basket.lines().get(claim.line()).name();
+      owned.put(name, claim.owned());
+      wanted.put(name, claim.owned() + claim.pending());
     }
+    for (BasketHold.PoolClaim claim :
+        requireNonNullElse(basket.poolClaims(), List.<BasketHold.PoolClaim>of())) {
+      owned.put(claim.name(), claim.owned());
+      wanted.put(claim.name(), claim.owned() + claim.pending());
+    }
+    List<Refusal.Line> over = demand.overLimit(name -> owned.getOrDefault(name, 0L));
     if (!over.isEmpty()) {
       return denied(new SaleAnswer.OverLimit(over));
     }
-    return waits ? SAME_CUSTOMER : null;
+    return demand.overLimit(name -> wanted.getOrDefault(name, 0L)).isEmpty() ? null : SAME_CUSTOMER;
   }
 
   private static BasketHold.Answer denied(SaleAnswer why) {
@@ -146,21 +220,59 @@ public final class BasketRules {
     if (order != null && order.number() >= ordersBelow && !SaleIds.isFromJournal(order.holdId())) {
       var _ = HoldRules.account(inventory, order);
     }
-    for (int i = 0; i < move.lines().size(); i++) {
+    int lines = move.lines().size();
+    for (int i = 0; i < move.shares().size(); i++) {
+      PoolShare share = move.shares().get(i);
+      ProductRow pool = inventory.product(share.name());
+      if (pool == null) {
+        pool = ProductRow.unknownPool(share.name(), inventory.nextPosition());
+      }
+      if (settleLacks(inventory, move, lines + i)) {
+        pool = pool.holdLate(share.units(), 0, true);
+      }
+      inventory.put(pool.move(move.way(), share.units()), false);
+    }
+    for (int i = 0; i < lines; i++) {
       CheckoutRow.Line line = move.lines().get(i);
       ProductRow before = HoldRules.productOrNew(inventory, line.name(), line.unitPriceCents());
       ProductRow product = before;
-      if (move.way().taken() > 0) {
-        UUID holdId = SaleIds.line(requireNonNull(move.holdId()), i);
-        boolean open = inventory.openHold(holdId) != null;
-        // Only a catalog with older files lacks the hold.
-        product = open ? before : before.holdLate(line.quantity(), line.productVersion(), true);
-        if (open || !HoldRules.hasEnded(inventory, holdId)) {
-          inventory.end(holdId, true);
-        }
+      if (settleLacks(inventory, move, i)) {
+        product =
+            adopt(
+                inventory,
+                before.holdLate(line.quantity(), line.productVersion(), true),
+                PoolShare.usesOf(move.shares(), i));
       }
       product = product.move(move.way(), line.quantity());
       inventory.put(product, product.version() != before.version());
     }
+  }
+
+  /**
+   * Ends one of the holds of a move that takes held units.
+   *
+   * @return whether the catalog lacks that hold, as only one with older files does
+   */
+  private static boolean settleLacks(HoldRules.Inventory inventory, StockMove move, int index) {
+    if (move.way().taken() <= 0) {
+      return false;
+    }
+    UUID holdId = SaleIds.line(requireNonNull(move.holdId()), index);
+    boolean open = inventory.openHold(holdId) != null;
+    if (open || !HoldRules.hasEnded(inventory, holdId)) {
+      inventory.end(holdId, true);
+    }
+    return !open;
+  }
+
+  /**
+   * Older files may not know that a product has joined a pool, and must not sell past it. A move
+   * without pools frees no product: its hold may be from before the product joined.
+   */
+  private static ProductRow adopt(
+      HoldRules.Inventory inventory, ProductRow product, List<PoolUse> uses) {
+    return uses.isEmpty() || Set.copyOf(uses).equals(Set.copyOf(product.saleTerms().uses()))
+        ? product
+        : EffectiveProduct.withUses(product, uses, inventory::product);
   }
 }

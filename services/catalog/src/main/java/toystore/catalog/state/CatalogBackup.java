@@ -55,7 +55,8 @@ public final class CatalogBackup implements OtherCatalogs {
               stock.reserved(),
               stock.shortfall(),
               stock.restock(),
-              stock.limit());
+              stock.limit(),
+              stock.terms());
       products.add(stock.retired() ? product.retire() : product);
     }
     return CatalogPage.at(

@@ -21,6 +21,7 @@ import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.StockMove;
 
@@ -60,21 +61,29 @@ public sealed interface CatalogCommand extends CborRecord {
     }
   }
 
-  /** One product of an import. */
+  /** One product or pool of an import. */
   record Line(
       String name,
       long priceCents,
       long quantity,
       @Added @Nullable RestockPolicy restock,
-      @Added @Nullable Long limit)
+      @Added @Nullable Long limit,
+      @Added @Nullable SaleTerms terms)
       implements CborRecord {
     public Line(String name, long priceCents, long quantity) {
-      this(name, priceCents, quantity, null, null);
+      this(name, priceCents, quantity, null, null, null);
     }
 
-    public static Line of(ProductCsv.Item item) {
+    /** A line with the state that its sale times have at this time of the wall clock. */
+    public static Line of(ProductCsv.Item item, long wallMs) {
+      SaleTerms terms = Terms.first(item.pool(), item.terms(), wallMs);
       return new Line(
-          item.name(), item.price().cents(), item.quantity(), item.restock(), item.limit());
+          item.name(),
+          item.price().cents(),
+          item.quantity(),
+          item.restock(),
+          item.limit(),
+          terms.equals(SaleTerms.NONE) ? null : terms);
     }
   }
 
@@ -145,10 +154,20 @@ public sealed interface CatalogCommand extends CborRecord {
   record Rewind(long timeMs, long records) implements CatalogCommand {}
 
   /**
+   * Opens and closes the products and pools whose times have come. Their versions stay.
+   *
+   * @param wallMs the time of the leader's wall clock
+   * @param limit the largest number of rows to change
+   */
+  @CborTag(16)
+  record Advance(long timeMs, long wallMs, int limit) implements CatalogCommand {}
+
+  /**
    * Changes products as a person has requested ({@link ProductChanges}).
    *
    * @param id the id of the request; a repeated request has no further effect
    * @param ownKey true if the id comes from a key that belongs to the user, otherwise null
+   * @param wallMs the time of the leader's wall clock if a change has terms, otherwise null
    */
   @CborTag(13)
   record Edit(
@@ -156,8 +175,18 @@ public sealed interface CatalogCommand extends CborRecord {
       UUID id,
       String user,
       List<ProductChanges.Change> changes,
-      @Added @Nullable Boolean ownKey)
+      @Added @Nullable Boolean ownKey,
+      @Added @Nullable Long wallMs)
       implements CatalogCommand {
+    public Edit(
+        long timeMs,
+        UUID id,
+        String user,
+        List<ProductChanges.Change> changes,
+        @Nullable Boolean ownKey) {
+      this(timeMs, id, user, changes, ownKey, null);
+    }
+
     public Edit(long timeMs, UUID id, String user, List<ProductChanges.Change> changes) {
       this(timeMs, id, user, changes, null);
     }
@@ -231,6 +260,7 @@ public sealed interface CatalogCommand extends CborRecord {
    * @param refusal why an {@link Edit} changed nothing, or null
    * @param reason the value of {@code error.reason} for this refusal, or null
    * @param baskets one answer for each basket, in order
+   * @param edited the products and pools of an {@link Edit}
    */
   record Result(
       List<Hold.Answer> answers,
@@ -238,7 +268,8 @@ public sealed interface CatalogCommand extends CborRecord {
       Map<String, ProductRow> visible,
       @Nullable ApiProblem refusal,
       Refusal.@Nullable Reason reason,
-      List<BasketHold.Answer> baskets) {
+      List<BasketHold.Answer> baskets,
+      List<ProductChanges.State> edited) {
     static final Result EMPTY = new Result(List.of(), Map.of());
 
     public Result {
@@ -252,15 +283,19 @@ public sealed interface CatalogCommand extends CborRecord {
     }
 
     Result(List<Hold.Answer> answers, Set<UUID> unknown, Map<String, ProductRow> visible) {
-      this(answers, unknown, visible, null, null, List.of());
+      this(answers, unknown, visible, null, null, List.of(), List.of());
     }
 
     static Result ofBaskets(List<BasketHold.Answer> baskets, Map<String, ProductRow> visible) {
-      return new Result(List.of(), Set.of(), visible, null, null, baskets);
+      return new Result(List.of(), Set.of(), visible, null, null, baskets, List.of());
     }
 
-    static Result refused(ApiProblem problem) {
-      return new Result(List.of(), Set.of(), Map.of(), problem, null, List.of());
+    static Result ofEdit(List<ProductChanges.State> edited, Map<String, ProductRow> visible) {
+      return new Result(List.of(), Set.of(), visible, null, null, List.of(), edited);
+    }
+
+    static Result refused(ApiProblem problem, Refusal.@Nullable Reason reason) {
+      return new Result(List.of(), Set.of(), Map.of(), problem, reason, List.of(), List.of());
     }
   }
 

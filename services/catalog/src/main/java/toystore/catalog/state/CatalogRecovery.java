@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import toystore.config.RecoveryFiles;
 import toystore.config.RecoveryFiles.Units;
 import toystore.db.storage.StorageException;
+import toystore.node.replica.ReplicaRecovery;
 import toystore.protocol.api.RestockPolicy;
 
 /**
@@ -87,6 +88,7 @@ public final class CatalogRecovery {
         units.reserved(),
         Math.max(0, taken - stocked),
         product.restock(),
-        product.customerLimit());
+        product.customerLimit(),
+        product.terms());
   }
 }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
@@ -16,10 +17,12 @@ import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.protocol.api.ApiException;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.PoolChanges;
 import toystore.protocol.sale.SaleIds;
 
 /**
@@ -177,11 +180,12 @@ public final class CatalogState implements ReplicatedState {
         connection -> ProductChangeTable.after(connection, number, maxLogIndex, limit));
   }
 
-  /** The written changes after a number, with or without the automatic restocks. */
-  public List<ProductChangeRow> history(long number, boolean withAutomatic, int limit) {
-    return withAutomatic
+  /** The written changes after a number, with or without automatic restocks and pools. */
+  public List<ProductChangeRow> history(long number, boolean full, int limit) {
+    return full
         ? changesAfter(number, Long.MAX_VALUE, limit)
-        : database.read(connection -> ProductChangeTable.requestedAfter(connection, number, limit));
+        : database.read(
+            connection -> ProductChangeTable.ofProductsAfter(connection, number, limit));
   }
 
   private synchronized void addToFilter(List<EndedHold> ended) {
@@ -245,7 +249,7 @@ public final class CatalogState implements ReplicatedState {
         });
   }
 
-  /** All products in listing order. */
+  /** All products and pools in listing order. */
   public synchronized List<ProductRow> products() {
     return state.products().all();
   }
@@ -259,8 +263,49 @@ public final class CatalogState implements ReplicatedState {
     return state.products().lookalike(name);
   }
 
+  /** A product with what its pools allow, or null. */
+  public synchronized @Nullable EffectiveProduct effective(String name) {
+    ProductRow row = product(name);
+    return row == null ? null : EffectiveProduct.of(row, state.products()::get);
+  }
+
   public synchronized int productCount() {
-    return state.products().size();
+    return state.products().size() - poolCount();
+  }
+
+  public synchronized int poolCount() {
+    return state.products().shared().poolCount();
+  }
+
+  /**
+   * The pool with this name.
+   *
+   * @throws ApiException with status 404 if there is none, or 410 if it is retired and must not be
+   */
+  public synchronized ProductRow pool(String name, boolean mayBeRetired) {
+    ProductRow row = product(name);
+    if (row == null || !row.pool()) {
+      throw new ApiException(TermsRules.notFound(name, state.products().similarPool(name)));
+    }
+    if (row.retired() && !mayBeRetired) {
+      throw new ApiException(TermsRules.retired(name));
+    }
+    return row;
+  }
+
+  /** The pools after a place in listing order that are not retired, at most {@code limit}. */
+  public synchronized List<ProductRow> poolsAfter(int place, int limit) {
+    return state.products().shared().poolsAfter(place, limit);
+  }
+
+  /** The next page for the order leader's copy of the shared rows. */
+  public synchronized PoolChanges.Page poolChanges(PoolChanges.Since since, Supplier<UUID> epochs) {
+    return state.products().shared().page(since, epochs, state.products()::get);
+  }
+
+  /** Whether {@link CatalogCommand.Advance} would open or close anything at this time. */
+  public synchronized boolean isDue(long wallMs) {
+    return state.products().schedule().isDue(wallMs);
   }
 
   /** The products after a position in listing order, at most {@code limit}. */

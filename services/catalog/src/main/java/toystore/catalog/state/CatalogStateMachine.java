@@ -1,5 +1,6 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.SaleAnswer;
 
 /**
@@ -169,6 +173,7 @@ final class CatalogStateMachine {
           case CatalogCommand.Edit edit ->
               edits.apply(products, edit, position, followed > 0, changes);
           case CatalogCommand.Baskets baskets -> baskets(baskets, position, changes);
+          case CatalogCommand.Advance advance -> advance(advance, changes);
           case CatalogCommand.Rewind rewind -> {
             followed = rewind.records();
             yield CatalogCommand.Result.EMPTY;
@@ -203,9 +208,16 @@ final class CatalogStateMachine {
   }
 
   private void raiseVersions(long least, List<CatalogRowChange> changes) {
+    Map<String, ProductRow> rows = new LinkedHashMap<>();
+    products.all().forEach(row -> rows.put(row.name(), row.withVersionFrom(least)));
+    // The sum of several raised versions would be too large for the numbers of JavaScript.
+    for (ProductRow row : products.all()) {
+      long version = Math.max(least, EffectiveProduct.of(row, products::get).version());
+      rows.put(
+          row.name(), EffectiveProduct.withVersion(row.withVersionFrom(least), version, rows::get));
+    }
     CatalogRowChange.Replaced raised =
-        new CatalogRowChange.Replaced(
-            products.all().stream().map(row -> row.withVersionFrom(least)).toList(), List.of());
+        new CatalogRowChange.Replaced(List.copyOf(rows.values()), List.of());
     replaceRows(raised);
     changes.add(raised);
   }
@@ -318,14 +330,27 @@ final class CatalogStateMachine {
     followed = BasketRules.follow(inventory, followed, ordersBelow, baskets.moves());
     baskets.released().forEach(holdId -> HoldRules.release(inventory, holdId));
     List<BasketHold.Answer> answers = new ArrayList<>();
+    int level = FeatureLevel.of(true, baskets.moves().level());
+    ByteBudget room = new ByteBudget();
     for (BasketHold basket : baskets.holds()) {
       answers.add(
           followed < baskets.moves().count()
               ? new BasketHold.Denied(new SaleAnswer.Undecided("the catalog lacks returned units"))
-              : BasketRules.hold(inventory, basket, logTimeMs));
+              : BasketRules.hold(inventory, basket, logTimeMs, level, room));
       basket.lines().forEach(line -> inventory.publishBeforeAnswer(line.name()));
     }
     return CatalogCommand.Result.ofBaskets(answers, inventory.visible());
+  }
+
+  private CatalogCommand.Result advance(
+      CatalogCommand.Advance advance, List<CatalogRowChange> changes) {
+    for (String name : products.schedule().due(advance.wallMs(), advance.limit())) {
+      ProductRow before = requireNonNull(products.get(name));
+      ProductRow after = before.withTerms(Terms.at(before.saleTerms(), advance.wallMs()));
+      products.put(after);
+      changes.add(new CatalogRowChange.ProductChanged(after));
+    }
+    return CatalogCommand.Result.EMPTY;
   }
 
   private CatalogCommand.Result account(

@@ -26,7 +26,8 @@ public final class CatalogTables {
               "V4__orders_accounted.sql",
               "V5__product_changes.sql",
               "V6__checkouts.sql",
-              "V7__requested_changes.sql"));
+              "V7__requested_changes.sql",
+              "V8__pools.sql"));
 
   private static final RecordTable<ProductRow> PRODUCTS =
       new RecordTable<>("products", ProductRow.class);

@@ -70,11 +70,14 @@ final class HoldRules {
       return new Hold.AlreadyEnded();
     }
     ProductRow product = inventory.product(wanted.name());
-    if (product == null || product.retired()) {
+    if (product == null || product.retired() || product.pool()) {
       return new Hold.NoSuchProduct();
     }
     if (product.unitsPerCustomer() > 0) {
       return new Hold.NeedsCustomer();
+    }
+    if (product.needsBasket()) {
+      return new Hold.NeedsBasket();
     }
     return product.onHand() < wanted.quantity()
         ? new Hold.InsufficientStock(
@@ -92,7 +95,7 @@ final class HoldRules {
             held.name(),
             wanted.quantity(),
             held.priceCents(),
-            held.version(),
+            EffectiveProduct.of(held, inventory::product).version(),
             timeMs,
             wanted.orderId());
     inventory.open(hold);

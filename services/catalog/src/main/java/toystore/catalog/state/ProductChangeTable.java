@@ -100,4 +100,16 @@ final class ProductChangeTable {
         after,
         limit);
   }
+
+  /** Like {@link #requestedAfter}, without the changes of pools. */
+  static List<ProductChangeRow> ofProductsAfter(Connection connection, long after, int limit)
+      throws SQLException {
+    return TABLE.select(
+        connection,
+        "WHERE number IN (SELECT r.number FROM requested_changes r"
+            + " LEFT JOIN product_changes c ON c.number = r.number"
+            + " WHERE r.number > ? AND c.pool IS NULL ORDER BY r.number LIMIT ?) ORDER BY number",
+        after,
+        limit);
+  }
 }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ProductCsv;
@@ -22,6 +21,7 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.TermsChange;
 import toystore.protocol.sale.KeyIds;
 
 /** Applies the changes of products that people request, and records who requested them. */
@@ -109,49 +109,50 @@ final class ProductEdits {
     // The new products, by ProductName#ignoringCase of their names.
     Map<String, String> added = new HashMap<>();
     List<ProductChangeRow> rows = new ArrayList<>();
+    TermsRules rules = new TermsRules(products, changed);
     for (ProductChanges.Change change : edit.changes()) {
-      ProductRow changedBefore = changed.get(change.name());
-      ProductRow before = changedBefore == null ? products.get(change.name()) : changedBefore;
+      ProductRow before = rules.row(change.name());
+      boolean pool =
+          before == null ? change.action() == ProductChanges.Action.ADD_POOL : before.pool();
       ApiProblem problem =
-          before == null && products.size() + added.size() >= ProductCsv.MAX_PRODUCTS
-              ? problem(
-                  409,
-                  "the catalog is full; a store can have at most "
-                      + ProductCsv.MAX_PRODUCTS
-                      + " products, retired ones included",
-                  change)
-              : problem(before, change);
-      if (problem == null && before == null) {
-        problem = sameButForCase(products, added, change);
+          before == null ? problemOfNew(products, added, change) : problem(before, change);
+      if (problem == null) {
+        problem = TermsRules.misfit(pool, change);
       }
       if (problem != null) {
-        return CatalogCommand.Result.refused(problem);
+        return CatalogCommand.Result.refused(problem, null);
       }
-      CatalogCommand.Result refused = before == null ? null : conflict(before, change);
+      CatalogCommand.Result refused = before == null ? null : conflict(before, change, rules);
       if (refused != null) {
         return refused;
       }
       ProductRow after =
           before == null
-              ? ProductRow.first(
-                  new CatalogCommand.Line(
-                      change.name(),
-                      change.priceCents(),
-                      change.quantity(),
-                      change.restock(),
-                      change.limit()),
-                  products.size() + added.size())
+              ? first(change, pool, products.size() + added.size())
               : edited(before, change).withRules(change.restock(), change.limit());
+      TermsChange terms = change.terms();
+      if (terms != null) {
+        after = rules.apply(after, terms, requireNonNullElse(edit.wallMs(), edit.timeMs()));
+      }
       if (before == null) {
         added.put(ProductName.ignoringCase(after.name()), after.name());
       }
       changed.put(after.name(), after);
+      problem = rules.problem(after, change);
+      if (problem != null) {
+        return CatalogCommand.Result.refused(problem, null);
+      }
       rows.add(
           new ProductChangeRow(
               position.index(),
               edit.ownKey() == null ? edit.id() : ownId(edit),
               new ProductChanges.Recorded(
-                  nextNumber + rows.size(), edit.timeMs(), edit.user(), change, after.version())));
+                  nextNumber + rows.size(),
+                  edit.timeMs(),
+                  edit.user(),
+                  change,
+                  after.version(),
+                  pool ? true : null)));
     }
     changed
         .values()
@@ -161,7 +162,15 @@ final class ProductEdits {
               changes.add(new CatalogRowChange.ProductChanged(product));
             });
     add(rows, changes);
-    return new CatalogCommand.Result(List.of(), changed);
+    return made(products, changed);
+  }
+
+  private static CatalogCommand.Result made(ProductTable products, Map<String, ProductRow> rows) {
+    return CatalogCommand.Result.ofEdit(
+        rows.values().stream()
+            .map(row -> EffectiveProduct.of(row, products::get).changed())
+            .toList(),
+        rows);
   }
 
   /**
@@ -171,7 +180,7 @@ final class ProductEdits {
    */
   private static CatalogCommand.Result repeated(
       ProductTable products, CatalogCommand.Edit edit, int earlier) {
-    Map<String, ProductRow> now = new HashMap<>();
+    Map<String, ProductRow> now = new LinkedHashMap<>();
     int checksum = 0;
     for (ProductChanges.Change change : edit.changes()) {
       checksum = checksum(checksum, change);
@@ -181,10 +190,11 @@ final class ProductEdits {
       }
     }
     return checksum == earlier
-        ? new CatalogCommand.Result(List.of(), now)
+        ? made(products, now)
         : CatalogCommand.Result.refused(
             new ApiProblem(
-                422, "this Idempotency-Key was used for other changes of products; use a new key"));
+                422, "this Idempotency-Key was used for other changes of products; use a new key"),
+            null);
   }
 
   private void add(List<ProductChangeRow> rows, List<CatalogRowChange> changes) {
@@ -215,9 +225,23 @@ final class ProductEdits {
         changes);
   }
 
-  /** The refusal of a correction that does not fit the present stock, or null. */
+  /** The refusal of a change that does not fit the present stock or its use, or null. */
   private static CatalogCommand.@Nullable Result conflict(
-      ProductRow product, ProductChanges.Change change) {
+      ProductRow product, ProductChanges.Change change, TermsRules rules) {
+    if (product.pool() && change.action() == ProductChanges.Action.RETIRE) {
+      return rules
+          .users(product.name())
+          .findFirst()
+          .map(
+              user ->
+                  conflict(
+                      Refusal.Reason.IN_USE,
+                      change,
+                      "is used by '"
+                          + user.name()
+                          + "'; first retire the products that use it, or change their uses"))
+          .orElse(null);
+    }
     Long version = change.ifVersion();
     if (version != null && version != product.version()) {
       return conflict(
@@ -241,26 +265,57 @@ final class ProductEdits {
 
   private static CatalogCommand.Result conflict(
       Refusal.Reason reason, ProductChanges.Change change, String fact) {
-    return new CatalogCommand.Result(
-        List.of(),
-        Set.of(),
-        Map.of(),
-        problem(409, "'" + change.name() + "' " + fact, change),
-        reason,
-        List.of());
+    return CatalogCommand.Result.refused(
+        problem(409, "'" + change.name() + "' " + fact, change), reason);
   }
 
-  /** Why a change is impossible, or null. */
-  private static @Nullable ApiProblem problem(
-      @Nullable ProductRow product, ProductChanges.Change change) {
-    boolean adds = change.action() == ProductChanges.Action.ADD;
-    if (product == null) {
-      return adds ? null : problem(404, "product not found", change);
+  /** Why a change of a known product or pool is impossible, or null. */
+  private static @Nullable ApiProblem problem(ProductRow row, ProductChanges.Change change) {
+    if (!change.action().adds()) {
+      if (!row.retired()) {
+        return null;
+      }
+      return row.pool()
+          ? TermsRules.retired(row.name())
+          : ApiException.retired(row.name()).problem();
     }
-    if (product.retired()) {
-      return adds ? null : ApiException.retired(change.name()).problem();
+    String named = (row.pool() ? "the pool '" : "the product '") + row.name() + "'";
+    if (row.pool() != (change.action() == ProductChanges.Action.ADD_POOL)) {
+      return problem(
+          409,
+          named
+              + " has this name for ever; products and pools share their names, so choose another",
+          change);
     }
-    return adds ? problem(409, "the product '" + change.name() + "' exists", change) : null;
+    return row.retired() ? null : problem(409, named + " exists", change);
+  }
+
+  /** Why a change with an unknown name is impossible, or null. */
+  private static @Nullable ApiProblem problemOfNew(
+      ProductTable products, Map<String, String> added, ProductChanges.Change change) {
+    if (products.size() + added.size() >= ProductCsv.MAX_PRODUCTS) {
+      return problem(
+          409,
+          "the catalog is full; a store can have at most "
+              + ProductCsv.MAX_PRODUCTS
+              + " products, retired ones included",
+          change);
+    }
+    return change.action().adds()
+        ? sameButForCase(products, added, change)
+        : problem(404, "product not found", change);
+  }
+
+  private static ProductRow first(ProductChanges.Change change, boolean pool, int position) {
+    return ProductRow.first(
+        new CatalogCommand.Line(
+            change.name(),
+            change.priceCents(),
+            change.quantity(),
+            change.restock(),
+            change.limit(),
+            pool ? Terms.POOL : null),
+        position);
   }
 
   /** Why a new product cannot have its name, or null. */

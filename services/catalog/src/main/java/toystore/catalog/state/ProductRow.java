@@ -1,19 +1,21 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNullElse;
+
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Added;
-import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.sale.StockMove;
 
 /**
- * A product and its stock. The constructor enforces {@code stocked = onHand + held + reserved +
- * sold} and that no quantity is negative. The added fields are null while they have their defaults,
- * so that replicas of different versions have equal rows during an upgrade.
+ * A product or a pool, and its own stock. The constructor enforces {@code stocked = onHand + held +
+ * reserved + sold} and that no quantity is negative. The added fields are null while they have
+ * their defaults, so that replicas of different versions have equal rows during an upgrade.
  *
  * @param position the place of the product in listings. A retired product is in no listing, and has
  *     the position {@code -1 - place}, so that it can return to its place
@@ -21,6 +23,7 @@ import toystore.protocol.sale.StockMove;
  * @param version increases by one with each change that clients can see
  * @param shortfall the stocked units that a catalog with older files had to assume, because buyers
  *     have them. Units that come back pay this debt before any is on hand again
+ * @param terms null for a plain product
  */
 public record ProductRow(
     String name,
@@ -34,7 +37,9 @@ public record ProductRow(
     @Added @Nullable Long reserved,
     @Added @Nullable Long shortfall,
     @Added @Nullable RestockPolicy restock,
-    @Added @Nullable Long customerLimit) {
+    @Added @Nullable Long customerLimit,
+    @Added @Nullable SaleTerms terms)
+    implements Article {
   public ProductRow {
     if (onHand < 0
         || held < 0
@@ -60,6 +65,7 @@ public record ProductRow(
     shortfall = units(shortfall) == 0 ? null : shortfall;
     restock = restock == RestockPolicy.AUTO ? null : restock;
     customerLimit = units(customerLimit) == 0 ? null : customerLimit;
+    terms = SaleTerms.NONE.equals(terms) ? null : terms;
   }
 
   /** A product that refills itself, and has neither a limit nor reservations. */
@@ -72,7 +78,20 @@ public record ProductRow(
       long held,
       long sold,
       long version) {
-    this(name, position, priceCents, stocked, onHand, held, sold, version, null, null, null, null);
+    this(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static long units(@Nullable Long number) {
@@ -83,8 +102,24 @@ public record ProductRow(
     return units(reserved);
   }
 
-  /** The limit for one customer, or 0 if there is none. */
-  long unitsPerCustomer() {
+  /** Whether this row is a pool. */
+  public boolean pool() {
+    return terms != null && terms.pool();
+  }
+
+  /** Whether this row is a pool, or a product that has ever used one. */
+  public boolean shared() {
+    return terms != null && (terms.pool() || terms.versionOffset() != null);
+  }
+
+  /** Whether pools or sale times have a say in a purchase of this product. */
+  boolean needsBasket() {
+    return terms != null
+        && (!terms.uses().isEmpty() || terms.opensAtMs() != null || terms.closesAtMs() != null);
+  }
+
+  @Override
+  public long unitsPerCustomer() {
     return units(customerLimit);
   }
 
@@ -129,7 +164,8 @@ public record ProductRow(
   }
 
   /** Whether the product is no longer sold. */
-  boolean retired() {
+  @Override
+  public boolean retired() {
     return position < 0;
   }
 
@@ -183,14 +219,34 @@ public record ProductRow(
         reserved,
         shortfall,
         policy == null ? restock : policy,
-        limit == null ? customerLimit : limit);
+        limit == null ? customerLimit : limit,
+        terms);
+  }
+
+  /** Sets the terms, and keeps the version. Nothing in a pool refills itself. */
+  ProductRow withTerms(SaleTerms next) {
+    return new ProductRow(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        reserved,
+        shortfall,
+        next.pool() || !next.uses().isEmpty() ? RestockPolicy.NEVER : restock,
+        customerLimit,
+        next);
   }
 
   /** A newly imported product, of which nothing was sold yet. */
   static ProductRow first(CatalogCommand.Line line, int position) {
     return new ProductRow(
             line.name(), position, line.priceCents(), line.quantity(), line.quantity(), 0, 0, 1)
-        .withRules(line.restock(), line.limit());
+        .withRules(line.restock(), line.limit())
+        .withTerms(requireNonNullElse(line.terms(), SaleTerms.NONE));
   }
 
   /**
@@ -199,6 +255,13 @@ public record ProductRow(
    */
   static ProductRow unknown(String name, int position, long priceCents) {
     return new ProductRow(name, position, priceCents, 0, 0, 0, 0, 0);
+  }
+
+  /**
+   * Like {@link #unknown}, for a pool. Its times and its queue are unknown too, so it is closed.
+   */
+  static ProductRow unknownPool(String name, int position) {
+    return unknown(name, position, 0).withTerms(Terms.UNKNOWN_POOL);
   }
 
   /**
@@ -230,7 +293,8 @@ public record ProductRow(
         reservedUnits() + toReserved,
         shortfall,
         restock,
-        customerLimit);
+        customerLimit,
+        terms);
   }
 
   private ProductRow at(String newName, int newPosition, long newPriceCents, long newVersion) {
@@ -246,7 +310,8 @@ public record ProductRow(
         reserved,
         shortfall,
         restock,
-        customerLimit);
+        customerLimit,
+        terms);
   }
 
   private ProductRow changed(long newVersion, @Nullable Long newShortfall) {
@@ -262,37 +327,17 @@ public record ProductRow(
         reserved,
         newShortfall,
         restock,
-        customerLimit);
+        customerLimit,
+        terms);
   }
 
-  /** The state after a change that a person requested. */
-  public ProductChanges.State changed() {
-    return new ProductChanges.State(name, new Price(priceCents), onHand, version, retired());
-  }
-
+  /** What clients see of a product that has never used a pool; see {@link EffectiveProduct}. */
   public Product.Versioned product() {
     return new Product.Versioned(
         new Product(name, new Price(priceCents), onHand), version, retired());
   }
 
-  /**
-   * The full view of a published state of this product.
-   *
-   * @param storeRefills whether the store restocks at all
-   */
-  public FullProduct full(Product.Versioned published, boolean storeRefills) {
-    return new FullProduct(
-        name,
-        published.product().price(),
-        published.product().quantity(),
-        reservedUnits(),
-        sold,
-        storeRefills && refills() ? RestockPolicy.AUTO : RestockPolicy.NEVER,
-        unitsPerCustomer(),
-        published.version());
-  }
-
-  Stock stock() {
+  public Stock stock() {
     return new Stock(
         name,
         priceCents,
@@ -305,6 +350,7 @@ public record ProductRow(
         reserved,
         shortfall,
         restock,
-        customerLimit);
+        customerLimit,
+        terms);
   }
 }

@@ -1,5 +1,7 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,8 +17,8 @@ import toystore.config.NameAppearance;
 import toystore.protocol.api.ProductName;
 
 /**
- * All products of a catalog in memory. The time that a purchase or a periodic task takes does not
- * depend on the number of products.
+ * All products and pools of a catalog in memory. The time that a purchase or a periodic task takes
+ * does not depend on the number of products.
  */
 final class ProductTable {
   private final Map<String, ProductRow> byName = new HashMap<>();
@@ -29,13 +31,20 @@ final class ProductTable {
 
   private final NavigableMap<Integer, ProductRow> byPosition = new TreeMap<>();
   private final NavigableSet<Integer> outOfStock = new TreeSet<>();
+  private PoolIndex shared = new PoolIndex();
+  private SaleSchedule schedule = new SaleSchedule();
 
   /** Whether the stock of any product has changed since its import. */
   private boolean anyChanged;
 
   /** Adds or replaces a product. */
   void put(ProductRow product) {
-    if (byName.put(product.name(), product) == null) {
+    ProductRow before = byName.put(product.name(), product);
+    schedule.put(before, product);
+    if (product.shared()) {
+      shared.put(before, product);
+    }
+    if (before == null) {
       names.put(ProductName.ignoringCase(product.name()), product.name());
       if (!NameAppearance.of(product.name()).equals(product.name())) {
         oddNames.put(NameAppearance.ignoringCase(product.name()), product.name());
@@ -60,6 +69,20 @@ final class ProductTable {
    */
   @Nullable String similarName(String name) {
     return names.get(ProductName.ignoringCase(name));
+  }
+
+  /** Like {@link #similarName}, for pools only. */
+  @Nullable String similarPool(String name) {
+    String similar = similarName(name);
+    return similar != null && requireNonNull(get(similar)).pool() ? similar : null;
+  }
+
+  PoolIndex shared() {
+    return shared;
+  }
+
+  SaleSchedule schedule() {
+    return schedule;
   }
 
   /** Returns the name of a product that looks like this name in any letter case, or null. */
@@ -125,6 +148,8 @@ final class ProductTable {
     oddNames.clear();
     byPosition.clear();
     outOfStock.clear();
+    shared = new PoolIndex();
+    schedule = new SaleSchedule();
     anyChanged = false;
   }
 }

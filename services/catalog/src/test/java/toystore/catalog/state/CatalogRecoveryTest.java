@@ -48,8 +48,9 @@ class CatalogRecoveryTest {
 
     assertThat(products)
         .containsExactly(
-            new ProductRow("Tux", 0, 100, 13, 0, 0, 11, 7 + LATER, 2L, 3L, null, null),
-            new ProductRow("Owl", 1, 300, 4, 0, 0, 4, LATER, null, 4L, RestockPolicy.NEVER, null));
+            new ProductRow("Tux", 0, 100, 13, 0, 0, 11, 7 + LATER, 2L, 3L, null, null, null),
+            new ProductRow(
+                "Owl", 1, 300, 4, 0, 0, 4, LATER, null, 4L, RestockPolicy.NEVER, null, null));
     assertThat(warnings).hasSize(2).allMatch(warning -> warning.startsWith("shortfall"));
     assertThat(recounted(products.getFirst(), units).getFirst().shortfall()).isEqualTo(3);
   }

@@ -1,8 +1,10 @@
 package toystore.node.replica;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,13 +15,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.db.storage.BulkInsert;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.Coded;
+import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.codec.RecordShape;
 
 /**
  * Reads and writes records as the rows of a table. Each field is the column with its name in snake
- * case. A nested record, which must not be null, contributes its own columns. A {@link Coded} enum
- * is a number.
+ * case. A nested record contributes its own columns, unless it may be null: then it must be a
+ * {@link CborRecord}, and is one binary column. A {@link Coded} enum is a number.
  *
  * @param <R> the type of a row
  */
@@ -117,7 +123,7 @@ public final class RecordTable<R extends Record> {
     return RecordShape.of(record).fields().stream()
         .flatMap(
             field ->
-                field.type() instanceof Class<?> nested && nested.isRecord()
+                field.type() instanceof Class<?> nested && nested.isRecord() && !field.nullable()
                     ? columns(nested)
                     : Stream.of(field.column()));
   }
@@ -127,7 +133,9 @@ public final class RecordTable<R extends Record> {
     int next = first;
     for (RecordShape.Field field : RecordShape.of(row.getClass()).fields()) {
       Object value = field.of(row);
-      if (value instanceof Record nested) {
+      if (value instanceof CborRecord nested && field.nullable()) {
+        statement.setBytes(next++, CborWriter.bytes(nested));
+      } else if (value instanceof Record nested) {
         next = bind(statement, next, nested);
       } else if (value instanceof String hex && binary.contains(field.column())) {
         statement.setBytes(next++, HexFormat.of().parseHex(hex));
@@ -136,6 +144,14 @@ public final class RecordTable<R extends Record> {
       }
     }
     return next;
+  }
+
+  private @Nullable Object decoded(byte @Nullable [] bytes, Class<?> record) throws SQLException {
+    try {
+      return bytes == null ? null : CborReader.read(bytes, 0, in -> RecordCodec.read(in, record));
+    } catch (IOException e) {
+      throw new SQLDataException("a row of " + table + " cannot be decoded: " + e.getMessage(), e);
+    }
   }
 
   /** Reads the columns of one row from left to right. */
@@ -158,10 +174,13 @@ public final class RecordTable<R extends Record> {
 
     private @Nullable Object value(RecordShape.Field field) throws SQLException {
       Class<?> wanted = (Class<?>) field.type();
-      if (wanted.isRecord()) {
+      if (wanted.isRecord() && !field.nullable()) {
         return record(wanted);
       }
       column++;
+      if (wanted.isRecord()) {
+        return decoded(row.getBytes(column), wanted);
+      }
       if (wanted == long.class) {
         return row.getLong(column);
       }

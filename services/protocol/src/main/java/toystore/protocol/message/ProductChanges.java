@@ -1,17 +1,21 @@
 package toystore.protocol.message;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
 import toystore.protocol.codec.RecordShape;
+import toystore.protocol.pool.SaleTimes;
 import toystore.protocol.pool.TermsChange;
 
 /**
@@ -73,6 +77,10 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       return code;
     }
 
+    public boolean adds() {
+      return this == ADD || this == ADD_POOL;
+    }
+
     public boolean hasQuantity() {
       return this == ADD || this == ADD_POOL || this == RESTOCK || this == ADJUST || this == COUNT;
     }
@@ -132,8 +140,33 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     }
   }
 
-  /** The state of one product, also of a retired one. */
-  public record State(String name, Price price, long quantity, long version, boolean retired) {}
+  /**
+   * The state of one product or pool, also of a retired one.
+   *
+   * @param price null for a pool
+   * @param quantity what is left of a product, given its pools
+   * @param ownQuantity the own stock of a product that has ever used a pool, otherwise null
+   * @param ownVersion the version of that stock
+   * @param pool true for a pool, otherwise null
+   */
+  public record State(
+      String name,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Price price,
+      long quantity,
+      long version,
+      boolean retired,
+      @Added @Nullable Long ownQuantity,
+      @Added @Nullable Long ownVersion,
+      @Added @Nullable Boolean pool) {
+    public State(String name, Price price, long quantity, long version, boolean retired) {
+      this(name, price, quantity, version, retired, null, null, null);
+    }
+
+    /** This state in a form that a front end from before pools can read. */
+    public State withoutPools() {
+      return new State(name, requireNonNullElse(price, new Price(0)), quantity, version, retired);
+    }
+  }
 
   /**
    * A change in the record of all changes.
@@ -171,7 +204,13 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
       @Nullable Long ifVersion,
       @Nullable String reason,
       @Nullable Boolean automatic,
-      @Nullable UUID changeId) {
+      @Nullable UUID changeId,
+      @Nullable Boolean pool,
+      @Nullable List<PoolUse> uses,
+      @Nullable String opensAt,
+      @Nullable String closesAt,
+      @Nullable Boolean queue,
+      @Nullable Integer pace) {
     /**
      * Lists a change.
      *
@@ -180,6 +219,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
     public static Listed of(Recorded recorded, @Nullable UUID changeId) {
       Change change = recorded.change();
       Action action = change.action();
+      TermsChange terms = requireNonNullElse(change.terms(), TermsChange.NONE);
       return new Listed(
           recorded.number(),
           recorded.timeMs(),
@@ -194,7 +234,13 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
           change.ifVersion(),
           change.reason(),
           changeId == null ? null : changeId.equals(AUTOMATIC),
-          changeId);
+          changeId,
+          recorded.pool(),
+          terms.uses(),
+          SaleTimes.format(terms.opensAtMs()),
+          SaleTimes.format(terms.closesAtMs()),
+          terms.queue(),
+          terms.pace());
     }
   }
 }

@@ -1,0 +1,93 @@
+package toystore.catalog;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import toystore.catalog.state.CatalogState;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.replica.LeaderReadCheck;
+import toystore.node.replica.Replica;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.sale.SalePaths;
+import toystore.tls.PeerRole;
+
+/** The endpoints at which the catalog leader shows pools, to clients and to the order leader. */
+final class PoolRoutes {
+  /** The order leader tells the lengths of the queues more often than this. */
+  private static final Duration LENGTHS_PATIENCE = Duration.ofSeconds(1);
+
+  private final Replica<CatalogState> replica;
+  private final CatalogService service;
+  private final CatalogOpening opening;
+  private final SaleClock clock;
+  private final Duration timeout;
+  private final LeaderReadCheck readCheck;
+  private final QueueLengths lengths = new QueueLengths(LENGTHS_PATIENCE);
+
+  PoolRoutes(
+      Replica<CatalogState> replica,
+      CatalogService service,
+      CatalogOpening opening,
+      SaleClock clock,
+      Duration timeout) {
+    this.replica = replica;
+    this.service = service;
+    this.opening = opening;
+    this.clock = clock;
+    this.timeout = timeout;
+    this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
+    replica.onLeadership(lengths);
+  }
+
+  NodeRoutes addTo(NodeRoutes routes) {
+    return routes
+        .message(
+            SalePaths.POOL_CHANGES,
+            PoolChanges.Since.class,
+            Set.of(PeerRole.ORDER),
+            replica.readGuard().leaderOnly(this::changes))
+        .get(ApiPaths.POOLS + "/{name}", replica.readGuard().leaderOnly(this::pool))
+        .get(ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools));
+  }
+
+  private PoolChanges.Page changes(PoolChanges.Since since) throws Exception {
+    List<PoolChanges.Length> told = since.lengths();
+    if (told != null) {
+      lengths.tell(told);
+    }
+    opening.awaitOpen(timeout);
+    return service.poolChanges(since);
+  }
+
+  private void pool(ServerRequest request, ServerResponse response) throws Exception {
+    String name = InputLimits.checkName(request.path().pathParameters().get("name"));
+    awaitCurrent();
+    ApiResponses.sendData(
+        request, response, lengths.views(List.of(replica.state().pool(name, false))).getFirst());
+  }
+
+  private void pools(ServerRequest request, ServerResponse response) throws Exception {
+    int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
+    String after = RequestParameters.afterName(request);
+    awaitCurrent();
+    int place = after == null ? -1 : replica.state().pool(after, true).place();
+    ApiResponses.sendData(
+        request, response, lengths.views(replica.state().poolsAfter(place, limit)));
+  }
+
+  private void awaitCurrent() throws Exception {
+    readCheck.await();
+    // A catalog that has pools shows them also while no order leader can tell it the level.
+    if (replica.state().poolCount() == 0) {
+      service.awaitLevel(FeatureLevel.POOLS);
+    }
+    clock.advance();
+  }
+}

@@ -1,0 +1,143 @@
+package toystore.catalog;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.cache.ChangePublisher;
+import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.EffectiveProduct;
+import toystore.catalog.state.ProductRow;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Product;
+import toystore.protocol.message.ProductReadRequest;
+
+/**
+ * What readers see of products: the published state, or the applied state of a product that has
+ * ever used a pool (docs/design/cache.md). The caller confirms that this catalog leads.
+ */
+final class ProductViews {
+  /**
+   * The version that is published for a product that readers get from the applied state. No version
+   * is newer, so the mark is set once, after an invalidation, and stays.
+   */
+  private static final long UNCACHED = Long.MAX_VALUE;
+
+  private final CatalogState state;
+  private final ChangePublisher publisher;
+
+  ProductViews(CatalogState state, ChangePublisher publisher) {
+    this.state = state;
+    this.publisher = publisher;
+  }
+
+  /**
+   * A product as a reader sees it.
+   *
+   * @param applied the source of this state, or null if it is the published one
+   */
+  record Shown(Product.Versioned product, @Nullable EffectiveProduct applied) {}
+
+  /** What must be published for these rows. Pools never are. */
+  static List<Product.Versioned> toPublish(Collection<ProductRow> rows) {
+    return rows.stream()
+        .filter(row -> !row.pool())
+        .map(
+            row ->
+                row.shared()
+                    ? new Product.Versioned(row.product().product(), UNCACHED)
+                    : row.product())
+        .toList();
+  }
+
+  /** Whether this published state says that no cache has the product, or ever gets it. */
+  static boolean isUncached(Product.@Nullable Versioned published) {
+    return published != null && published.version() == UNCACHED;
+  }
+
+  /** The answer to a front end that does not have a product in its cache. */
+  ProductReadRequest.Answer read(String name) {
+    ProductReadRequest.Answer answer = publisher.read(name);
+    return isUncached(answer.product())
+        ? new ProductReadRequest.Answer(applied(name).product(), false, null)
+        : answer;
+  }
+
+  /**
+   * A product on sale.
+   *
+   * @throws ApiException with status 404 or 410 if there is none
+   */
+  Shown product(String name) {
+    ProductReadRequest.Answer answer = publisher.read(name);
+    Product.Versioned published = answer.product();
+    if (published == null) {
+      throw ApiException.notFound("product not found", name, answer.suggestion());
+    }
+    Shown shown = shown(published);
+    if (shown.product().retired()) {
+      throw ApiException.retired(name);
+    }
+    return shown;
+  }
+
+  /** The products on sale after the named one. Fewer than {@code limit} only if no more follow. */
+  List<Shown> page(@Nullable String after, int limit) {
+    List<Shown> page = new ArrayList<>();
+    int place = place(after);
+    while (page.size() < limit) {
+      List<ProductRow> rows = state.productsAfter(place, limit - page.size());
+      if (rows.isEmpty()) {
+        break;
+      }
+      rows.stream()
+          .map(row -> publisher.product(row.name()))
+          .flatMap(Stream::ofNullable)
+          .map(this::shown)
+          .filter(shown -> !shown.product().retired())
+          .forEach(page::add);
+      place = rows.getLast().place();
+    }
+    return page;
+  }
+
+  /** The place of the product after which a page begins, or -1 for the first page. */
+  private int place(@Nullable String name) {
+    if (name == null) {
+      return -1;
+    }
+    ProductRow last = state.product(name);
+    if (last == null || last.pool()) {
+      throw ApiException.notFound("product not found", name, null);
+    }
+    return last.place();
+  }
+
+  /**
+   * The full view.
+   *
+   * @param storeRefills whether the store restocks at all
+   */
+  FullProduct full(Shown shown, boolean storeRefills) {
+    EffectiveProduct applied = shown.applied();
+    return applied != null
+        ? applied.full(null, storeRefills)
+        : applied(shown.product().product().name()).full(shown.product(), storeRefills);
+  }
+
+  private Shown shown(Product.Versioned published) {
+    if (!isUncached(published)) {
+      return new Shown(published, null);
+    }
+    EffectiveProduct applied = applied(published.product().name());
+    return new Shown(applied.product(), applied);
+  }
+
+  private EffectiveProduct applied(String name) {
+    return requireNonNull(state.effective(name));
+  }
+}

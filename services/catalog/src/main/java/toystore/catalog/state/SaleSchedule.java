@@ -1,0 +1,44 @@
+package toystore.catalog.state;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The openings and closes that the log has not passed yet, earliest first. */
+final class SaleSchedule {
+  private record Due(long timeMs, String name) {}
+
+  private final NavigableSet<Due> due =
+      new TreeSet<>(Comparator.comparingLong(Due::timeMs).thenComparing(Due::name));
+
+  /** Notes the new state of a row. */
+  void put(@Nullable ProductRow before, ProductRow row) {
+    Long was = before == null ? null : Terms.dueMs(before.saleTerms());
+    Long next = Terms.dueMs(row.saleTerms());
+    if (Objects.equals(was, next)) {
+      return;
+    }
+    if (was != null) {
+      due.remove(new Due(was, row.name()));
+    }
+    if (next != null) {
+      due.add(new Due(next, row.name()));
+    }
+  }
+
+  boolean isDue(long wallMs) {
+    return !due.isEmpty() && due.first().timeMs() <= wallMs;
+  }
+
+  /** The names of the first rows whose time has come, at most {@code limit}. */
+  List<String> due(long wallMs, int limit) {
+    return due.stream()
+        .takeWhile(next -> next.timeMs() <= wallMs)
+        .limit(limit)
+        .map(Due::name)
+        .toList();
+  }
+}
