@@ -151,7 +151,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
    */
   public record State(
       String name,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Price price,
+      @Added @Nullable Price price,
       long quantity,
       long version,
       boolean retired,
