@@ -91,6 +91,6 @@ public interface JournalBook {
     return holdId ->
         move != null
             && move.holdId() != null
-            && SaleIds.isLine(holdId, move.holdId(), move.lines().size());
+            && SaleIds.isLine(holdId, move.holdId(), move.lines().size() + move.shares().size());
   }
 }

@@ -1,5 +1,6 @@
 package toystore.order.checkout;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +18,7 @@ import toystore.protocol.api.Cancellation;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.CheckoutRow;
@@ -97,6 +99,22 @@ class SaleRulesTest {
                 .map(record -> record.entry().getClass().getSimpleName())
                 .collect(Collectors.joining(" ")))
         .isEqualTo(requireNonNullElse(entries, ""));
+  }
+
+  @Test
+  @DisplayName("A record has taken the holds of its pools too, so a doubt releases none of them")
+  void takesTheHoldsOfPools() {
+    writer().begin();
+    var share = new PoolShare("Hall", 2, List.of(new PoolShare.Part(0, 1)));
+    SaleStep.Held plain = held();
+    var held =
+        new SaleStep.Held(
+            plain.holdId(), 0, SECRET, plain.terms(), List.of(new BasketHold.PoolTerms(share, 0)));
+    var _ = rules().decide(new SaleStep(create("a", false), held, null));
+
+    assertThat(journal.holdsOf(requireNonNull(journal.entry(1).key()).id()))
+        .acceptsAll(held.holds())
+        .rejects(SaleIds.line(held.holdId(), 2));
   }
 
   @Test
