@@ -1,0 +1,191 @@
+package toystore.toyctl.cluster.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Draw;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
+import toystore.toyctl.cluster.verify.DrawCheck.Verdict;
+
+class DrawCheckTest {
+  private static final String SEED = "ab".repeat(32);
+
+  /** The ids a to d, in the order of their SHA-256 with the seed. */
+  private static final List<String> DRAWN = List.of("b", "d", "a", "c");
+
+  private final DrawCheck check =
+      new DrawCheck(
+          "Hall",
+          Map.of(
+              "Adult", List.of(new PoolUse("Hall", 1)),
+              "Box", List.of(new PoolUse("Hall", 4), new PoolUse("Balcony", 1)),
+              "Boat", List.of(new PoolUse("Lake", 1))));
+
+  private Instant now = Instant.EPOCH;
+
+  private void event(String type, String id, String product, int quantity) {
+    var lines = List.of(new Checkout.Line(product, quantity, new Price(100), null));
+    var checkout = new Checkout(id, Checkout.State.WAITING, id, null, null, BigDecimal.ONE, lines);
+    check.accept(new FeedEvent("0", "checkout." + type, checkout, now.toString()));
+  }
+
+  private void adults(String type, String... ids) {
+    Stream.of(ids).forEach(id -> event(type, id, "Adult", 1));
+  }
+
+  private void draw(String pool, int entries) {
+    check.accept(new FeedEvent("0", "pool.drawn", new Draw(pool, SEED, entries)));
+  }
+
+  private void drawFour() {
+    adults("waiting", "a", "b", "c", "d");
+    draw("Hall", 4);
+  }
+
+  @Test
+  @DisplayName("The order is: earlier places, the draw, later entries; other pools do not count")
+  void rightOrderIsFollowed() {
+    adults("waiting", "old", "a", "gone", "b");
+    event("waiting", "boat", "Boat", 1);
+    adults("waiting", "c", "d");
+    adults("released", "gone");
+    draw("Lake", 1);
+    draw("Hall", 4);
+    adults("waiting", "late", "last");
+    adults("reserved", "old");
+    DRAWN.forEach(id -> adults("reserved", id));
+    adults("confirmed", "a");
+    adults("reserved", "late");
+    assertThat(check.report())
+        .isEqualTo(
+            new DrawCheck.Report(
+                "Hall",
+                Verdict.FOLLOWED,
+                List.of(new Draw("Hall", SEED, 4)),
+                8,
+                6,
+                1,
+                0,
+                0,
+                false,
+                List.of()));
+    assertThat(check.places())
+        .filteredOn(place -> place.draw() != null)
+        .extracting(DrawCheck.Place::checkout)
+        .isEqualTo(DRAWN);
+  }
+
+  @Test
+  @DisplayName("Turns in the order of entry violate the draw")
+  void orderOfEntryIsFound() {
+    drawFour();
+    adults("reserved", "a", "b", "c", "d");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
+  @DisplayName("A later entry that is served before a drawn one is named, also after the close")
+  void lateEntryIsFound() {
+    drawFour();
+    adults("waiting", "late");
+    adults("reserved", "late");
+    now = now.plusSeconds(3600);
+    adults("expired", "a", "b", "c", "d");
+    assertThat(check.report().findings())
+        .containsExactly("checkout late had its turn before checkout " + DRAWN.getFirst());
+  }
+
+  @Test
+  @DisplayName("A basket that may not have fitted is skipped, and a smaller one is passed")
+  void onlyCertainFitsCount() {
+    event("waiting", "large", "Adult", 3);
+    event("waiting", "box", "Box", 1);
+    adults("waiting", "one", "two");
+    adults("reserved", "one", "two");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+    assertThat(check.report().skipped()).isEqualTo(2);
+    event("waiting", "larger", "Adult", 4);
+    event("reserved", "larger", "Adult", 4);
+    assertThat(check.report().findings()).singleElement().asString().endsWith("checkout large");
+  }
+
+  @Test
+  @DisplayName("A buyer who does not wait and a late payment pass those who wait")
+  void outsidersAreFound() {
+    adults("reserved", "slow");
+    adults("waiting", "a");
+    adults("expired", "slow");
+    adults("confirmed", "slow");
+    adults("reserved", "quick");
+    assertThat(check.report().violations()).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("Nobody passes a checkout that the store is ending, and it hides no other one")
+  void endingCheckoutIsSkipped() {
+    adults("waiting", "over the limit", "a", "b", "c");
+    adults("reserved", "a", "c");
+    adults("expired", "over the limit");
+    assertThat(check.report().findings())
+        .containsExactly("checkout c had its turn before checkout b");
+    assertThat(check.report().skipped()).isEqualTo(1);
+  }
+
+  @Test
+  @DisplayName("A second draw must not change a place")
+  void secondDrawIsFound() {
+    drawFour();
+    adults("waiting", "e");
+    draw("Hall", 1);
+    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+    draw("Hall", 1);
+    assertThat(check.report().findings()).containsExactly("draw 3 changed the place of checkout e");
+  }
+
+  @Test
+  @DisplayName("A cut feed proves only the draws whose entries it has")
+  void cutFeedIsNamed() {
+    check.markFeedAsCut();
+    assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
+    drawFour();
+    adults("reserved", "entered before the cut");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+    draw("Hall", 9);
+    assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(check.report().findings()).singleElement().asString().contains("archiving");
+  }
+
+  @Test
+  @DisplayName("A pool whose products waited in another queue gets no verdict")
+  void otherQueueIsNamed() {
+    event("waiting", "a", "Box", 1);
+    draw("Balcony", 1);
+    assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  @DisplayName("In a long queue behind baskets that never fit, one wrong turn is found")
+  void longQueue() {
+    int half = Integer.getInteger("draw.entries", 10_000) / 2;
+    IntStream.range(0, half).forEach(i -> event("waiting", "large" + i, "Adult", 2 + i % 5));
+    IntStream.range(0, half).forEach(i -> adults("waiting", "small" + i));
+    draw("Hall", half);
+    List<DrawCheck.Place> turns = new ArrayList<>(check.places().subList(half, 2 * half));
+    Collections.swap(turns, 70, 71);
+    turns.forEach(place -> adults("reserved", place.checkout()));
+    assertThat(check.report().violations()).isEqualTo(1);
+    assertThat(check.report().skipped()).isEqualTo(half);
+  }
+}
