@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,10 @@ public final class ProductCsv {
 
   /** The columns of a file. The first three are required. */
   public static final List<String> COLUMNS =
-      List.of("name", "price", "quantity", "restock", "limit", RESERVED);
+      Stream.concat(
+              Stream.of("name", "price", "quantity", "restock", "limit", RESERVED),
+              TermsColumns.ALL.stream())
+          .toList();
 
   /** A file with {@link #MAX_PRODUCTS} products and the longest names is smaller than this. */
   private static final int MAX_MEBIBYTES = 64;
@@ -63,6 +67,18 @@ public final class ProductCsv {
     public Item(String name, Price price, long quantity) {
       this(name, price, quantity, null, null);
     }
+
+    /** The same row with other terms. Terms without any value become null. */
+    public Item withTerms(TermsChange other) {
+      return new Item(
+          name,
+          price,
+          quantity,
+          restock,
+          limit,
+          pool,
+          other.equals(TermsChange.NONE) ? null : other);
+    }
   }
 
   /**
@@ -74,12 +90,18 @@ public final class ProductCsv {
    */
   public record Content(
       List<Item> items, Map<String, Integer> lines, Set<String> columns, List<String> warnings) {
-    /** The products of a new store, which needs at least one. */
+    /**
+     * The pools and then the products of a new store, checked as a whole. It needs at least one.
+     */
     public List<Item> firstProducts(String fileName) {
       if (items.isEmpty()) {
         throw UnicodeText.invalid(fileName, 1, "there are no products", null);
       }
-      return items;
+      ItemTerms.check(fileName, items, lines, Map.of(), Set.of());
+      return items.stream()
+          .sorted(Comparator.comparing(item -> !item.pool()))
+          .map(item -> item.withTerms(ItemTerms.changed(ItemTerms.PLAIN, ItemTerms.after(item))))
+          .toList();
     }
   }
 
@@ -151,31 +173,40 @@ public final class ProductCsv {
   public static String text(List<Item> items, @Nullable Map<String, Long> reserved)
       throws IOException {
     boolean hasRules = items.stream().anyMatch(i -> i.restock() != null || i.limit() != null);
+    boolean hasTerms = items.stream().anyMatch(i -> i.pool() || i.terms() != null);
     StringWriter text = new StringWriter();
     TotalsRows totals = new TotalsRows();
     try (CsvGenerator out = new CsvFactory().createGenerator(text)) {
-      write(out, COLUMNS.subList(0, hasRules ? 5 : 3), reserved == null ? null : RESERVED);
+      write(
+          out,
+          COLUMNS.subList(0, hasRules ? 5 : 3),
+          hasTerms ? TermsColumns.ALL : List.of(),
+          reserved == null ? null : RESERVED);
       for (Item item : items) {
         String name = SpreadsheetText.escape(item.name());
         List<String> cells =
             List.of(
-                totals.needsMark(item) ? "'" + name : name,
-                item.price().toString(),
+                !item.pool() && totals.needsMark(item) ? "'" + name : name,
+                item.pool() ? "" : item.price().toString(),
                 Long.toString(item.quantity()),
                 Objects.toString(item.restock(), ""),
                 Objects.toString(item.limit(), ""));
         write(
             out,
             cells.subList(0, hasRules ? 5 : 3),
+            hasTerms ? TermsColumns.cells(item) : List.of(),
             reserved == null ? null : Long.toString(reserved.getOrDefault(item.name(), 0L)));
       }
     }
     return text.toString().stripTrailing();
   }
 
-  private static void write(CsvGenerator out, List<String> cells, @Nullable String last)
+  private static void write(
+      CsvGenerator out, List<String> cells, List<String> terms, @Nullable String last)
       throws IOException {
-    String[] row = Stream.concat(cells.stream(), Stream.ofNullable(last)).toArray(String[]::new);
+    String[] row =
+        Stream.concat(Stream.concat(cells.stream(), terms.stream()), Stream.ofNullable(last))
+            .toArray(String[]::new);
     out.writeArray(row, 0, row.length);
   }
 }

@@ -9,18 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ProductCsv.Item;
-import toystore.protocol.api.ApiException;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.pool.TermsChange;
 
 /** Turns the rows of one file into products, and refuses those that might be misread. */
 final class ProductRows {
@@ -41,6 +40,7 @@ final class ProductRows {
   private final long maxQuantity;
   private final NumberNotation numbers = new NumberNotation(false);
   private final TotalsRows totals = new TotalsRows();
+  private final TermsColumns terms = new TermsColumns();
 
   /** Maps those of {@link ProductCsv#COLUMNS} that the file has to their indexes. */
   private final Map<String, Integer> columns = new LinkedHashMap<>();
@@ -114,7 +114,8 @@ final class ProductRows {
     // Sorting a sheet together with its header moves products above the header.
     table.forEachTitle(
         (row, line) -> {
-          if (DIGITS.matcher(cell(row, PRICE)).matches()
+          if ((DIGITS.matcher(cell(row, PRICE)).matches()
+                  || TermsColumns.isYes(cell(row, TermsColumns.IS_POOL)))
               && DIGITS.matcher(cell(row, QUANTITY)).matches()) {
             bad.add(
                 line,
@@ -127,7 +128,11 @@ final class ProductRows {
     table.forEachRow(new BadRows(table.fileName()), (row, _) -> learn(row));
     table.forEachRow(bad, this::add);
     bad.requireNone();
-    return new ProductCsv.Content(items, lines, columns.keySet(), warnings());
+    return new ProductCsv.Content(
+        items,
+        lines,
+        columns.keySet(),
+        Stream.concat(warnings().stream(), terms.warnings.lines().stream()).toList());
   }
 
   private void learn(List<String> row) {
@@ -174,21 +179,28 @@ final class ProductRows {
     if (items.size() == ProductCsv.MAX_PRODUCTS) {
       throw invalid(line, "a store can have at most " + ProductCsv.MAX_PRODUCTS + " products");
     }
-    Item item = item(new Cells(cells), line);
+    Item item = item(new RowCells(cells, columns), line);
     items.add(item);
     lines.put(item.name(), line);
   }
 
-  private Item item(Cells cells, int line) {
+  private Item item(RowCells cells, int line) {
     String written = cells.text(NAME);
+    boolean pool = Boolean.TRUE.equals(cells.optional(TermsColumns.IS_POOL, TermsColumns::yesOrNo));
     boolean lacksNumber = cells.text(PRICE).isEmpty() || cells.text(QUANTITY).isEmpty();
     // The totals of an export include rows that are left out, so no sum can prove them.
     boolean lacksProof = lacksNumber || (shop != null && !written.startsWith("'"));
-    requireNoTotals(lacksProof && TotalsRows.isWordForTotal(written), written);
-    Price price = cells.value(PRICE, text -> Price.of(numbers.read(PRICE, text)));
+    requireNoTotals(!pool && lacksProof && TotalsRows.isWordForTotal(written), written);
+    Price price =
+        cells.value(
+            PRICE,
+            text -> pool && text.isEmpty() ? new Price(0) : Price.of(numbers.read(PRICE, text)));
     Long quantity = cells.value(QUANTITY, text -> whole(QUANTITY, text, maxQuantity));
     boolean isMarked =
-        price != null && quantity != null && totals.needsMark(new Item(written, price, quantity));
+        !pool
+            && price != null
+            && quantity != null
+            && totals.needsMark(new Item(written, price, quantity));
     requireNoTotals(isMarked && !written.startsWith("'"), written);
     String name =
         cells.value(
@@ -199,6 +211,14 @@ final class ProductRows {
     Long limit = cells.optional(LIMIT, text -> whole(LIMIT, text, ProductCsv.MAX_QUANTITY));
     long room = maxQuantity - (quantity == null ? 0 : quantity);
     Long reserved = cells.optional(ProductCsv.RESERVED, text -> whole(QUANTITY, text, room));
+    TermsChange change =
+        terms.read(cells, pool, text -> whole(TermsColumns.PACE, text, TermsChange.MAX_PACE));
+    if (pool && price != null && price.cents() > 0) {
+      cells.refuse(PRICE, "a pool has no price; leave the cell empty");
+    }
+    if (pool && restock == RestockPolicy.AUTO) {
+      cells.refuse(RESTOCK, "a pool never refills itself; leave the cell empty");
+    }
     if (name == null || price == null || quantity == null || !cells.problems.isEmpty()) {
       // In an export, a row may have many lines, and no cell with its name.
       boolean needsName = !written.isEmpty() && (shop != null || name == null);
@@ -208,7 +228,14 @@ final class ProductRows {
                   ? " (product '" + written + "')"
                   : ""));
     }
-    return new Item(name, price, quantity + (reserved == null ? 0 : reserved), restock, limit);
+    return new Item(
+        name,
+        price,
+        quantity + (reserved == null ? 0 : reserved),
+        pool ? null : restock,
+        limit,
+        pool,
+        change);
   }
 
   private String unique(String text, int line) {
@@ -275,37 +302,6 @@ final class ProductRows {
 
   private String cell(List<String> row, String column) {
     return CsvTable.cell(row, index(column));
-  }
-
-  /** The cells of one row by their columns, and what is wrong with them. */
-  private final class Cells {
-    private final Map<String, String> texts;
-    private final List<String> problems = new ArrayList<>();
-
-    Cells(Map<String, String> texts) {
-      this.texts = texts;
-    }
-
-    String text(String column) {
-      return texts.getOrDefault(column, "");
-    }
-
-    <T> @Nullable T optional(String column, Function<String, T> parser) {
-      return text(column).isEmpty() ? null : value(column, parser);
-    }
-
-    /** Null if the cell is wrong. */
-    <T> @Nullable T value(String column, Function<String, T> parser) {
-      try {
-        return parser.apply(text(column));
-      } catch (IllegalArgumentException | ApiException e) {
-        String why = String.valueOf(e.getMessage());
-        problems.add(
-            ("column " + (index(column) + 1) + " (" + column + "): ")
-                + (text(column).isEmpty() ? why.split(";", 2)[0] + ": the cell is empty" : why));
-        return null;
-      }
-    }
   }
 
   private ConfigException invalid(int line, String problem) {

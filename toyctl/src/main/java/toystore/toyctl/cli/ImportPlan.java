@@ -1,20 +1,27 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNull;
 import static toystore.toyctl.cli.StockCommands.with;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ConfigException;
+import toystore.config.ItemTerms;
 import toystore.config.ProductCsv;
 import toystore.config.ProductCsv.Item;
 import toystore.config.ProductWarnings;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Json;
+import toystore.protocol.pool.TermsChange;
 
 /** Decides which changes make the products of a store as a file describes them. */
 final class ImportPlan {
@@ -43,6 +50,7 @@ final class ImportPlan {
 
   enum Kind {
     ADD("add"),
+    ADD_POOL("add pool"),
     SELL_AGAIN("sell again"),
     PRICE("price"),
     RULES("rules"),
@@ -66,8 +74,14 @@ final class ImportPlan {
   private final ProductWarnings warnings = new ProductWarnings(MOST_NAMED);
   private final List<Difference> differences = new ArrayList<>();
 
-  /** The changes of each changed product, with the fields of the API. */
+  /** The changes of each changed row, with the fields of the API. Pools come first. */
   private final List<List<Map<String, Object>>> changes = new ArrayList<>();
+
+  /** The pools that can get their queue only after products have left other queues. */
+  private final Set<String> lateQueues = new HashSet<>();
+
+  private int unchangedProducts;
+  private int unchangedPools;
 
   /**
    * Compares a file with a store.
@@ -77,30 +91,77 @@ final class ImportPlan {
   ImportPlan(String file, ProductCsv.Content content, Map<String, StoredProduct> store, Mode mode) {
     this.mode = mode;
     Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
-    for (Item item : ImportedNames.resolve(file, content, store.keySet(), warnings)) {
+    ProductCsv.Content resolved = ImportedNames.resolve(file, content, store.keySet(), warnings);
+    Map<String, Item> stored = new LinkedHashMap<>();
+    store.forEach((name, known) -> stored.put(name, known.product()));
+    Set<String> retired =
+        store.keySet().stream()
+            .filter(name -> requireNonNull(store.get(name)).retired())
+            .collect(Collectors.toSet());
+    ItemTerms.check(file, resolved.items(), resolved.lines(), stored, retired);
+    findLateQueues(resolved.items(), stored, retired);
+    for (Item item :
+        resolved.items().stream().sorted(Comparator.comparingInt(ImportPlan::phase)).toList()) {
       StoredProduct known = unlisted.remove(item.name());
       List<Map<String, Object>> needed =
           known == null || known.retired() ? add(item, known) : update(item, known);
       if (!needed.isEmpty()) {
         changes.add(needed);
+      } else if (item.pool()) {
+        unchangedPools++;
+      } else {
+        unchangedProducts++;
       }
       if (known != null) {
         warnOfEmptyRules(item, known.product(), content.columns());
+        warnOfTerms(item, known.product(), content.columns());
       }
       if (item.restock() == RestockPolicy.AUTO && !mode.storeRefills()) {
         warnings.add("restock auto has no effect while catalog.restock-to is 0", item.name());
       }
     }
+    lateQueues.forEach(
+        pool -> changes.add(List.of(Map.of("action", "set", "name", pool, "queue", true))));
     // A deleted row retires nothing, and an edited name renames nothing.
     unlisted.values().stream()
-        .filter(known -> !known.retired())
+        .filter(known -> !known.retired() && !known.product().pool())
         .forEach(
             k -> warnings.add("products that the file lacks stay on sale", k.product().name()));
-    if (store.size() + count(Kind.ADD) > ProductCsv.MAX_PRODUCTS) {
+    int added = count(Kind.ADD) + count(Kind.ADD_POOL);
+    if (store.size() + added > ProductCsv.MAX_PRODUCTS) {
       throw new ConfigException(
           "a store can have at most %s products, retired ones included; it has %s, and the file adds %s"
-              .formatted(ProductCsv.MAX_PRODUCTS, store.size(), count(Kind.ADD)));
+              .formatted(ProductCsv.MAX_PRODUCTS, store.size(), added));
     }
+  }
+
+  /** A queue is switched off before another one is switched on, and products come last. */
+  private static int phase(Item row) {
+    return !row.pool() ? 2 : hasQueue(row) ? 1 : 0;
+  }
+
+  private static boolean hasQueue(@Nullable Item... rows) {
+    return Boolean.TRUE.equals(ItemTerms.after(rows).queue());
+  }
+
+  /** No product may use two queues, not even in the middle of the import. */
+  private void findLateQueues(List<Item> rows, Map<String, Item> stored, Set<String> retired) {
+    Map<String, Item> listed = rows.stream().collect(Collectors.toMap(Item::name, row -> row));
+    for (Item product : stored.values()) {
+      List<String> queues =
+          ItemTerms.uses(ItemTerms.after(product)).stream()
+              .map(PoolUse::name)
+              .filter(pool -> hasQueue(stored.get(pool), listed.get(pool)))
+              .toList();
+      if (queues.size() > 1 && !retired.contains(product.name())) {
+        queues.stream().filter(pool -> !hasQueue(stored.get(pool))).forEach(lateQueues::add);
+      }
+    }
+  }
+
+  /** What a row changes of the stored terms. Nothing else is sent, so no sale opens anew. */
+  private static TermsChange newTerms(Item item, @Nullable Item now) {
+    return ItemTerms.changed(ItemTerms.after(now), ItemTerms.after(now, item));
   }
 
   /** A retired product has kept its stock, and the action add adds to that. */
@@ -108,18 +169,21 @@ final class ImportPlan {
     long wanted = wantedOnHand(item, retired);
     long missing = retired == null ? wanted : missing(retired, wanted);
     long first = Math.clamp(missing, 0, ProductCsv.MAX_QUANTITY);
+    TermsChange terms = newTerms(item, retired == null ? null : retired.product());
+    String rules = rules(item, terms);
     differences.add(
         new Difference(
             item.name(),
-            retired == null ? Kind.ADD : Kind.SELL_AGAIN,
+            retired == null ? item.pool() ? Kind.ADD_POOL : Kind.ADD : Kind.SELL_AGAIN,
             retired == null ? null : offer(retired.product().quantity(), retired.product()),
-            offer(wanted, item) + (rules(item).isEmpty() ? "" : ", " + rules(item))));
+            offer(wanted, item) + (rules.isEmpty() ? "" : ", " + rules)));
     if (retired != null) {
       warnings.add("the file puts retired products on sale again", item.name());
     }
     List<Map<String, Object>> needed = new ArrayList<>();
+    Map<String, Object> fields = change(item.pool() ? "add-pool" : "add", item, QUANTITY, first);
     needed.add(
-        withRules(item, with(change("add", item, PRICE, item.price().amount()), QUANTITY, first)));
+        withRules(item, terms, with(fields, PRICE, item.pool() ? null : item.price().amount())));
     changeStock(item, missing - first, needed);
     return needed;
   }
@@ -131,10 +195,13 @@ final class ImportPlan {
       differ(item, Kind.PRICE, now.price(), item.price());
       needed.add(change(PRICE, item, PRICE, item.price().amount()));
     }
-    if ((item.restock() != null && item.restock() != now.restock())
+    TermsChange terms = newTerms(item, now);
+    if (!terms.equals(TermsChange.NONE)
+        || (item.restock() != null && item.restock() != now.restock())
         || (item.limit() != null && !item.limit().equals(now.limit()))) {
-      differ(item, Kind.RULES, rules(now), rules(item));
-      needed.add(withRules(item, Map.of("action", "set", "name", item.name())));
+      TermsChange before = ItemTerms.changed(ItemTerms.after(now, item), ItemTerms.after(now));
+      differ(item, Kind.RULES, rules(now, before), rules(item, terms));
+      needed.add(withRules(item, terms, Map.of("action", "set", "name", item.name())));
     }
     if (mode.setsQuantities()) {
       long wanted = wantedOnHand(item, known);
@@ -178,7 +245,11 @@ final class ImportPlan {
     }
     RestockPolicy restock =
         item.restock() == null && known != null ? known.product().restock() : item.restock();
-    if (wanted == 0 && restock != RestockPolicy.NEVER && mode.storeRefills()) {
+    boolean isPooled =
+        item.pool()
+            || !ItemTerms.uses(ItemTerms.after(known == null ? null : known.product(), item))
+                .isEmpty();
+    if (wanted == 0 && restock != RestockPolicy.NEVER && !isPooled && mode.storeRefills()) {
       warnings.add(
           "the store will refill these sold-out products within seconds, and sell units that you may not have; to prevent this, set their restock to never, or catalog.restock-to to 0",
           item.name());
@@ -196,6 +267,7 @@ final class ImportPlan {
     if (columns.contains("restock")
         && item.restock() == null
         && now.restock() == RestockPolicy.NEVER
+        && ItemTerms.uses(ItemTerms.after(now, item)).isEmpty()
         && mode.storeRefills()) {
       warnings.add("an empty restock changes nothing, but auto would", item.name(), "keeps never");
     }
@@ -205,6 +277,26 @@ final class ImportPlan {
         && now.limit() > 0) {
       warnings.add(
           "an empty limit changes nothing, but 0 would", item.name(), "keeps " + now.limit());
+    }
+  }
+
+  private void warnOfTerms(Item item, Item now, Set<String> columns) {
+    TermsChange kept = ItemTerms.changed(ItemTerms.after(item), ItemTerms.after(now, item));
+    for (String words : TermsWords.words(kept)) {
+      if (columns.contains(words.split(" ", 2)[0])) {
+        warnings.add(
+            "an empty cell changes nothing, but none, no or 0 would",
+            item.name(),
+            "keeps " + words);
+      }
+    }
+    Long opens = newTerms(item, now).opensAtMs();
+    long nowMs = System.currentTimeMillis();
+    if (opens != null
+        && opens > nowMs
+        && requireNonNull(ItemTerms.after(now).opensAtMs()) <= nowMs) {
+      warnings.add(
+          "the file stops a sale that has opened", item.name(), "until " + TermsWords.local(opens));
     }
   }
 
@@ -224,8 +316,13 @@ final class ImportPlan {
     return Map.of("action", action, "name", item.name(), field, value);
   }
 
-  private static Map<String, Object> withRules(Item item, Map<String, Object> fields) {
-    return with(with(fields, "restock", item.restock()), "limit", item.limit());
+  private Map<String, Object> withRules(Item item, TermsChange terms, Map<String, Object> fields) {
+    Map<String, Object> all = with(with(fields, "restock", item.restock()), "limit", item.limit());
+    all.putAll(TermsWords.fields(terms));
+    if (lateQueues.contains(item.name())) {
+      all.put("queue", false);
+    }
+    return all;
   }
 
   private void differ(Item item, Kind kind, Object from, Object to) {
@@ -233,12 +330,15 @@ final class ImportPlan {
   }
 
   private static String offer(long onHand, Item item) {
-    return onHand + " at " + item.price();
+    return onHand + (item.pool() ? " units" : " at " + item.price());
   }
 
-  private static String rules(Item item) {
+  private static String rules(Item item, TermsChange terms) {
     return ((item.restock() == null ? "" : ", restock " + item.restock())
-            + (item.limit() == null ? "" : ", limit " + item.limit()))
+            + (item.limit() == null ? "" : ", limit " + item.limit())
+            + TermsWords.words(terms).stream()
+                .map(words -> ", " + words)
+                .collect(Collectors.joining()))
         .replaceFirst(", ", "");
   }
 
@@ -255,8 +355,12 @@ final class ImportPlan {
     return (int) differences.stream().filter(difference -> difference.change() == kind).count();
   }
 
-  int changedProducts() {
-    return changes.size();
+  int unchangedProducts() {
+    return unchangedProducts;
+  }
+
+  int unchangedPools() {
+    return unchangedPools;
   }
 
   /** The changes of each request. The store makes all changes of a product or none. */

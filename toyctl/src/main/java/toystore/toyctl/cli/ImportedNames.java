@@ -4,9 +4,11 @@ import static toystore.config.NameAppearance.spelled;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import toystore.config.BadRows;
 import toystore.config.ConfigException;
@@ -14,6 +16,8 @@ import toystore.config.NameAppearance;
 import toystore.config.ProductCsv;
 import toystore.config.ProductCsv.Item;
 import toystore.config.ProductWarnings;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.pool.TermsChange;
 
 /** Decides which product each name of a file means, so that no new one looks like another. */
 final class ImportedNames {
@@ -23,18 +27,19 @@ final class ImportedNames {
   private ImportedNames() {}
 
   /**
-   * Returns the products of the file, with the store's spelling of the names that it has.
+   * Returns the file with the store's spelling of the names that it has.
    *
    * @param stored the names of all products of the store, the retired ones included
    * @throws ConfigException with the rows whose names are in doubt
    */
-  static List<Item> resolve(
+  static ProductCsv.Content resolve(
       String file, ProductCsv.Content content, Set<String> stored, ProductWarnings warnings) {
     Map<String, List<String>> byLook =
         stored.stream().collect(Collectors.groupingBy(NameAppearance::ignoringCase));
     BadRows bad = new BadRows(file);
     Map<String, Integer> lines = new HashMap<>();
     List<Item> items = new ArrayList<>();
+    Map<String, Integer> lineOfName = new HashMap<>();
     for (Item item : content.items()) {
       String written = item.name();
       int line = content.lines().getOrDefault(written, 0);
@@ -63,9 +68,43 @@ final class ImportedNames {
       } else if (meant.isEmpty() && NameAppearance.hasStrayCharacter(name)) {
         warnings.add(STRAY, spelled(name));
       }
-      items.add(new Item(name, item.price(), item.quantity(), item.restock(), item.limit()));
+      items.add(
+          new Item(
+              name,
+              item.price(),
+              item.quantity(),
+              item.restock(),
+              item.limit(),
+              item.pool(),
+              item.terms()));
+      lineOfName.put(name, line);
     }
     bad.requireNone();
-    return items;
+    Set<String> known = new HashSet<>(stored);
+    known.addAll(lineOfName.keySet());
+    Map<String, String> spellings = new HashMap<>();
+    known.forEach(name -> spellings.put(NameAppearance.of(name), name));
+    items.replaceAll(
+        item ->
+            withPools(
+                item,
+                name ->
+                    known.contains(name)
+                        ? name
+                        : spellings.getOrDefault(NameAppearance.of(name), name)));
+    return new ProductCsv.Content(items, lineOfName, content.columns(), content.warnings());
+  }
+
+  private static Item withPools(Item item, UnaryOperator<String> spelling) {
+    TermsChange terms = item.terms();
+    if (terms == null || terms.uses() == null) {
+      return item;
+    }
+    List<PoolUse> uses =
+        terms.uses().stream()
+            .map(use -> new PoolUse(spelling.apply(use.name()), use.quantity()))
+            .toList();
+    return item.withTerms(
+        new TermsChange(uses, terms.opensAtMs(), terms.closesAtMs(), terms.queue(), terms.pace()));
   }
 }

@@ -1,5 +1,6 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNullElse;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -22,9 +23,13 @@ import toystore.config.ProductCsv.Item;
 import toystore.config.ProductWarnings;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cli.ImportPlan.Difference;
 import toystore.toyctl.cli.ImportPlan.Kind;
 import toystore.toyctl.cli.context.CommandContext;
@@ -44,7 +49,8 @@ final class ProductFileCommands {
       description = {
         "Adds the products of a file, and changes the prices and rules of products that exist.",
         "The file has the columns name, price and quantity in any order, like config/catalog.csv,"
-            + " and may have restock (auto or never) and limit. A retired product is sold again,"
+            + " and may have restock (auto or never) and limit, and for an event is_pool, uses,"
+            + " opens_at, closes_at, queue and pace. A retired product is sold again,"
             + " with the quantity of the file. Exports of Shopify and WooCommerce are read as they"
             + " are."
       })
@@ -70,7 +76,9 @@ final class ProductFileCommands {
       this.context = context;
     }
 
-    /** The JSON output. Only a dry run lists the changes. */
+    /**
+     * The JSON output. Only a dry run lists the changes, and only a file with pools counts them.
+     */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Imported(
         int added,
@@ -79,12 +87,21 @@ final class ProductFileCommands {
         int rulesChanged,
         int quantitiesChanged,
         int quantitiesIgnored,
+        @Nullable Integer poolsAdded,
+        @Nullable Integer poolsUnchanged,
         @Nullable List<Difference> changes) {
       String text() {
-        return (added + " products added, " + repriced + " prices changed, ")
-            + (rulesChanged == 0 ? "" : rulesChanged + " rules changed, ")
-            + (quantitiesChanged == 0 ? "" : quantitiesChanged + " quantities changed, ")
-            + (unchanged + " products unchanged");
+        return some(poolsAdded, "pool added, ", "pools added, ")
+            + Plural.of(added, "product added, ", "products added, ")
+            + Plural.of(repriced, "price changed, ", "prices changed, ")
+            + some(rulesChanged, "rule changed, ", "rules changed, ")
+            + some(quantitiesChanged, "quantity changed, ", "quantities changed, ")
+            + some(poolsUnchanged, "pool unchanged, ", "pools unchanged, ")
+            + Plural.of(unchanged, "product unchanged", "products unchanged");
+      }
+
+      private static String some(@Nullable Integer count, String one, String many) {
+        return count == null || count == 0 ? "" : Plural.of(count, one, many);
       }
     }
 
@@ -102,7 +119,7 @@ final class ProductFileCommands {
       if (!dryRun) {
         send(context.store(config), plan.requests(config.http().maxBodyBytes()));
       }
-      report(plan, content.items().size());
+      report(plan, content.items().stream().anyMatch(Item::pool));
       return ExitCode.OK;
     }
 
@@ -154,15 +171,17 @@ final class ProductFileCommands {
           + (withQuantities ? " --set-quantities" : "");
     }
 
-    private void report(ImportPlan plan, int products) {
+    private void report(ImportPlan plan, boolean hasPools) {
       Imported imported =
           new Imported(
               plan.count(Kind.ADD) + plan.count(Kind.SELL_AGAIN),
               plan.count(Kind.PRICE),
-              products - plan.changedProducts(),
+              plan.unchangedProducts(),
               plan.count(Kind.RULES),
               plan.count(Kind.QUANTITY),
               plan.count(Kind.IGNORED),
+              hasPools ? plan.count(Kind.ADD_POOL) : null,
+              hasPools ? plan.unchangedPools() : null,
               dryRun ? plan.differences() : null);
       if (dryRun) {
         TextTable table = new TextTable("NAME", "CHANGE", "FROM", "TO");
@@ -181,7 +200,7 @@ final class ProductFileCommands {
   /** {@code toyctl product export} */
   @Command(
       name = "export",
-      description = "Prints all products in the form that toyctl product import reads.")
+      description = "Prints all pools and products in the form that toyctl product import reads.")
   static final class ExportCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -196,17 +215,40 @@ final class ProductFileCommands {
       this.context = context;
     }
 
-    /** A product in JSON and YAML, if the user has asked for its reserved units. */
+    /** A row in JSON and YAML, with the fields of the columns that the export has. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record WithReserved(
+    record Exported(
         String name,
-        Price price,
+        @Nullable Price price,
         long quantity,
         @Nullable RestockPolicy restock,
         @Nullable Long limit,
-        long plusReserved) {
-      WithReserved(Item item, long reserved) {
-        this(item.name(), item.price(), item.quantity(), item.restock(), item.limit(), reserved);
+        @Nullable Boolean isPool,
+        @Nullable List<PoolUse> uses,
+        @Nullable String opensAt,
+        @Nullable String closesAt,
+        @Nullable Boolean queue,
+        @Nullable Integer pace,
+        @Nullable Long plusReserved) {
+      static Exported of(Item item, @Nullable Long reserved) {
+        TermsChange terms = requireNonNullElse(item.terms(), TermsChange.NONE);
+        return new Exported(
+            item.name(),
+            item.pool() ? null : item.price(),
+            item.quantity(),
+            item.restock(),
+            item.limit(),
+            item.terms() == null ? null : item.pool(),
+            terms.uses(),
+            time(terms.opensAtMs()),
+            time(terms.closesAtMs()),
+            terms.queue(),
+            terms.pace(),
+            reserved);
+      }
+
+      private static @Nullable String time(@Nullable Long ms) {
+        return ms == null || ms == TermsChange.NO_TIME ? null : SaleTimes.format(ms);
       }
     }
 
@@ -218,7 +260,7 @@ final class ProductFileCommands {
               ? store.sales("product export", null, context.timeout(), Sales::products)
               : store.ifKnown(context.timeout(), Sales::products);
       if (full != null) {
-        export(full);
+        export(pools(store, full), full);
         return ExitCode.OK;
       }
       List<Product> products = store.products(context.timeout());
@@ -230,26 +272,55 @@ final class ProductFileCommands {
       return ExitCode.OK;
     }
 
-    private void export(List<FullProduct> full) throws IOException {
-      // A store that uses no rules gets no columns for them.
+    private List<Pool> pools(ThrowingStoreClient store, List<FullProduct> products)
+        throws InterruptedException {
+      if (products.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty())) {
+        return store.sales("product export", null, context.timeout(), Sales::pools);
+      }
+      if (products.stream().anyMatch(p -> p.state() == null)) {
+        return List.of();
+      }
+      // During an upgrade, the store cannot list pools yet.
+      List<Pool> pools = store.ifKnown(context.timeout(), Sales::pools);
+      if (pools == null) {
+        context.output().warn("the store has not told its pools; no product uses one");
+      }
+      return requireNonNullElse(pools, List.of());
+    }
+
+    private void export(List<Pool> pools, List<FullProduct> full) throws IOException {
+      // A store that uses no rules, or no pools and times, gets no columns for them.
+      boolean hasTerms = !pools.isEmpty() || full.stream().anyMatch(TermsWords::hasTerms);
       boolean hasRules =
-          full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0);
+          hasTerms
+              || full.stream().anyMatch(p -> p.restock() != RestockPolicy.AUTO || p.limit() != 0);
       List<Item> items = new ArrayList<>();
-      List<Object> data = new ArrayList<>();
       Map<String, Long> reserved = new HashMap<>();
-      ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+      for (Pool pool : pools) {
+        items.add(StoredProduct.item(pool));
+        reserved.put(pool.name(), pool.reserved());
+      }
       for (FullProduct p : full) {
-        Product plain = new Product(p.name(), p.price(), p.quantity());
-        Item item = hasRules ? StoredProduct.item(p) : StoredProduct.item(plain);
-        items.add(item);
-        data.add(withReserved ? new WithReserved(item, p.reserved()) : hasRules ? item : plain);
+        Item item = StoredProduct.item(p);
+        items.add(
+            hasTerms
+                ? item
+                : hasRules
+                    ? item.withTerms(TermsChange.NONE)
+                    : new Item(item.name(), item.price(), item.quantity()));
         reserved.put(p.name(), p.reserved());
-        if (p.reserved() > 0 && !withReserved) {
+      }
+      List<Exported> data = new ArrayList<>();
+      ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+      for (Item item : items) {
+        long units = reserved.getOrDefault(item.name(), 0L);
+        data.add(Exported.of(item, withReserved ? units : null));
+        if (units > 0 && !withReserved) {
           warnings.add(
               "the quantities lack the reserved units, so an import with --set-quantities would"
                   + " remove as many units from the stock, unless they are sold by then",
-              p.name(),
-              "has " + p.reserved() + " reserved");
+              item.name(),
+              "has " + units + " reserved");
         }
       }
       context.output().dataOrCsv(data, ProductCsv.text(items, withReserved ? reserved : null));

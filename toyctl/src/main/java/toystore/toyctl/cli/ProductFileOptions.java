@@ -28,7 +28,7 @@ final class ProductFileOptions {
       split = ",",
       paramLabel = "COLUMN=NAME",
       description =
-          "What the file calls the columns name, price, quantity, restock or limit, for example"
+          "What the file calls name, price, quantity or another column, for example"
               + " 'name=Title,price=Variant Price'. With limit= a column limit is not read.")
   private List<String> columns = new ArrayList<>();
 
@@ -45,11 +45,13 @@ final class ProductFileOptions {
   List<ProductCsv.Item> firstProducts(Path file, boolean isNewStore, CommandOutput output) {
     try {
       ProductCsv.Content content = read(file, ProductCsv.MAX_QUANTITY, output);
-      if (isNewStore) {
-        ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
-        var _ = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
-        warnings.lines().forEach(output::warn);
+      if (!isNewStore && !content.items().isEmpty()) {
+        // The file may use pools of the store.
+        return content.items();
       }
+      ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
+      content = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
+      warnings.lines().forEach(output::warn);
       return content.firstProducts(file.toString());
     } catch (ConfigException e) {
       throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);

@@ -15,10 +15,13 @@ import toystore.config.NameAppearance;
 import toystore.config.ProductCsv.Item;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
@@ -27,9 +30,9 @@ import toystore.toyctl.cluster.verify.OrderFence;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
- * What an import knows about a product of the store.
+ * What an import knows about a product or pool of the store.
  *
- * @param product with the units on hand. Its rules are null if the store has not told them
+ * @param product with its own units on hand. Its rules are null if the store has not told them
  * @param reserved the units of reserved checkouts, which may come back
  * @param held the units of purchases in progress, which may come back too
  * @param shortfall the units that the catalog takes from the next ones that are added
@@ -46,7 +49,31 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
   }
 
   static Item item(FullProduct p) {
-    return new Item(p.name(), p.price(), p.quantity(), p.restock(), p.limit());
+    return new Item(
+        p.name(),
+        p.price(),
+        requireNonNullElse(p.ownQuantity(), p.quantity()),
+        p.restock(),
+        p.limit(),
+        false,
+        new TermsChange(
+            TermsWords.uses(p),
+            TermsWords.ms(p.opensAt()),
+            TermsWords.ms(p.closesAt()),
+            null,
+            null));
+  }
+
+  static Item item(Pool p) {
+    return new Item(
+        p.name(),
+        new Price(0),
+        p.quantity(),
+        null,
+        p.limit(),
+        true,
+        new TermsChange(
+            null, TermsWords.ms(p.opensAt()), TermsWords.ms(p.closesAt()), p.queue(), p.pace()));
   }
 
   /** Reads the products by their names, as exactly as the import of these items needs them. */
@@ -55,8 +82,9 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
       throws InterruptedException {
     ThrowingStoreClient store = context.store(config);
     Map<String, StoredProduct> all = new LinkedHashMap<>();
+    boolean hasTerms = items.stream().anyMatch(item -> item.pool() || item.terms() != null);
     List<FullProduct> full =
-        items.stream().anyMatch(item -> item.restock() != null || item.limit() != null)
+        hasTerms || items.stream().anyMatch(item -> item.restock() != null || item.limit() != null)
             ? store.sales("product import", null, context.timeout(), Sales::products)
             : store.ifKnown(context.timeout(), Sales::products);
     if (full == null) {
@@ -65,6 +93,11 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
           .forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, 0, 0, 0)));
     } else {
       full.forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, p.reserved(), 0, 0)));
+    }
+    if (hasTerms || (full != null && full.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty()))) {
+      for (Pool pool : store.sales("product import", null, context.timeout(), Sales::pools)) {
+        all.put(pool.name(), new StoredProduct(item(pool), false, pool.reserved(), 0, 0));
+      }
     }
     boolean hasOthers = !items.stream().allMatch(item -> all.containsKey(item.name()));
     if (!hasOthers && !setsQuantities) {
@@ -117,14 +150,18 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
 
   /** The front end's rule comes first, because an export has it: never, if nothing is restocked. */
   private static StoredProduct of(Stock s, @Nullable StoredProduct shown) {
+    SaleTerms terms = s.saleTerms();
     RestockPolicy own = requireNonNullElse(s.restock(), RestockPolicy.AUTO);
     return new StoredProduct(
         new Item(
             s.name(),
             new Price(s.priceCents()),
             s.onHand(),
-            shown == null ? own : shown.product().restock(),
-            requireNonNullElse(s.limit(), 0L)),
+            terms.pool() ? null : shown == null ? own : shown.product().restock(),
+            requireNonNullElse(s.limit(), 0L),
+            terms.pool(),
+            new TermsChange(
+                terms.uses(), terms.opensAtMs(), terms.closesAtMs(), terms.queue(), terms.pace())),
         s.retired(),
         s.reservedUnits(),
         s.held(),

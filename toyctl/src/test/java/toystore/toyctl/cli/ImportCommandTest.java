@@ -134,10 +134,10 @@ class ImportCommandTest {
     has("Stalls", 6, 4, false);
     String exported = cli.run("product", "export", "--with-reserved").out();
 
-    assertThat(imports(exported, SET).out()).contains("1 products unchanged");
+    assertThat(imports(exported, SET).out()).contains("1 product unchanged");
     stock.clear();
     has("Stalls", 10, 0, false);
-    assertThat(imports(exported, SET).out()).contains("1 products unchanged");
+    assertThat(imports(exported, SET).out()).contains("1 product unchanged");
     assertThat(sent).isEmpty();
   }
 
