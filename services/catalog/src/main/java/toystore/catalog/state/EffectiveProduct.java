@@ -74,7 +74,7 @@ public record EffectiveProduct(ProductRow own, long quantity, long version, Sale
     boolean pooled = own.shared() && !own.pool();
     return new ProductChanges.State(
         own.name(),
-        own.pool() ? null : new Price(own.priceCents()),
+        new Price(own.priceCents()),
         quantity,
         version,
         own.retired(),

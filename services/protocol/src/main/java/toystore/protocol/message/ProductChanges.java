@@ -143,7 +143,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
   /**
    * The state of one product or pool, also of a retired one.
    *
-   * @param price null for a pool
+   * @param price 0 for a pool, because released clients need a price
    * @param quantity what is left of a product, given its pools
    * @param ownQuantity the own stock of a product that has ever used a pool, otherwise null
    * @param ownVersion the version of that stock
@@ -151,7 +151,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
    */
   public record State(
       String name,
-      @Added @Nullable Price price,
+      Price price,
       long quantity,
       long version,
       boolean retired,
@@ -164,7 +164,7 @@ public record ProductChanges(UUID id, String user, List<Change> changes) {
 
     /** This state in a form that a front end from before pools can read. */
     public State withoutPools() {
-      return new State(name, requireNonNullElse(price, new Price(0)), quantity, version, retired);
+      return new State(name, price, quantity, version, retired);
     }
   }
 
