@@ -2,8 +2,10 @@ package toystore.frontend.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -131,5 +133,21 @@ class OrderReaderTest {
 
     assertThat(reads).allSatisfy(read -> assertThat(read.resultNow()).hasSize(1));
     assertThat(unanswered).hasValueBetween(1, turns);
+  }
+
+  @Test
+  @DisplayName("If the replicas refuse a read until all are upgraded, the error says so")
+  void upgradeIsNamed() {
+    NodeCaller caller = (_, _, _) -> FrontendFixtures.error(501, "catalog is older", null);
+    StoreConfig brief =
+        FrontendFixtures.config(Duration.ofMillis(100), config.batch(), config.cache());
+    OrderReader reader = new OrderReader(caller, () -> brief, _ -> false);
+
+    // After a stall, the deadline can pass before the first attempt.
+    await()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> reader.read("/full/checkouts"))
+                    .hasMessage("this request needs all replicas upgraded: catalog is older"));
   }
 }
