@@ -1,0 +1,166 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiPaths;
+
+/**
+ * A shop that sells through the public API. Its texts are JSON with single quotes. Closing it ends
+ * its checkouts, and retires what it has added, so that other tests can use the same store.
+ */
+final class BoxOffice implements AutoCloseable {
+
+  private final TestStore store;
+  private final Deque<String> added = new ArrayDeque<>();
+  private final List<String> checkouts = new ArrayList<>();
+
+  BoxOffice(TestStore store) {
+    this.store = store;
+  }
+
+  /** The data of a response, which must have status 200. */
+  static JsonNode data(TestStore.Answer answer) {
+    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
+    return answer.json().get("data");
+  }
+
+  /** The error of a response, which must have status 409 and this reason. */
+  static JsonNode refused(TestStore.Answer answer, String reason) {
+    assertThat(answer.status()).as("%s", answer).isEqualTo(409);
+    assertThat(answer.json().at("/error/reason").asText()).as("%s", answer).isEqualTo(reason);
+    return answer.json().get("error");
+  }
+
+  /** Some fields of an object, separated by spaces. An absent field is a hyphen. */
+  static String fields(JsonNode object, String names) {
+    return Stream.of(names.split(" ", -1))
+        .map(name -> object.at("/" + name))
+        .map(
+            value ->
+                value.isContainerNode()
+                    ? value.toString().replace('"', '\'')
+                    : value.isMissingNode() ? "-" : value.asText())
+        .collect(Collectors.joining(" "));
+  }
+
+  TestStore.Answer get(String path) {
+    return store.get(store.frontEnd() + path);
+  }
+
+  TestStore.Answer post(String path, String body, String... headers) {
+    return store.post(path, body.replace('\'', '"'), headers);
+  }
+
+  String show(String path, String names) {
+    return fields(data(get(path)), names);
+  }
+
+  void await(String path, String names, String expected) {
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(90))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(25))
+        .untilAsserted(() -> assertThat(show(path, names)).as(path).isEqualTo(expected));
+  }
+
+  /** Sends one request. Each change is an action, a name, and perhaps further fields. */
+  TestStore.Answer tryChange(String... changes) {
+    List<String> objects = new ArrayList<>();
+    List<String> adding = new ArrayList<>();
+    for (String change : changes) {
+      String[] parts = change.split(" ", 3);
+      objects.add(
+          "{'action':'%s','name':'%s'%s}"
+              .formatted(parts[0], parts[1], parts.length > 2 ? "," + parts[2] : ""));
+      if (parts[0].startsWith("add")) {
+        adding.add(parts[1]);
+      }
+    }
+    TestStore.Answer answer = post("/product-changes", "{'user':'ada','changes':" + objects + "}");
+    if (answer.status() == 200) {
+      adding.forEach(added::push);
+    }
+    return answer;
+  }
+
+  void change(String... changes) {
+    data(tryChange(changes));
+  }
+
+  /** The change that adds a product with the price 10, which uses pools such as "Hall 4". */
+  static String product(String name, int quantity, String pools) {
+    return "add %s 'price':10,'quantity':%d,'uses':%s".formatted(name, quantity, lines(pools));
+  }
+
+  /** The list for a text such as "Adult 2, Family 1". */
+  static String lines(String text) {
+    return Stream.of(text.split(", ", -1))
+        .map(line -> "{'name':'" + line.replace(" ", "','quantity':") + "}")
+        .collect(Collectors.joining(",", "[", "]"));
+  }
+
+  TestStore.Answer tryCheckout(String basket, String fields, String... headers) {
+    TestStore.Answer answer =
+        post(
+            "/checkouts",
+            "{'lines':" + lines(basket) + (fields.isEmpty() ? "" : ",") + fields + "}",
+            headers);
+    if (answer.status() == 200) {
+      checkouts.add(ApiPaths.checkout(data(answer).get("id").asText()));
+    }
+    return answer;
+  }
+
+  /** Returns the path of a new checkout, which must have this state. */
+  String checkout(String basket, String fields, String state) {
+    assertThat(fields(data(tryCheckout(basket, fields)), "state")).as(basket).isEqualTo(state);
+    return checkouts.getLast();
+  }
+
+  /** Returns the path of a checkout that has to wait. */
+  String enter(String basket, String customer) {
+    return checkout(basket, waits(customer), "waiting");
+  }
+
+  static String waits(String customer) {
+    return "'wait':true,'customer':'" + customer + "'";
+  }
+
+  void release(String checkout) {
+    data(post(checkout + "/release", "{}"));
+  }
+
+  TestStore.Answer payLate(String checkout) {
+    return post(checkout + "/confirm", "{'if_expired':'retry'}");
+  }
+
+  TestStore.Answer order(String name, int quantity, @Nullable String customer) {
+    String more = customer == null ? "" : ",'customer':'" + customer + "'";
+    return post("/orders", "{'name':'%s','quantity':%d%s}".formatted(name, quantity, more));
+  }
+
+  /** The place at the end of the feed. */
+  String endOfFeed() {
+    return get("/events?after=now").header("Link").replaceAll(".*after=|>.*", "");
+  }
+
+  @Override
+  public void close() {
+    // Some have ended already, or are retired.
+    checkouts.reversed().forEach(checkout -> post(checkout + "/release", "{}"));
+    List<String> products =
+        added.stream().filter(name -> store.product(name).status() == 200).toList();
+    Stream.concat(products.stream(), added.stream().filter(name -> !products.contains(name)))
+        .forEach(name -> tryChange("retire " + name));
+  }
+}
