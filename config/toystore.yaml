@@ -57,7 +57,7 @@ http:
   # The largest request body, in bytes. A request with a larger body gets status 413. A basket can
   # always have 2 MiB.
   max-body-bytes: 65536
-  # The sites whose pages may read /products, /products/NAME and /streams/products (CORS), such as
+  # The sites whose pages may read /products, /pools and /streams/products (CORS), such as
   # ["https://shop.example"]. These pages send no credentials, so a store with certificates also
   # needs security.anonymous: read.
   cors-origins: []

@@ -24,13 +24,20 @@ security:
   - token: []
 tags:
   - name: products
+  - name: pools
+    description: |
+      A pool is stock that products share. Nobody buys it directly. `POST /product-changes` adds and
+      changes pools. These operations refuse unknown parameters.
   - name: orders
   - name: checkouts
     description: |
       A checkout reserves the units of several products, all or none, at fixed prices. The shop then
       confirms or releases it, or it expires. These operations refuse unknown fields and parameters.
   - name: feed
-    description: One event for each change of a checkout or an order, in the same sequence everywhere.
+    description: |
+      One event for each change of a checkout or an order, in the same sequence everywhere. Only the
+      full view has the field `time`, draws, and the events of checkouts that never had their turn.
+      The id of an event is valid in both views.
   - name: nodes
     description: The state of the nodes, for people and programs that observe the store.
 
@@ -123,14 +130,85 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
+  /pools:
+    get:
+      operationId: listPools
+      tags: [pools]
+      summary: Returns one page of pools, in the order of the catalog.
+      parameters:
+        - name: after
+          in: query
+          description: The name of the last pool before the page. Without it, the first page.
+          schema: {$ref: "#/components/schemas/Name"}
+        - name: limit
+          in: query
+          description: The largest number of pools in the page.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: A page of pools. If it has fewer pools than `limit`, it is the last page.
+          headers:
+            ETag: {$ref: "#/components/headers/ContentTag"}
+            Link: {$ref: "#/components/headers/NextPage"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/Pool"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /pools/{name}:
+    parameters:
+      - name: name
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Name"}
+        example: Hall
+    get:
+      operationId: getPool
+      tags: [pools]
+      summary: Returns the current state of a pool.
+      parameters:
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The pool.
+          headers:
+            ETag: {$ref: "#/components/headers/ContentTag"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data: {$ref: "#/components/schemas/Pool"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "410": {$ref: "#/components/responses/Retired"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
   /product-changes:
     post:
       operationId: changeProducts
       tags: [products]
-      summary: Changes products.
+      summary: Changes products and pools.
       description: |
         The store makes either all changes of a request or none. Send an `Idempotency-Key`, so that
-        a repeated request has no further effect.
+        a repeated request has no further effect. A change can use a pool that an earlier change of
+        the same request adds.
       parameters:
         - name: Idempotency-Key
           in: header
@@ -168,7 +246,7 @@ paths:
                 required: [data]
                 properties:
                   data:
-                    description: The states of the changed products.
+                    description: The states of the changed products and pools. A pool has the price 0.
                     type: array
                     items:
                       type: object
@@ -179,6 +257,9 @@ paths:
                         quantity: {type: integer, minimum: 0}
                         version: {type: integer, minimum: 1}
                         retired: {description: Whether the product is no longer sold., type: boolean}
+                        own_quantity: {$ref: "#/components/schemas/OwnQuantity"}
+                        own_version: {$ref: "#/components/schemas/OwnVersion"}
+                        pool: {description: Present for a pool., const: true}
         "400": {$ref: "#/components/responses/Invalid"}
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/ProductExists"}
@@ -192,6 +273,7 @@ paths:
       operationId: listProductChanges
       tags: [products]
       summary: Returns one page of the record of all changes, oldest change first.
+      description: Only the full view lists the changes of pools.
       parameters:
         - name: after
           in: query
@@ -234,6 +316,12 @@ paths:
                             - {description: Only for `adjust`., maximum: -1}
                         restock: {$ref: "#/components/schemas/Restock"}
                         limit: {$ref: "#/components/schemas/Limit"}
+                        uses: {$ref: "#/components/schemas/Uses"}
+                        opens_at: {$ref: "#/components/schemas/NewSaleTime"}
+                        closes_at: {$ref: "#/components/schemas/NewSaleTime"}
+                        queue: {$ref: "#/components/schemas/Queue"}
+                        pace: {$ref: "#/components/schemas/Pace"}
+                        pool: {description: Present for a change of a pool., const: true}
                         if_version: {type: integer, minimum: 0}
                         reason: {$ref: "#/components/schemas/Note"}
                         automatic:
@@ -245,7 +333,7 @@ paths:
                           description: The id of the request. Only in the full view.
                           type: string
                         version:
-                          description: The version of the product after the change.
+                          description: The own version of the product or pool after the change.
                           type: integer
         "304": {$ref: "#/components/responses/NotModified"}
         "400": {$ref: "#/components/responses/Invalid"}
@@ -574,8 +662,9 @@ paths:
       tags: [checkouts]
       summary: Reserves the units of all lines, or of none.
       description: |
-        The reason of a refusal is `out_of_stock`, `limit_exceeded` or `price_changed`. Needs the
-        role `buy`.
+        The reason of a refusal is `out_of_stock`, `limit_exceeded`, `price_changed`, `not_open`,
+        `closed`, `others_waiting`, `already_waiting` or `queue_full`. The products of all lines can
+        use at most 250 pools. Needs the role `buy`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
       requestBody:
@@ -605,10 +694,18 @@ paths:
                   default: 600
                   $ref: "#/components/schemas/Lifetime"
                 expected_total:
-                  description: The store refuses the checkout if it has another total.
+                  description: |
+                    The store refuses the checkout if it has another total. A waiting checkout
+                    expires if the total at its turn is higher.
                   $ref: "#/components/schemas/Total"
                 confirm:
                   description: Whether the store places the orders at once.
+                  type: boolean
+                  default: false
+                wait:
+                  description: |
+                    Whether the checkout joins a queue if it is not its turn at once. This needs a
+                    `customer`, excludes `confirm`, and all lines must use the same pool with a queue.
                   type: boolean
                   default: false
             example: {lines: [{name: Tux, quantity: 2}, {name: Whale, quantity: 1}], customer: c-17}
@@ -628,7 +725,8 @@ paths:
       tags: [checkouts]
       summary: Returns one page of checkouts, oldest first.
       description: |
-        Give at least one of `customer`, `reference` and `state=reserved`. Needs the role `sell`.
+        Give at least one of `customer`, `reference`, `state=reserved` and `state=waiting`. Only the
+        last one and the full view list checkouts that never had their turn. Needs the role `sell`.
       parameters:
         - name: customer
           in: query
@@ -639,6 +737,7 @@ paths:
         - name: state
           in: query
           schema: {$ref: "#/components/schemas/CheckoutState"}
+        - {$ref: "#/components/parameters/View"}
         - name: after
           in: query
           description: The id of the last checkout before the page. Without it, the first page.
@@ -703,8 +802,9 @@ paths:
       tags: [checkouts]
       summary: Places one order for each line, with consecutive numbers.
       description: |
-        A repeat gets the same orders, and needs no key. The reason of a refusal is `released` or
-        `expired`. A refusal is final, so the shop can refund the payment. Needs the role `buy`.
+        A repeat gets the same orders, and needs no key. The reason of a refusal is `released`,
+        `expired` or `waiting`. The first two are final, so the shop can refund the payment. Needs
+        the role `buy`.
       requestBody:
         content:
           application/json:
@@ -714,8 +814,9 @@ paths:
               properties:
                 if_expired:
                   description: |
-                    `retry` takes the units of an expired checkout again, if stock and limits allow
-                    it and the total is unchanged. A shop that wants this sends it with every confirm.
+                    `retry` takes the units of an expired checkout again, if they could be bought now
+                    and the total has not risen. The lines keep their prices. A refusal has a `cause`.
+                    A shop that wants this sends it with every confirm.
                   enum: [refuse, retry]
                   default: refuse
       responses:
@@ -734,7 +835,7 @@ paths:
     post:
       operationId: releaseCheckout
       tags: [checkouts]
-      summary: Returns the reserved units to the stock.
+      summary: Returns the reserved units to the stock, or gives up the place in a queue.
       description: |
         A repeat has no further effect, and needs no key. The reason of a refusal is `confirmed` or
         `expired`. After the refusal `expired`, no confirm can succeed. Needs the role `buy`.
@@ -764,7 +865,8 @@ paths:
       description: |
         A reservation never gets shorter, and lasts at most 24 hours in all. A checkout can be
         extended 2,000 times; a request without effect counts, a repeated key does not. The reason
-        of a refusal is `confirmed`, `released`, `expired` or `too_many`. Needs the role `buy`.
+        of a refusal is `confirmed`, `released`, `expired`, `waiting` or `too_many`. Needs the role
+        `buy`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
       requestBody:
@@ -797,6 +899,7 @@ paths:
         The feed has no gaps and no repeats. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/AfterEvent"}
+        - {$ref: "#/components/parameters/View"}
         - name: limit
           in: query
           description: The largest number of events in the page.
@@ -939,6 +1042,7 @@ paths:
         and the name of the event. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/AfterEvent"}
+        - {$ref: "#/components/parameters/View"}
         - name: Last-Event-ID
           in: header
           description: Takes precedence over `after`. Browsers send it when they reconnect.
@@ -1116,7 +1220,7 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     NotFound:
-      description: There is no such product, order, checkout or path.
+      description: There is no such product, pool, order, checkout or path.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -1137,8 +1241,9 @@ components:
           schema: {$ref: "#/components/schemas/Problem"}
     NotEnoughStock:
       description: |
-        There is not enough stock, or the customer would pass a limit. A later request with the same
-        key can succeed. The error has a `reason` if the request has a `customer`.
+        Stock, a limit, a sale time or a queue refuses the purchase. A later request with the same
+        key can succeed. The error has a `reason` if the request has a `customer`, and if a pool or
+        a sale time refuses.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -1150,7 +1255,7 @@ components:
     ProductExists:
       description: |
         A product to add exists or looks like another one, the catalog is full, or the store refuses
-        a correction with the reason `below_zero` or `version_changed`. Nothing has changed.
+        a change with the reason `below_zero`, `version_changed` or `in_use`. Nothing has changed.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -1180,7 +1285,7 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     Retired:
-      description: The product is no longer sold. Its orders remain.
+      description: The product or pool is retired. Its orders remain.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -1294,7 +1399,9 @@ components:
         first_order: {$ref: "#/components/schemas/OrderNumber"}
         time_ms: {type: integer, description: When the restored store began to run.}
     Name:
-      description: The name of a product. Names are compared in the normalization form C of Unicode.
+      description: |
+        The name of a product or pool, which share one set of names. Names are compared in the
+        normalization form C of Unicode.
       type: string
       minLength: 1
       maxLength: 64
@@ -1303,10 +1410,10 @@ components:
       description: |
         `add` adds a product, or sells a retired product again and adds to its old stock.
         `restock` adds units to the stock.
-        `retire` ends the sale of a product. `set` changes its `restock`, its `limit` or both.
+        `retire` ends the sale of a product. `set` changes the settings that it has.
         `adjust` corrects the stock by a difference, and `count` sets it; neither takes reserved or
-        sold units.
-      enum: [add, price, restock, retire, set, adjust, count]
+        sold units. `add-pool` adds a pool, and all actions but `add` and `price` change one.
+      enum: [add, price, restock, retire, set, adjust, count, add-pool]
     ProductChange:
       type: object
       required: [action, name]
@@ -1319,21 +1426,38 @@ components:
           $ref: "#/components/schemas/Price"
         quantity:
           description: |
-            The additional units for `add`, `restock` and `adjust`, or the units that can be bought
-            after `count`. Required for these actions, and not allowed otherwise.
+            The additional units for `add`, `add-pool`, `restock` and `adjust`, or the own units on
+            hand after `count`. Required for these actions, and not allowed otherwise.
           type: integer
           maximum: 1000000000
           anyOf:
             - {minimum: 0}
             - {description: Only for `adjust`., minimum: -1000000000, maximum: -1}
         restock:
-          description: Only for `add` and `set`. A new product has `auto` unless this is given.
+          description: |
+            Only for `add` and `set` of a product. A new product has `auto` unless this is given. One
+            that uses a pool has `never`.
           $ref: "#/components/schemas/Restock"
         limit:
-          description: Only for `add` and `set`.
+          description: Only for `add`, `add-pool` and `set`.
           $ref: "#/components/schemas/Limit"
+        uses:
+          description: Only for `add` and `set` of a product. An empty list removes all pools.
+          $ref: "#/components/schemas/Uses"
+        opens_at:
+          description: Only for `add`, `add-pool` and `set`.
+          $ref: "#/components/schemas/NewSaleTime"
+        closes_at:
+          description: Only for `add`, `add-pool` and `set`. It must be after the opening.
+          $ref: "#/components/schemas/NewSaleTime"
+        queue:
+          description: Only for `add-pool` and `set` of a pool.
+          $ref: "#/components/schemas/Queue"
+        pace:
+          description: Only for `add-pool` and `set` of a pool.
+          $ref: "#/components/schemas/Pace"
         if_version:
-          description: The version that was counted. Required for `count`, and not allowed otherwise.
+          description: The `own_version` that was counted. Required for `count`, and only allowed there.
           type: integer
           minimum: 0
         reason:
@@ -1349,6 +1473,52 @@ components:
       type: integer
       minimum: 0
       maximum: 1000000000
+    Uses:
+      description: |
+        The units of each pool that one unit of the product takes. No pool occurs twice, and at most
+        one has a queue.
+      type: array
+      maxItems: 8
+      items:
+        type: object
+        required: [name, quantity]
+        properties:
+          name: {$ref: "#/components/schemas/Name"}
+          quantity: {$ref: "#/components/schemas/Quantity"}
+    OwnQuantity: {description: "The product's own stock, without its pools.", type: integer, minimum: 0}
+    OwnVersion: {description: "The version of the own stock, for `if_version`.", type: integer, minimum: 0}
+    NewSaleTime:
+      description: An RFC 3339 time with an offset, or `none`, which removes the time.
+      type: string
+    SaleTime: {description: A time in UTC. Absent if none is set., type: string, format: date-time}
+    SaleState:
+      description: |
+        A sale is open from its opening up to, but not including, its close. A product is open while
+        it and all its pools are.
+      enum: [upcoming, open, closed]
+    Queue: {description: Whether checkouts can wait for the pool., type: boolean}
+    Pace:
+      description: The most turns in a minute, evenly spread. 0 means no limit.
+      type: integer
+      minimum: 0
+      maximum: 1000000
+    Pool:
+      description: Its `reserved`, `sold` and `waiting` can lag by 2 seconds.
+      type: object
+      required: [name, quantity, reserved, sold, limit, state, queue, pace, waiting, version]
+      properties:
+        name: {$ref: "#/components/schemas/Name"}
+        quantity: {description: The free units., type: integer, minimum: 0}
+        reserved: {description: The units in reserved checkouts., type: integer, minimum: 0}
+        sold: {description: The units that were ordered and not returned., type: integer, minimum: 0}
+        limit: {$ref: "#/components/schemas/Limit"}
+        opens_at: {$ref: "#/components/schemas/SaleTime"}
+        closes_at: {$ref: "#/components/schemas/SaleTime"}
+        state: {$ref: "#/components/schemas/SaleState"}
+        queue: {$ref: "#/components/schemas/Queue"}
+        pace: {$ref: "#/components/schemas/Pace"}
+        waiting: {description: The checkouts in the queue., type: integer, minimum: 0}
+        version: {type: integer, minimum: 0}
     Note: {description: A text for people., type: string, minLength: 1, maxLength: 500}
     Quantity:
       type: integer
@@ -1371,8 +1541,9 @@ components:
         price: {$ref: "#/components/schemas/Price"}
         quantity:
           description: |
-            The number of units that can be bought now. It includes neither the units that checkouts
-            have reserved nor those that the store holds for undecided requests.
+            The units that are left: the least of the own stock and of what the pools allow, whatever
+            sale times and queues say. It includes neither the units that checkouts have reserved nor
+            those that the store holds for undecided requests.
           type: integer
           minimum: 0
         reserved: {description: The units in reserved checkouts., type: integer, minimum: 0}
@@ -1380,6 +1551,12 @@ components:
         restock: {$ref: "#/components/schemas/Restock"}
         limit: {$ref: "#/components/schemas/Limit"}
         version: {description: The number in the `ETag` of the plain view., type: integer, minimum: 0}
+        own_quantity: {$ref: "#/components/schemas/OwnQuantity"}
+        own_version: {$ref: "#/components/schemas/OwnVersion"}
+        uses: {$ref: "#/components/schemas/Uses"}
+        opens_at: {$ref: "#/components/schemas/SaleTime"}
+        closes_at: {$ref: "#/components/schemas/SaleTime"}
+        state: {$ref: "#/components/schemas/SaleState"}
     Order:
       description: |
         Only the full view has the optional fields. It has `checkout`, `customer` and `reference` if
@@ -1397,9 +1574,9 @@ components:
         reference: {$ref: "#/components/schemas/Reference"}
 
     CheckoutId: {description: A random text. Whoever knows it can use the checkout., type: string}
-    CheckoutState: {enum: [reserved, confirmed, released, expired]}
+    CheckoutState: {enum: [reserved, confirmed, released, expired, waiting]}
     Customer:
-      description: The shop's name for the buyer. Required for a product with a limit.
+      description: The shop's name for the buyer. Required where a product or pool has a limit.
       type: string
       minLength: 1
       maxLength: 128
@@ -1409,7 +1586,7 @@ components:
       minLength: 1
       maxLength: 128
     Lifetime:
-      description: The seconds from now for which the units stay reserved.
+      description: The seconds from now, or from the turn in a queue, for which the units stay reserved.
       type: integer
       minimum: 1
       maximum: 86400
@@ -1427,6 +1604,12 @@ components:
           description: The whole seconds that remain. Present while the checkout is reserved.
           type: integer
           minimum: 0
+        ahead:
+          description: |
+            At most this many checkouts wait before this one. Present while the checkout waits and
+            has a place. It never grows.
+          type: integer
+          minimum: 0
         total: {$ref: "#/components/schemas/Total"}
         lines:
           description: One line for each product, in the order of their first mention.
@@ -1442,6 +1625,7 @@ components:
                 description: Present if the checkout is confirmed.
                 $ref: "#/components/schemas/OrderNumber"
     Cancellation:
+      description: Only the full view of the feed has the optional fields, which describe the order.
       type: object
       required: [order_number, quantity, restock, reason, remaining]
       properties:
@@ -1450,21 +1634,31 @@ components:
         restock: {type: boolean}
         reason: {type: [string, "null"]}
         remaining: {$ref: "#/components/schemas/Remaining"}
+        name: {$ref: "#/components/schemas/Name"}
+        unit_price: {$ref: "#/components/schemas/Price"}
+        checkout: {$ref: "#/components/schemas/CheckoutId"}
+        customer: {$ref: "#/components/schemas/Customer"}
+    EventTime:
+      description: By the wall clock of the leader, in UTC. Only in the full view.
+      type: string
+      format: date-time
     FeedEventId: {description: An opaque text for `after` and `Last-Event-ID`., type: string}
     FeedEvent:
       oneOf:
         - {$ref: "#/components/schemas/CheckoutChanged"}
         - {$ref: "#/components/schemas/OrderPlaced"}
         - {$ref: "#/components/schemas/OrderCancelled"}
+        - {$ref: "#/components/schemas/PoolDrawn"}
     CheckoutChanged:
       description: The data are the checkout after the change.
       type: object
       required: [id, type, data]
       properties:
         id: {$ref: "#/components/schemas/FeedEventId"}
+        time: {$ref: "#/components/schemas/EventTime"}
         type:
           enum: [checkout.reserved, checkout.extended, checkout.confirmed, checkout.released,
-            checkout.expired]
+            checkout.expired, checkout.waiting]
         data: {$ref: "#/components/schemas/Checkout"}
     OrderPlaced:
       description: The data are the full view of the order.
@@ -1472,6 +1666,7 @@ components:
       required: [id, type, data]
       properties:
         id: {$ref: "#/components/schemas/FeedEventId"}
+        time: {$ref: "#/components/schemas/EventTime"}
         type: {const: order.placed}
         data: {$ref: "#/components/schemas/Order"}
     OrderCancelled:
@@ -1480,8 +1675,26 @@ components:
       required: [id, type, data]
       properties:
         id: {$ref: "#/components/schemas/FeedEventId"}
+        time: {$ref: "#/components/schemas/EventTime"}
         type: {const: order.cancelled}
         data: {$ref: "#/components/schemas/Cancellation"}
+    PoolDrawn:
+      description: |
+        A draw has ordered the checkouts that came before the opening by the SHA-256 of the text
+        `SEED:ID`, ascending. Only in the full view.
+      type: object
+      required: [id, time, type, data]
+      properties:
+        id: {$ref: "#/components/schemas/FeedEventId"}
+        time: {$ref: "#/components/schemas/EventTime"}
+        type: {const: pool.drawn}
+        data:
+          type: object
+          required: [name, seed, entries]
+          properties:
+            name: {$ref: "#/components/schemas/Name"}
+            seed: {type: string, pattern: "^[0-9a-f]{64}$"}
+            entries: {description: The checkouts in the draw., type: integer, minimum: 0}
 
     StreamEvent:
       description: |
@@ -1613,7 +1826,7 @@ components:
             id: {type: string}
             event:
               enum: [checkout.reserved, checkout.extended, checkout.confirmed, checkout.released,
-                checkout.expired]
+                checkout.expired, checkout.waiting]
             data: {$ref: "#/components/schemas/CheckoutChanged"}
         - description: An order in `/streams/events`.
           type: object
@@ -1629,6 +1842,13 @@ components:
             id: {type: string}
             event: {const: order.cancelled}
             data: {$ref: "#/components/schemas/OrderCancelled"}
+        - description: A draw in `/streams/events`.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: pool.drawn}
+            data: {$ref: "#/components/schemas/PoolDrawn"}
         - description: Sent by `/streams` after a second without an event.
           type: object
           required: [event, data]
@@ -1661,17 +1881,31 @@ components:
           extension left.
         - `below_zero`: `adjust` would take more units than can be bought.
         - `version_changed`: the product no longer has the version in `if_version`.
+        - `not_open`: the sale opens at `opens_at`.
+        - `closed`: the sale has closed.
+        - `others_waiting`: checkouts in a queue come first.
+        - `already_waiting`: the customer has a place in this queue.
+        - `queue_full`: the store has no room for another waiting checkout.
+        - `waiting`: the checkout has not had its turn yet.
+        - `in_use`: a product on sale uses the pool that would be retired.
       enum: [out_of_stock, limit_exceeded, price_changed, confirmed, released, expired, too_many,
-        below_zero, version_changed]
+        below_zero, version_changed, not_open, closed, others_waiting, already_waiting, queue_full,
+        waiting, in_use]
+    Cause:
+      description: With the reason `expired`, why a late payment could not take the units again.
+      enum: [out_of_stock, limit_exceeded, price_changed, not_open, closed, others_waiting, retired]
     ShortLines:
-      description: Every line that wants more units than the stock or a limit allows.
+      description: Every product and pool of which more units are wanted than stock or a limit allow.
       type: array
       items:
         type: object
         required: [name, wanted, available]
         properties:
           name: {$ref: "#/components/schemas/Name"}
-          wanted: {$ref: "#/components/schemas/Quantity"}
+          wanted:
+            anyOf:
+              - {$ref: "#/components/schemas/Quantity"}
+              - {description: Only for a pool., type: integer, minimum: 1000001}
           available: {type: integer, minimum: 0}
 
     Error:
@@ -1691,6 +1925,8 @@ components:
             lines: {$ref: "#/components/schemas/ShortLines"}
             total: {$ref: "#/components/schemas/Total"}
             remaining: {$ref: "#/components/schemas/Remaining"}
+            opens_at: {$ref: "#/components/schemas/SaleTime"}
+            cause: {$ref: "#/components/schemas/Cause"}
             requested:
               description: The name, number, path or field in question.
               type: string
@@ -1718,6 +1954,8 @@ components:
         lines: {$ref: "#/components/schemas/ShortLines"}
         total: {$ref: "#/components/schemas/Total"}
         remaining: {$ref: "#/components/schemas/Remaining"}
+        opens_at: {$ref: "#/components/schemas/SaleTime"}
+        cause: {$ref: "#/components/schemas/Cause"}
         requested:
           description: The name, number, path or field in question.
           type: string

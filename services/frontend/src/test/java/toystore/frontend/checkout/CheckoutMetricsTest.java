@@ -70,4 +70,15 @@ class CheckoutMetricsTest {
     assertThat(counted("release", "ok")).isEqualTo(1);
     assertThat(timed("confirm")).isEqualTo(1);
   }
+
+  @Test
+  @DisplayName(
+      "A checkout that has to wait is timed, and counts apart from those that are reserved")
+  void waitingHasItsOutcome() throws Exception {
+    metrics.creating((_, _) -> true).handle(null, null);
+
+    assertThat(counted("create", "waiting")).isEqualTo(1);
+    assertThat(counted("create", "ok")).isZero();
+    assertThat(timed("create")).isEqualTo(1);
+  }
 }

@@ -9,7 +9,9 @@ import static toystore.frontend.FrontendFixtures.patient;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,7 +25,9 @@ import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;
@@ -142,5 +146,36 @@ class CheckoutRoutesTest {
     assertThat(received.getLast())
         .isEqualTo(
             new SaleRequest.Purchase(purchase.orderId(), new Basket.Line("Tix", 2), "ada", "shop"));
+  }
+
+  @Test
+  @DisplayName("The client's basket waits only if it says so, and wait false is the same as none")
+  void waitIsOptional() throws Exception {
+    String[] key = {"Idempotency-Key", "w"};
+    Basket basket = Basket.of(new Basket.Line("Tux", 1)).forCustomer("ada");
+    String plain = new String(Json.toJson(basket), StandardCharsets.UTF_8);
+    String waiting =
+        new String(Json.toJson(basket.waiting().expiringIn(600)), StandardCharsets.UTF_8);
+
+    assertThat(plain).doesNotContain("wait");
+    assertThat(((SaleRequest.Create) sent("/checkouts", waiting)).waits()).isTrue();
+    assertThat(sent("/checkouts", "{\"wait\":false," + plain.substring(1), key))
+        .isEqualTo(sent("/checkouts", plain, key));
+  }
+
+  @Test
+  @DisplayName("Each refusal of a sale time or a queue has its reason, and is counted")
+  void barredHasItsReason() throws Exception {
+    for (Refusal.Reason reason : EnumSet.range(Refusal.Reason.NOT_OPEN, Refusal.Reason.WAITING)) {
+      boolean early = reason == Refusal.Reason.NOT_OPEN;
+      answer = new SaleAnswer.Barred(reason, "Hall", early ? 1_000L : null);
+
+      String body = server.post("/checkouts", BASKET).body();
+
+      assertThat(body).contains("\"code\":409", "\"reason\":\"" + reason + "\"", "'Hall'");
+      assertThat(body.contains("\"opens_at\":\"1970-01-01T00:00:01Z\"")).isEqualTo(early);
+      assertThat(metrics.counter("toystore.checkout.refusals", "reason", reason.toString()).count())
+          .isEqualTo(1);
+    }
   }
 }

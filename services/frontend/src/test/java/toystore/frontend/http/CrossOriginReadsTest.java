@@ -34,6 +34,7 @@ class CrossOriginReadsTest {
         .filterFirst(new CrossOriginReads(List.of(SHOP)))
         .answerErrorsWith(new ReopenedStreams())
         .get("/products/{kind}", CrossOriginReadsTest::stock)
+        .get("/pools/{kind}", CrossOriginReadsTest::stock)
         .get("/orders/{kind}", CrossOriginReadsTest::stock)
         .get("/streams/products", (request, _) -> fail(request))
         .get("/streams/orders", (request, _) -> fail(request))
@@ -73,6 +74,8 @@ class CrossOriginReadsTest {
           .isEqualTo(origin.equals(SHOP) ? List.of(SHOP) : List.of());
       assertThat(headers.allValues("Vary")).containsExactly(vary);
     }
+    assertThat(SERVER.get("/pools/" + kind, "Origin", SHOP).headers().allValues(ALLOWED))
+        .containsExactly(SHOP);
     assertThat(SERVER.get("/orders/" + kind, "Origin", SHOP).headers().allValues(ALLOWED))
         .isEmpty();
   }

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
+import toystore.protocol.pool.TermsChange;
 
 class ProductChangesBodyTest {
   private static final UUID ID = new UUID(1, 2);
@@ -102,5 +105,40 @@ class ProductChangesBodyTest {
         .isThrownBy(() -> parse(body))
         .matches(e -> e.status() == 400)
         .withMessageContaining(message);
+  }
+
+  @Test
+  @DisplayName("A change has terms only if it sets pools, times or a queue")
+  void termsAreParsed() {
+    ProductChanges parsed =
+        parse(
+            """
+        {"user":"ada","changes":[
+          {"action":"add-pool","name":"Hall","quantity":5,"queue":true,"pace":60,
+           "opens_at":"1970-01-01T01:00:02+01:00"},
+          {"action":"set","name":"Tux","uses":[],"closes_at":"none"},
+          {"action":"set","name":"Tux","limit":2,"uses":null}]}
+        """);
+
+    assertThat(parsed.changes())
+        .extracting(ProductChanges.Change::terms)
+        .containsExactly(
+            new TermsChange(null, 2_000L, null, true, 60),
+            new TermsChange(List.of(), null, TermsChange.NO_TIME, null, null),
+            null);
+  }
+
+  @Test
+  @DisplayName("A request can have 1,000 changes, each with all fields and eight pools")
+  void largestRequestIsParsed() {
+    List<String> uses =
+        IntStream.range(0, 8).mapToObj(i -> "{'name':'p" + i + "','quantity':1}").toList();
+    String change =
+        "{'action':'add','name':'a','price':1,'quantity':1,'restock':'never','limit':1,'opens_at':'none','closes_at':'none','uses':"
+            + uses
+            + "}";
+    String body = "{'user':'ada','changes':" + Collections.nCopies(1_000, change) + "}";
+
+    assertThat(parse(body.replace('\'', '"')).changes()).hasSize(1_000);
   }
 }

@@ -239,6 +239,50 @@ class ApiContractTest {
       GET /streams/events 406 | /streams/events | Accept: text/html
       """;
 
+  /** A sale of the product Elk, which uses the pool Zoo, in the same form. */
+  private static final String POOL_SALE =
+      """
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"add-pool","name":"Zoo","quantity":0,"limit":4,\
+      "opens_at":"2999-01-08T10:00:00+01:00","closes_at":"2999-02-01T00:00:00Z","queue":true,"pace":0},\
+      {"action":"add","name":"Elk","price":1,"quantity":9,"uses":[{"name":"Zoo","quantity":2}],\
+      "opens_at":"2001-01-01T00:00:00Z","closes_at":"2999-03-01T00:00:00Z"}]}
+      GET /pools 200 | /pools?limit=1
+      GET /pools 200 | /pools?after=Zoo
+      GET /pools 304 | /pools | If-None-Match: *
+      GET /pools 400 | /pools?limit=0
+      GET /pools 404 | /pools?after=none
+      GET /pools/{name} 200 upcoming | /pools/Zoo
+      GET /pools/{name} 304 | /pools/Zoo | If-None-Match: *
+      GET /pools/{name} 400 | /pools/%00
+      GET /pools/{name} 404 | /pools/Zo
+      GET /products/{name} 200 upcoming | /products/Elk?view=full
+      POST /orders 409 not_open | /orders | | {"name":"Elk","quantity":1,"customer":"eli"}
+      POST /checkouts 200 waiting | /checkouts | | \
+      {"lines":[{"name":"Elk","quantity":1}],"customer":"eli","wait":true}
+      POST /checkouts 409 already_waiting | /checkouts | | \
+      {"lines":[{"name":"Elk","quantity":1}],"customer":"eli","wait":true}
+      POST /checkouts/{id}/confirm 409 waiting | /checkouts/$ID/confirm
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"set","name":"Zoo","opens_at":"none"}]}
+      POST /checkouts 409 others_waiting | /checkouts | | \
+      {"lines":[{"name":"Elk","quantity":1}],"customer":"eva"}
+      GET /checkouts/{id} 200 waiting | /checkouts/$ID
+      GET /checkouts 200 | /checkouts?state=waiting
+      POST /checkouts/{id}/release 200 released | /checkouts/$ID/release
+      GET /checkouts 200 | /checkouts?customer=eli&view=full
+      POST /product-changes 409 in_use | /product-changes | | \
+      {"user":"ada","changes":[{"action":"retire","name":"Zoo"}]}
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"set","name":"Zoo","closes_at":"2001-01-01T00:00:00Z"}]}
+      POST /orders 409 closed | /orders | | {"name":"Elk","quantity":1,"customer":"eli"}
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"retire","name":"Elk"},{"action":"retire","name":"Zoo"}]}
+      GET /pools/{name} 410 | /pools/Zoo
+      GET /product-changes 200 | /product-changes?view=full&limit=1000
+      GET /events 200 | /events?after=$EVENT&view=full
+      """;
+
   private record Example(
       ApiDocument.Operation operation,
       String status,
@@ -353,6 +397,10 @@ class ApiContractTest {
           store,
           "/streams" + beforeSale.substring(1, beforeSale.indexOf('>')),
           "checkout.reserved checkout.confirmed checkout.released order.placed order.cancelled");
+      checkEvents(
+          store,
+          "/streams" + beforeSale.substring(1, beforeSale.indexOf('>')) + "&view=full",
+          "checkout.waiting pool.drawn order.placed order.cancelled");
       checkEvents(store, "/streams/orders?after=-1&view=full", "start order");
       checkEvents(store, "/streams", "products orders verdict cluster history changes");
     } finally {
@@ -387,8 +435,10 @@ class ApiContractTest {
     // Other tests need the orders of this store, so ArchiveTest checks these responses.
     untested.removeIf(response -> response.matches("(GET .*/orders.*|POST .*/cancellations) 410"));
     Stream.of(Refusal.Reason.values()).forEach(reason -> untested.add("409 " + reason));
+    // The first is only a cause, and the second needs a million checkouts.
+    untested.removeAll(Set.of("409 retired", "409 queue_full"));
 
-    for (String line : (REQUESTS + SALE).lines().toList()) {
+    for (String line : (REQUESTS + SALE + POOL_SALE).lines().toList()) {
       Example example =
           Example.parse(VARIABLE.matcher(line).replaceAll(name -> values.get(name.group())));
       ApiDocument.Operation operation = example.operation();
@@ -435,6 +485,7 @@ class ApiContractTest {
           case "out_of_stock", "limit_exceeded" -> "lines";
           case "price_changed" -> "total";
           case "too_many" -> "remaining";
+          case "not_open" -> "opens_at";
           default -> "request_id";
         };
     assertThat(List.of(error, problem)).allMatch(body -> body.has(field), field);

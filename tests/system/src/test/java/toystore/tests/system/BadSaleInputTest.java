@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Invalid requests about checkouts, cancellations, the feed and finite stock. */
+/** Invalid requests about checkouts, cancellations, the feed, finite stock and pools. */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class BadSaleInputTest {
@@ -45,6 +45,25 @@ class BadSaleInputTest {
       quantity | /product-changes | "action":"count","quantity":-1,"if_version":1
       if_version | /product-changes | "action":"count","quantity":1
       unknown field | /product-changes | "action":"adjust","quantity":1,"if_version":1
+      wait | /checkouts | {"lines":[LINE],"customer":"a","wait":@} | 1 "true"
+      needs a customer | /checkouts | {"lines":[LINE],"wait":true}
+      confirm | /checkouts | {"lines":[LINE],"customer":"a","wait":true,"confirm":true}
+      queue | /checkouts | {"lines":[LINE],"customer":"a","wait":true}
+      uses | /product-changes | "action":"set","uses":@ | {} "Hall" [null] [{"name":"a"}] [NINE]
+      quantity | /product-changes | "action":"set","uses":[{"name":"a","quantity":@}] | 0 1000001 1.5
+      twice | /product-changes | "action":"set","uses":[LINE,LINE]
+      pool | /product-changes | "action":"set",@ | "uses":[LINE] "queue":true "pace":1
+      offset | /product-changes | "action":"set","opens_at":@ | 1 {} "" "2027-01-08" "2027-01-08T10:00:00"
+      years | /product-changes | "action":"set","closes_at":"1969-12-31T23:59:59Z"
+      after | /product-changes | "action":"set","opens_at":"2999-01-08T09:00:00Z","closes_at":@ | "2999-01-08T10:00:00+01:00"
+      queue | /product-changes | "action":"add-pool","quantity":1,"queue":@ | 1 "true"
+      pace | /product-changes | "action":"add-pool","quantity":1,"pace":@ | -1 1.5 1000001
+      unknown field | /product-changes | "action":"add-pool","quantity":1,@ | "price":1 "uses":[] "restock":"never"
+      unknown field | /product-changes | "action":"add","price":1,"quantity":1,"queue":true
+      limit | /pools?limit=1001
+      parameter | /pools?view=full
+      parameter | /pools/Hall?limit=1
+      view | /checkouts?customer=a&view=all
       customer | /checkouts
       customer | /checkouts?customer=
       customer | /checkouts?customer=a&customer=b
@@ -72,6 +91,7 @@ class BadSaleInputTest {
           .replace("CHECKOUT", checkout)
           .replace("ORDER", order)
           .replace("MANY", "LINE,".repeat(2_000) + "LINE")
+          .replace("NINE", "LINE,".repeat(8) + "LINE")
           .replace("LINE", LINE)
           .replace("LONG", "x".repeat(129))
           .lines()

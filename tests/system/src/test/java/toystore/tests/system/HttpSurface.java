@@ -41,7 +41,8 @@ final class HttpSurface {
           "/product-changes get responses 200 content application/json schema properties data items properties quantity",
           "/streams get parameters[topics] schema",
           "schemas NodeStatus properties peers items properties lag",
-          "schemas ProductChange properties quantity");
+          "schemas ProductChange properties quantity",
+          "schemas ShortLines items properties wanted");
 
   /**
    * The target of each request to the front end. A request with a body has the method POST. ID
@@ -79,8 +80,19 @@ final class HttpSurface {
       /cancelled-units?orders=0,3
       /orders/3?view=full
       /products/Seat?view=full
+      /product-changes {"user":"ada","changes":[{"action":"add-pool","name":"Hall","quantity":1,\
+      "queue":true,"opens_at":"2999-01-08T09:00:00Z"},{"action":"add","name":"Adult","price":1,\
+      "quantity":1,"uses":[{"name":"Hall","quantity":1}]}]}
+      /pools
+      /pools/Hall
+      /products/Adult?view=full
+      /orders {"name":"Adult","quantity":1}
+      /checkouts {"lines":[{"name":"Adult","quantity":1}],"customer":"ada","wait":true}
+      /checkouts?state=waiting
+      /checkouts/ID/release {}
       /product-changes?view=full
       /events
+      /events?view=full
       /restores
       /cluster
       /console

@@ -1,0 +1,50 @@
+package toystore.frontend.product;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.frontend.FrontendFixtures;
+import toystore.node.http.NodeRoutes;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.sale.SalePaths;
+
+/** The route over a real connection, with a catalog leader from before pools. */
+class ProductChangesRouteTest {
+
+  @Test
+  @DisplayName(
+      "An older catalog makes the changes that it knows, and the others get a 503 that says why")
+  void olderCatalogGetsItsOwnPaths() throws Exception {
+    List<String> made = new CopyOnWriteArrayList<>();
+    LeaderClient catalog =
+        FrontendFixtures.orderLeader(
+            ProductChanges.class,
+            (path, _) -> {
+              if (path.equals(SalePaths.POOL_EDITS)) {
+                return FrontendFixtures.error(404, "no such message", null);
+              }
+              made.add(path);
+              return FrontendFixtures.message(new ProductChanges.Changed(List.of()));
+            });
+    ProductChangesRoute route = new ProductChangesRoute(catalog, FrontendFixtures.patient().http());
+    List<String> answers = new ArrayList<>();
+
+    try (var server =
+        new FrontendFixtures.Server(new NodeRoutes().post("/changes", route::change))) {
+      for (String fields : List.of("'retire'", "'set','limit':1", "'set','uses':[]")) {
+        String body = "{'user':'ada','changes':[{'name':'Tux','action':" + fields + "}]}";
+        answers.add(server.post("/changes", body.replace('\'', '"')).body());
+      }
+    }
+
+    assertThat(made).containsExactly(ApiPaths.PRODUCT_CHANGES, SalePaths.CHANGES);
+    assertThat(answers.subList(0, 2)).containsOnly("{\"data\":[]}");
+    assertThat(answers.getLast()).contains("\"code\":503", "needs all replicas upgraded");
+  }
+}
