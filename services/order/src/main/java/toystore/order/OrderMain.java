@@ -180,7 +180,7 @@ public final class OrderMain {
     new SaleRoutes(
             replica, selling, log.feature(QueueFeature.class).room(), upgrade, reads, timeout)
         .addTo(routes);
-    new OrderFeedRoutes(replica, gaps, reads, timeout).addTo(routes);
+    new OrderFeedRoutes(replica, gaps, reads, upgrade, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
     reads.addTo(routes);

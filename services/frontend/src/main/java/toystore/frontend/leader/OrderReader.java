@@ -123,7 +123,7 @@ public final class OrderReader {
                     .computeIfAbsent(replica, _ -> new Bulkhead(MAX_CHEAP_READS, "reads"))
                     .run(() -> attempt(replica, path, deadline))
                 : attempt(replica, path, deadline);
-        if (reply.status() < 500) {
+        if (reply.status() < 500 || reply.status() == SalePaths.NOT_UPGRADED) {
           return new Answer(replica, reply);
         }
         if (reply.status() == SalePaths.NOT_UPGRADED) {

@@ -21,6 +21,7 @@ import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.StreamTestData;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.message.NodeReply;
+import toystore.protocol.sale.SalePaths;
 import toystore.tests.http.EventReader;
 
 /**
@@ -43,6 +44,9 @@ class FeedRoutesTest {
 
   private static CompletableFuture<NodeReply> replica(String url) {
     String after = url.substring(url.indexOf("after=") + "after=".length());
+    if (after.startsWith("mixed")) {
+      return error(SalePaths.NOT_UPGRADED, "catalog runs an older version", null);
+    }
     if (url.contains("/full/events")) {
       return after.startsWith("old")
           ? error(404, "no such path", "/full/events")
@@ -121,5 +125,7 @@ class FeedRoutesTest {
     assertThat(unknown.body()).contains("view must be full");
     assertThat(older.statusCode()).isEqualTo(503);
     assertThat(older.body()).contains("needs all replicas upgraded");
+    assertThat(server.get(path + "?view=full&after=mixed").body())
+        .contains("503", "catalog runs an older version");
   }
 }

@@ -11,22 +11,32 @@ import toystore.node.http.RequestParameters;
 import toystore.node.replica.Replica;
 import toystore.order.journal.JournalBook;
 import toystore.order.log.JournalReads;
+import toystore.order.log.LevelUpgrade;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.sale.SalePaths;
 
 /** The endpoints of an order replica for the feed, and for the restores that can interrupt it. */
 public record OrderFeedRoutes(
-    Replica<OrderLog> replica, FeedGaps gaps, JournalReads reads, Duration timeout) {
+    Replica<OrderLog> replica,
+    FeedGaps gaps,
+    JournalReads reads,
+    LevelUpgrade upgrade,
+    Duration timeout) {
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .get(ApiPaths.EVENTS, reads.handler(request -> events(request, FeedView.PLAIN)))
-        .get(
-            SalePaths.FULL + ApiPaths.EVENTS,
-            reads.handler(request -> events(request, FeedView.FULL)))
+        .get(SalePaths.FULL + ApiPaths.EVENTS, reads.handler(this::fullEvents))
         .get(ApiPaths.RESTORES, this::restores);
+  }
+
+  /** During an upgrade all replicas refuse, so the answer does not depend on which one is asked. */
+  private JournalReads.Found fullEvents(ServerRequest request) throws InterruptedException {
+    upgrade.require(FeatureLevel.POOLS);
+    return events(request, FeedView.FULL);
   }
 
   private JournalReads.Found events(ServerRequest request, FeedView view) {
