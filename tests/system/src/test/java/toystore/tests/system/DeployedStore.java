@@ -109,11 +109,18 @@ final class DeployedStore {
   /** A client of the front ends on these hosts, which begins with the first. */
   ToyStore client(String secret, int... frontEnds) throws IOException {
     return new ToyStore(
-        Arrays.stream(frontEnds)
-            .mapToObj(host -> "https://" + hosts.address(host) + ":" + (hosts.portBase() + 3))
-            .toList(),
+        Arrays.stream(frontEnds).mapToObj(this::frontEnd).toList(),
         Duration.ofSeconds(30),
         new StoreAccess(temp.resolve("ca.pem"), secret));
+  }
+
+  /** The checks of pools, for an upgrade that begins on the first host and ends on the third. */
+  PoolUpgrade poolUpgrade(String secret) throws IOException {
+    return new PoolUpgrade(temp.resolve("ca.pem"), secret, frontEnd(1), frontEnd(3));
+  }
+
+  private String frontEnd(int host) {
+    return "https://" + hosts.address(host) + ":" + (hosts.portBase() + 3);
   }
 
   /** Waits until all nodes are ready, and both leaders are on the third host. */
@@ -132,7 +139,7 @@ final class DeployedStore {
   void verify(int host, int orders) {
     JsonNode verified = on(host, "verify", "-o", "json").succeeded().json();
     assertThat(verified.get("result").asText()).isEqualTo("equal");
-    assertThat(verified.at("/stock/0/exact").asBoolean()).isTrue();
+    assertThat(verified.findValues("exact")).isNotEmpty().allMatch(JsonNode::asBoolean);
     assertThat(verified.get("replicas"))
         .hasSize(3)
         .allSatisfy(replica -> assertThat(replica.get("orders").asInt()).isEqualTo(orders));

@@ -174,7 +174,10 @@ class DeployedStoreTest {
     }
   }
 
-  /** The leaders are on the third host, so they first serve new nodes, and then become new. */
+  /**
+   * The leaders are on the third host, so they first serve new nodes, and then become new. Its
+   * front end is the last old node.
+   */
   static final class Upgrade implements OwnNetwork.Scenario {
     @Override
     public void run(DeployedStore store) throws Exception {
@@ -182,17 +185,32 @@ class DeployedStoreTest {
       store.configure(previous);
       String secret =
           store.on(1, previous, "token", "create", "shop", "--role=sell").succeeded().out().strip();
+      String operator =
+          store
+              .on(1, previous, "token", "create", "ops", "--role=operate")
+              .succeeded()
+              .out()
+              .strip();
       String leaked = store.createToken(1, previous, "leaked");
       store.start(previous);
       try (ToyStore client = store.client(secret, 1, 2);
           ToyStore atThirdHost = store.client(secret, 3);
+          PoolUpgrade pools = store.poolUpgrade(operator);
           Buyers buyers = new Buyers(shop(client, true), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
         for (int host = 1; host <= 3; host++) {
           Basket basket = BASKET.forCustomer("buyer " + host);
           String reserved = client.sales().create(basket, "cart " + host).id();
-          store.on(host, "restart", "--rolling").succeeded();
+          if (host < 3) {
+            store.on(host, "restart", "--rolling").succeeded();
+            pools.assertNewRequestsAreRefused();
+          } else {
+            store.on(host, "restart", "--rolling", "order-3", "catalog-3").succeeded();
+            pools.assertOldFrontEndObeys();
+            pools.assertReleasedClientWorks();
+            store.on(host, "restart", "--rolling", "frontend-3").succeeded();
+          }
           store.finishStep(buyers, "upgrade of host " + host);
           assertThat(client.buy("Tux", 3, "before the upgrade").orderNumber()).isEqualTo(first);
           assertThat(client.sales().create(basket, "cart " + host).id()).isEqualTo(reserved);
@@ -206,7 +224,7 @@ class DeployedStoreTest {
           }
           awaitRefusal(store, leaked, host);
         }
-        store.verify(3, buyers.finish().size() + 4);
+        store.verify(3, buyers.finish().size() + 4 + pools.orders());
       }
     }
   }
