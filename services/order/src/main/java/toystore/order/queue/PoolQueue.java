@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -161,13 +162,19 @@ final class PoolQueue {
   void sort() {
     synchronized (sorting) {
       for (Unsorted next = nextUnsorted(); next != null; next = nextUnsorted()) {
-        Draw draw = next.draw();
+        Function<String, byte[]> lots = next.draw().lots();
         long[] drawn = next.ids();
         reorder(
             DrawOrder.of(
-                next.count(), i -> draw.lot(new UUID(drawn[2 * i], drawn[2 * i + 1]).toString())));
+                next.count(),
+                i -> lots.apply(new UUID(drawn[2 * i], drawn[2 * i + 1]).toString())));
       }
     }
+  }
+
+  /** The number of lots that {@link #sort} would compute. */
+  synchronized int unsortedLots() {
+    return unsorted.stream().mapToInt(Unsorted::count).sum();
   }
 
   private synchronized @Nullable Unsorted nextUnsorted() {

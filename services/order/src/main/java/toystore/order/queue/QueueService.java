@@ -45,6 +45,14 @@ public final class QueueService implements Queues {
 
   private static final int SEED_BYTES = 32;
 
+  /** A round sorts no larger draw, because the other requests of its batch would wait for it. */
+  static final int MAX_SORTED_IN_ROUND = 5_000;
+
+  /** A follower leaves the processor to the leader at an opening, in case they share one. */
+  private static final Duration FOLLOWER_SORTS_AFTER = Duration.ofSeconds(10);
+
+  private static final SaleAnswer SORTING = new SaleAnswer.Undecided("a draw is being sorted");
+
   private final WaitingRoom room;
   private final SaleBook book;
   private final OrderProposer proposer;
@@ -61,6 +69,7 @@ public final class QueueService implements Queues {
   private long plannedRevision = -1;
   private double againAtMs;
   private boolean contended;
+  private Deadline sortBy = Deadline.in(FOLLOWER_SORTS_AFTER);
   private volatile Deadline nextPoll = Deadline.in(Duration.ZERO);
 
   public QueueService(
@@ -78,7 +87,6 @@ public final class QueueService implements Queues {
     this.pace = new Pace(book.journal());
   }
 
-  /** A follower sorts its draws before a reader needs them. */
   public void start(LeaderTasks tasks) {
     tasks.repeat(
         () -> {
@@ -91,7 +99,11 @@ public final class QueueService implements Queues {
   }
 
   private void follow() {
-    room.queues().values().forEach(PoolQueue::sort);
+    if (room.unsortedLots() == 0) {
+      sortBy = Deadline.in(FOLLOWER_SORTS_AFTER);
+    } else if (sortBy.passed()) {
+      room.sort();
+    }
     if (lock.tryLock()) {
       try {
         rows.clear();
@@ -151,6 +163,7 @@ public final class QueueService implements Queues {
       return false;
     }
     nextPoll = Deadline.in(Duration.ofMillis(IDLE_POLL_MS));
+    room.sort();
     Deadline deadline = Deadline.in(TIMEOUT);
     lock(deadline);
     try {
@@ -176,9 +189,15 @@ public final class QueueService implements Queues {
 
   private void round(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
     plannedRevision = -1;
+    if (awaitsSorting(attempts)) {
+      return;
+    }
     catalog.update(deadline);
     Function<String, @Nullable Article> stock = current(attempts, deadline);
     draw(stock, deadline);
+    if (awaitsSorting(attempts)) {
+      return;
+    }
     long nowMs = proposer.timeMs();
     RoundPlanner plan = new RoundPlanner(room, book, stock, pace, nowMs);
     plan.serve(
@@ -195,6 +214,16 @@ public final class QueueService implements Queues {
       throw e;
     }
     againAtMs = plan.againAtMs() <= nowMs ? 0 : plan.againAtMs();
+  }
+
+  /** Leaves a large draw to the next {@link #poll}, and the requests to the front ends' retries. */
+  private boolean awaitsSorting(List<SaleAttempt> attempts) {
+    if (room.unsortedLots() <= MAX_SORTED_IN_ROUND) {
+      return false;
+    }
+    attempts.forEach(attempt -> attempt.answer(SORTING));
+    againAtMs = 0;
+    return true;
   }
 
   /** The shared rows, and the other products of these requests, in one state of the catalog. */

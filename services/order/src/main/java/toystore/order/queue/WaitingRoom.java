@@ -101,6 +101,16 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
     return Collections.unmodifiableMap(queues);
   }
 
+  /** The number of lots that {@link #sort} would compute. */
+  long unsortedLots() {
+    return queues.values().stream().mapToLong(PoolQueue::unsortedLots).sum();
+  }
+
+  /** Sorts all draws now, so that no reader has to. */
+  void sort() {
+    queues.values().forEach(PoolQueue::sort);
+  }
+
   /** The number of waiting checkouts. */
   long length() {
     return queues.values().stream().mapToLong(PoolQueue::length).sum();

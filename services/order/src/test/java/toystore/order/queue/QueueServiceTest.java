@@ -222,6 +222,24 @@ class QueueServiceTest {
   }
 
   @Test
+  @DisplayName("A request does not hold up its batch while a large draw is sorted")
+  void largeDrawIsSortedApart() throws Exception {
+    catalog.hall.onHand = 1;
+    catalog.hall.opensAtMs = 5L;
+    for (int batch = 0; room.length() <= QueueService.MAX_SORTED_IN_ROUND; batch++) {
+      enter(batch + "-", 500);
+    }
+    catalog.open();
+    catalog.row("Shirt").priceCents = 5;
+    assertThat(decide(waits("late", "Adult", 1), buys("ann", "Shirt", 1)))
+        .hasExactlyElementsOfTypes(SaleAnswer.Undecided.class, SaleAnswer.Done.class);
+    assertThat(room.unsortedLots()).isEqualTo(room.length());
+    settle();
+    assertThat(room.ahead(done(waits("late", "Adult", 1)))).isEqualTo(room.length() - 1);
+    assertThat(entries(CheckoutEntry.Turn.class)).hasSize(1);
+  }
+
+  @Test
   @DisplayName(
       "An opening without entries is drawn once, also if a catalog with older files opens again")
   void oneDrawForEachOpening() throws Exception {

@@ -1,8 +1,10 @@
 package toystore.protocol.api;
 
-import java.nio.charset.StandardCharsets;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.function.Function;
 
 /**
  * The draw that has ordered the checkouts which waited for the opening of a pool.
@@ -14,11 +16,26 @@ public record Draw(String name, String seed, int entries) {
 
   /** The SHA-256 of {@code SEED:ID}. Checkouts are ordered by it, as unsigned bytes. */
   public byte[] lot(String checkoutId) {
+    return lots().apply(checkoutId);
+  }
+
+  /**
+   * Like {@link #lot}, for many checkouts. It hashes the seed only once, which is half the work.
+   */
+  public Function<String, byte[]> lots() {
+    MessageDigest seeded;
     try {
-      return MessageDigest.getInstance("SHA-256")
-          .digest((seed + ":" + checkoutId).getBytes(StandardCharsets.UTF_8));
+      seeded = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }
+    seeded.update((seed + ":").getBytes(UTF_8));
+    return id -> {
+      try {
+        return ((MessageDigest) seeded.clone()).digest(id.getBytes(UTF_8));
+      } catch (CloneNotSupportedException e) {
+        throw new IllegalStateException("this provider of SHA-256 cannot copy a digest", e);
+      }
+    };
   }
 }
