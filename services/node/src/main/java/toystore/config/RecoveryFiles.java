@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.codec.Json;
 import toystore.protocol.journal.RestoreEffects;
 
@@ -40,11 +41,21 @@ public record RecoveryFiles(Path data) {
    *
    * @param records the length of the journal
    * @param lastOrderMs when the newest order was placed, or 0 if there is none
+   * @param uses by product, unless its newest sale in the journal has taken nothing from a pool
    */
-  public record Sales(long orders, long records, long lastOrderMs, Map<String, Units> products) {}
+  public record Sales(
+      long orders,
+      long records,
+      long lastOrderMs,
+      Map<String, Units> products,
+      Map<String, Units> pools,
+      Map<String, Uses> uses) {}
+
+  /** The pools that a product used when the journal's record with this number took units of it. */
+  public record Uses(long number, List<PoolUse> pools) {}
 
   /**
-   * The units of one product.
+   * The units of one product or pool.
    *
    * @param priceCents the price in its newest order, for a catalog that lacks the product
    */

@@ -1,18 +1,23 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import toystore.config.RecoveryFiles;
 import toystore.config.RecoveryFiles.Units;
 import toystore.db.storage.StorageException;
 import toystore.node.replica.ReplicaRecovery;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 
 /**
@@ -33,28 +38,57 @@ public final class CatalogRecovery {
     }
     RecoveryFiles.Sales sales = files.sales();
     List<String> warnings = new ArrayList<>();
-    List<ProductRow> products = recounted(state.products(), sales, warnings::add);
+    List<ProductRow> products = recounted(state.products(), state.followed(), sales, warnings::add);
     warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
     files.warn(warnings);
     state.replaceStock(term, products, sales.orders(), sales.records());
   }
 
-  /** The products after exactly these sales, without open holds. */
+  /**
+   * The products and pools after exactly these sales, without open holds.
+   *
+   * @param followed the number of records of the journal that the known rows reflect
+   */
   static List<ProductRow> recounted(
-      List<ProductRow> known, RecoveryFiles.Sales sales, Consumer<String> warnings) {
-    List<ProductRow> products = new ArrayList<>(known);
-    Map<String, Units> unknown = new TreeMap<>(sales.products());
-    known.forEach(product -> unknown.remove(product.name()));
-    unknown.forEach(
-        (name, units) ->
-            products.add(
-                ProductRow.unknown(name, products.size(), units.priceCents())
-                    .withRules(RestockPolicy.NEVER, null)));
-    products.replaceAll(
-        product ->
+      List<ProductRow> known, long followed, RecoveryFiles.Sales sales, Consumer<String> warnings) {
+    Map<String, ProductRow> rows = new LinkedHashMap<>();
+    known.forEach(row -> rows.put(row.name(), row));
+    new TreeMap<>(sales.products())
+        .forEach(
+            (name, units) ->
+                rows.putIfAbsent(
+                    name,
+                    ProductRow.unknown(name, rows.size(), units.priceCents())
+                        .withRules(RestockPolicy.NEVER, null)));
+    for (String name : new TreeSet<>(sales.pools().keySet())) {
+      if (rows.putIfAbsent(name, ProductRow.unknownPool(name, rows.size())) == null) {
+        warnings.accept(
+            "the catalog lacked the pool "
+                + name
+                + ", which is now closed. Restock it, set its terms, and remove its close");
+      }
+    }
+    rows.replaceAll(
+        (name, row) ->
             recounted(
-                product, sales.products().getOrDefault(product.name(), Units.NONE), warnings));
-    return products;
+                row,
+                (row.pool() ? sales.pools() : sales.products()).getOrDefault(name, Units.NONE),
+                warnings));
+    new TreeMap<>(sales.uses())
+        .forEach(
+            (name, uses) -> {
+              ProductRow product = requireNonNull(rows.get(name));
+              // A catalog that has followed the record knows these uses, or newer ones.
+              if (uses.number() >= followed
+                  && !Set.copyOf(uses.pools()).equals(Set.copyOf(product.saleTerms().uses()))) {
+                rows.put(name, EffectiveProduct.withUses(product, uses.pools(), rows::get));
+                warnings.accept(
+                    name
+                        + " uses the pools of its last sale, which the catalog did not know: "
+                        + String.join(", ", uses.pools().stream().map(PoolUse::name).toList()));
+              }
+            });
+    return List.copyOf(rows.values());
   }
 
   private static ProductRow recounted(ProductRow product, Units units, Consumer<String> warnings) {
@@ -66,7 +100,8 @@ public final class CatalogRecovery {
               + product.name()
               + ": buyers have "
               + (taken - stocked)
-              + " units more than the catalog has stocked; count the product");
+              + " units more than the catalog has stocked; count the "
+              + (product.pool() ? "pool" : "product"));
     }
     if (product.sold() > units.sold()) {
       warnings.accept(

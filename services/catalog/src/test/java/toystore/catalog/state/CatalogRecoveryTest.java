@@ -9,7 +9,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.config.RecoveryFiles;
 import toystore.config.RecoveryFiles.Units;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.SaleState;
 
 class CatalogRecoveryTest {
   private static final long LATER = CatalogBackup.VERSIONS_AFTER_BACKUP;
@@ -21,7 +23,10 @@ class CatalogRecoveryTest {
 
   private List<ProductRow> recounted(ProductRow known, Map<String, Units> units) {
     return CatalogRecovery.recounted(
-        List.of(known), new RecoveryFiles.Sales(1, 1, 0, units), warnings::add);
+        List.of(known),
+        0,
+        new RecoveryFiles.Sales(1, 1, 0, units, Map.of(), Map.of()),
+        warnings::add);
   }
 
   @Test
@@ -53,5 +58,71 @@ class CatalogRecoveryTest {
                 "Owl", 1, 300, 4, 0, 0, 4, LATER, null, 4L, RestockPolicy.NEVER, null, null));
     assertThat(warnings).hasSize(2).allMatch(warning -> warning.startsWith("shortfall"));
     assertThat(recounted(products.getFirst(), units).getFirst().shortfall()).isEqualTo(3);
+  }
+
+  private static final List<PoolUse> TWO_PLACES = List.of(new PoolUse("Hall", 2));
+
+  /**
+   * Five were sold and one is reserved, each with two places. Record 3 is the last that took any.
+   */
+  private List<ProductRow> withHall(long followed, ProductRow... known) {
+    var sales =
+        new RecoveryFiles.Sales(
+            1,
+            4,
+            0,
+            Map.of("Tux", new Units(5, 1, 100)),
+            Map.of("Hall", new Units(10, 2, 0)),
+            Map.of("Tux", new RecoveryFiles.Uses(3, TWO_PLACES)));
+    return CatalogRecovery.recounted(List.of(known), followed, sales, warnings::add);
+  }
+
+  private static EffectiveProduct tux(List<ProductRow> rows) {
+    return EffectiveProduct.of(rows.getFirst(), _ -> rows.getLast());
+  }
+
+  @Test
+  @DisplayName(
+      "A pool is recounted, and a product that has joined it since sells no more than the pool allows")
+  void catalogLacksUses() {
+    ProductRow hall = new ProductRow("Hall", 1, 0, 15, 15, 0, 0, 1).withTerms(Terms.POOL);
+
+    List<ProductRow> rows = withHall(3, TUX, hall);
+
+    assertThat(rows.getLast())
+        .isEqualTo(
+            new ProductRow(
+                "Hall",
+                1,
+                0,
+                15,
+                3,
+                0,
+                10,
+                1 + LATER,
+                2L,
+                null,
+                RestockPolicy.NEVER,
+                null,
+                Terms.POOL));
+    assertThat(tux(rows).quantity()).isEqualTo(1);
+    assertThat(tux(rows).version()).isEqualTo(7 + LATER);
+    assertThat(rows.getFirst().restock()).isEqualTo(RestockPolicy.NEVER);
+    assertThat(warnings).singleElement().asString().contains("Tux uses", "Hall");
+    assertThat(withHall(4, TUX, hall).getFirst().terms())
+        .as("a product that has left the pool since")
+        .isNull();
+  }
+
+  @Test
+  @DisplayName("A pool that the catalog lacks comes back as a closed pool without free units")
+  void catalogLacksPool() {
+    List<ProductRow> rows = withHall(0, TUX);
+
+    assertThat(rows).map(ProductRow::pool).containsExactly(false, true);
+    assertThat(rows.getLast().shortfall()).isEqualTo(12);
+    assertThat(tux(rows).state()).isEqualTo(SaleState.CLOSED);
+    assertThat(tux(rows).quantity()).isZero();
+    assertThat(warnings).anyMatch(warning -> warning.contains("lacked the pool Hall"));
   }
 }

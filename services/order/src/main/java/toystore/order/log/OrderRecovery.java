@@ -10,12 +10,16 @@ import toystore.config.RecoveryFiles.Units;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.StorageException;
 import toystore.node.replica.MissedStateFetcher;
+import toystore.node.replica.ReplicaRecovery;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.pool.PoolShare;
+import toystore.protocol.sale.StockMove;
 
 /** The part of an order replica in a recovery from the last host. */
 public final class OrderRecovery {
@@ -45,18 +49,13 @@ public final class OrderRecovery {
     }
     var _ = log.persist().join();
     RestoreEffects.Reader effects = new RestoreEffects.Reader();
-    files.writeSales(
-        new RecoveryFiles.Sales(
-            orders,
-            log.journal().count(),
-            order == null ? 0 : order.placedAtMs(),
-            units(log, effects::add)));
+    files.writeSales(sales(log, order == null ? 0 : order.placedAtMs(), effects::add));
     files.writeEffects(effects.effects(System.currentTimeMillis()));
   }
 
   /** Reads all orders and records page by page, and checks their running hashes. */
-  private static Map<String, Units> units(OrderLog log, Consumer<JournalRecord> reader)
-      throws IOException {
+  private static RecoveryFiles.Sales sales(
+      OrderLog log, long lastOrderMs, Consumer<JournalRecord> reader) throws IOException {
     Map<String, Units> units = new HashMap<>();
     log.archiveSummary()
         .quantities()
@@ -79,19 +78,42 @@ public final class OrderRecovery {
             Units::then);
       }
     }
+    Map<String, RecoveryFiles.Uses> uses = new HashMap<>();
     SaleChain chain = new SaleChain();
     while (chain.next() < log.journal().count()) {
       for (JournalRecord record : log.journal().page(chain.next(), log.journal().count())) {
         chain.add(record);
         reader.accept(record);
+        noteUses(record, uses);
       }
     }
+    Map<String, Units> pools = new HashMap<>();
     chain
         .units()
         .forEach(
-            (name, moved) ->
-                units.merge(name, new Units(-moved.returned(), moved.reserved(), 0), Units::then));
-    return units;
+            (name, moved) -> {
+              if (moved.pool()) {
+                pools.put(name, new Units(moved.ordered() - moved.returned(), moved.reserved(), 0));
+              } else {
+                units.merge(name, new Units(-moved.returned(), moved.reserved(), 0), Units::then);
+              }
+            });
+    return new RecoveryFiles.Sales(
+        log.head().orders(), chain.next(), lastOrderMs, units, pools, uses);
+  }
+
+  /** Only a record that takes units shows what its products use at that moment. */
+  private static void noteUses(JournalRecord record, Map<String, RecoveryFiles.Uses> uses) {
+    StockMove move = record.move();
+    for (int line = 0; move.way().taken() > 0 && line < move.lines().size(); line++) {
+      String product = move.lines().get(line).name();
+      List<PoolUse> pools = PoolShare.usesOf(move.shares(), line);
+      if (pools.isEmpty()) {
+        uses.remove(product);
+      } else {
+        uses.put(product, new RecoveryFiles.Uses(record.number(), pools));
+      }
+    }
   }
 
   private static StorageException damaged(LogPrefix intact) {

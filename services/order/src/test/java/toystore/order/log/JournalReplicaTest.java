@@ -17,14 +17,17 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.config.RecoveryFiles;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
@@ -32,16 +35,25 @@ import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.OrderMain;
 import toystore.order.checkout.CheckoutFeature;
+import toystore.order.checkout.SaleBook;
 import toystore.order.checkout.SaleIndex;
 import toystore.order.feed.FeedGaps;
 import toystore.order.feed.FeedReader;
+import toystore.order.queue.QueueFeature;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.QueueEntry;
+import toystore.protocol.sale.QueueRound;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.SaleStep;
@@ -240,6 +252,119 @@ class JournalReplicaTest {
       assertThat(new FeedReader(follower, new FeedGaps(follower.journal()), null).next(1_000))
           .isEqualTo(new FeedReader(leader, new FeedGaps(leader.journal()), null).next(1_000));
     }
+  }
+
+  /** Commits a round that rests on the newest record, which must be one of a queue. */
+  private List<SaleAnswer> serve(
+      OrderLog log, List<QueueRound.Opening> draws, List<QueueRound.Step> steps) {
+    JournalRecord last = requireNonNull(log.journal().last());
+    long revision = last.entry() instanceof JournalEntry.LevelRaised ? 0 : last.number();
+    var round =
+        new OrderLogCommand.Serve(NOW, NOW, new QueueRound(revision, draws, List.of(), steps));
+    var outcome = (QueueRound.Outcome) ((List<?>) commit(log, round)).getFirst();
+    assertThat(outcome.asPlanned()).isTrue();
+    return outcome.answers();
+  }
+
+  private List<CheckoutRow> enter(OrderLog log, int count, boolean early) {
+    List<QueueRound.Step> steps = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      UUID key = UUID.randomUUID();
+      var create =
+          new SaleRequest.Create(
+              key, List.of(new Basket.Line("Family", 1)), "c" + key, null, 600, null, false, true);
+      steps.add(
+          new QueueRound.Enter(
+              create, UUID.randomUUID(), List.of(100L), new QueueEntry("Hall", 600, null, early)));
+    }
+    return serve(log, List.of(), steps).stream()
+        .map(answer -> ((SaleAnswer.Done) answer).checkout())
+        .toList();
+  }
+
+  /**
+   * Plays an event: twenty are drawn, ten come later, one of the drawn has a turn of four places,
+   * one leaves, and five wait for the next opening. Returns those who still wait.
+   */
+  private List<CheckoutRow> playEvent(OrderLog log) {
+    commit(log, new OrderLogCommand.RaiseLevel(NOW, NOW, FeatureLevel.POOLS));
+    List<CheckoutRow> waiting = new ArrayList<>(enter(log, 20, true));
+    serve(log, List.of(new QueueRound.Opening("Hall", "5e".repeat(32), 1)), List.of());
+    waiting.addAll(enter(log, 10, false));
+    var places = new PoolShare("Hall", 4, List.of(new PoolShare.Part(0, 4)));
+    var held =
+        new SaleStep.Held(
+            Uuids.fresh(),
+            NOW,
+            UUID.randomUUID(),
+            List.of(new BasketHold.Terms(100, 1, 0)),
+            List.of(new BasketHold.PoolTerms(places, 0)));
+    CheckoutRow served = waiting.remove(7);
+    serve(log, List.of(), List.of(new QueueRound.Turn(served.number(), held)));
+    waiting.addAll(enter(log, 5, true));
+    sell(
+        log,
+        0,
+        step(new SaleRequest.Confirm(served.id(), false)),
+        step(new SaleRequest.Release(waiting.remove(3).id())));
+    return waiting;
+  }
+
+  private static List<@Nullable Long> places(OrderLog log, List<CheckoutRow> waiting) {
+    return waiting.stream()
+        .<@Nullable Long>map(log.feature(QueueFeature.class).room()::ahead)
+        .toList();
+  }
+
+  @Test
+  @DisplayName(
+      "A replica that catches up from any entry has the same places in a queue, also after a restart")
+  void catchUpKeepsPlaces() throws IOException {
+    OrderLog leader = leader();
+    List<CheckoutRow> waiting = playEvent(leader);
+    List<@Nullable Long> places = places(leader, waiting);
+    assertThat(places.subList(0, 28))
+        .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 28).boxed().toList());
+    assertThat(places.subList(28, 33)).containsOnlyNulls();
+    MissedStateFetcher.Source<OrderPage.Key, OrderPage> source =
+        (_, known) -> OrderPageCodec.decode(OrderPageCodec.encode(leader.missedAfter(known, 7)));
+
+    for (int applied : List.of(0, 2, 5)) {
+      OrderLog follower = open("follower" + applied, source);
+      for (int i = 0; i < applied; i++) {
+        var _ = follower.apply(new LogPosition(1, i + 1), entries.get(i));
+      }
+      assertThat(follower.install("leader")).isEqualTo(leader.applied());
+
+      assertThat(follower.journal().last()).isEqualTo(leader.journal().last());
+      assertThat(places(follower, waiting)).isEqualTo(places);
+      assertThat(places(open("follower" + applied, source), waiting)).isEqualTo(places);
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "A recovery counts pools apart from products, and ends the waiting checkouts, also if it is repeated")
+  void recoveryCountsPools() throws IOException {
+    OrderLog log = leader();
+    List<CheckoutRow> waiting = playEvent(log);
+    RecoveryFiles files = new RecoveryFiles(directory);
+
+    for (long term = 2; term <= 3; term++) {
+      OrderRecovery.reconcile(log, term, RecoveryFiles.Task.STORE, files);
+
+      assertThat(files.sales().products())
+          .isEqualTo(Map.of("Family", new RecoveryFiles.Units(1, 0, 100)));
+      assertThat(files.sales().pools()).isEqualTo(Map.of("Hall", new RecoveryFiles.Units(4, 0, 0)));
+      assertThat(files.sales().uses())
+          .hasEntrySatisfying(
+              "Family", uses -> assertThat(uses.pools()).containsExactly(new PoolUse("Hall", 4)));
+      assertThat(files.effects().waiting()).isEqualTo(waiting.size());
+    }
+    SaleBook book = log.feature(CheckoutFeature.class).book();
+    assertThat(waiting)
+        .map(each -> requireNonNull(book.checkout(each.id())))
+        .allMatch(now -> now.state() == Checkout.State.EXPIRED && now.closed());
   }
 
   @Test
