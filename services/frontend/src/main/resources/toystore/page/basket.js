@@ -3,17 +3,44 @@
 import {basket, finish, isFixed, removeFromBasket, reserve, secondsLeft} from './checkout.js';
 import {announce, Button} from './controls.js';
 import {h, Panel} from './elements.js';
-import {cost, price, quantity, sentence} from './format.js';
+import {cost, countdown, listed, price, quantity, sentence} from './format.js';
+import {offerOf} from './offers.js';
+import {Place} from './place.js';
+import {mustWait} from './queue.js';
+import {whyNone} from './stock.js';
+
+/**
+ * @typedef {import('./customer.js').Line} Line
+ * @typedef {Map<string, {price: number, quantity: number}>} Products
+ */
 
 const PROGRESS = {reserve: 'Reserving…', confirm: 'Paying…', release: 'Releasing…'};
+const WAITING = 'You are in the queue. At your turn, this is reserved for ten minutes. '
+  + 'Your place survives a reload, but only this page tells you of your turn.';
 
-/** @param {{products: Map<string, {price: number, quantity: number}>, loaded: boolean}} props */
+/**
+ * @param {Line} line
+ * @param {Products} products
+ */
+const centsOf = (line, products) => cost(line.quantity, line.unit_price ?? products.get(line.name)?.price ?? 0);
+
+/**
+ * @param {Line[]} lines
+ * @param {Products} products
+ */
+export const totalOf = (lines, products) => lines.reduce((sum, line) => sum + centsOf(line, products), 0) / 100;
+
+/** @param {Line[]} lines */
+const named = (lines) => listed(lines.map((line) => `${quantity(line.quantity)} × ${line.name}`));
+
+/** @param {{products: Products, loaded: boolean}} props */
 export function Basket({products, loaded}) {
-  const {key, lines, step, reservation, notice, problem} = basket();
-  const cents = lines.map((line) => cost(line.quantity, line.unit_price ?? products.get(line.name)?.price ?? 0));
-  const total = reservation?.total ?? cents.reduce((sum, one) => sum + one, 0) / 100;
+  const {key, lines, later = [], step, place, reservation, notice, problem} = basket();
+  const total = (reservation ?? place)?.total ?? totalOf(lines, products);
   const open = !isFixed();
-  const loading = !reservation && !loaded;
+  const loading = !reservation && !place && !loaded;
+  const entry = place || reservation ? undefined : mustWait(lines, (name) => products.get(name)?.quantity);
+  const others = entry ? [...lines.filter((line) => !entry.lines.includes(line)), ...later] : later;
   const seconds = secondsLeft();
   /** @type {(text: string, onPress: () => void, style?: string) => unknown} */
   const button = (text, onPress, style) => h(Button, {key: text, class: style, disabled: Boolean(step) || loading, onPress}, text);
@@ -23,18 +50,23 @@ export function Basket({products, loaded}) {
     lines.length === 0 ? h('p', {class: 'note'}, 'Your basket is empty.') : [
       h('ul', {}, lines.map(({name, quantity: wanted}, i) => h('li', {key: name, class: 'line'},
         h('span', {}, `${quantity(wanted)} × ${name} `,
-          open && !loading && h('span', {class: 'problem'}, shortage(wanted, products.get(name)?.quantity))),
+          open && !loading && h('span', {class: 'problem'}, shortage(name, wanted, products.get(name)?.quantity))),
         open && h(Button, {class: 'quiet', 'aria-label': `Remove ${name}`, onPress: () => remove(name)}, 'Remove'),
-        !loading && h('span', {class: 'number'}, price(cents[i] / 100))))),
+        !loading && h('span', {class: 'number'}, price(totalOf([lines[i]], products)))))),
       h('p', {class: 'line total'}, 'Total', !loading && h('span', {class: 'number'}, price(total))),
       // The countdown takes the place of Reserve, so that Pay never appears under the pointer.
-      reservation && h('p', {class: 'countdown'}, 'Reserved for ', h('strong', {role: 'timer', class: 'number'}, countdown(seconds))),
-      h('div', {class: 'buttons'},
-        reservation ? button(`Pay ${price(total)}`, () => finish(key, 'confirm')) : button('Reserve', () => reserve(key, total)),
+      reservation && h('p', {class: reservation.turn ? 'countdown place' : 'countdown'},
+        reservation.turn && h('strong', {}, 'It is your turn'),
+        'Reserved for ', h('b', {role: 'timer', class: 'number'}, seconds === undefined ? '…' : countdown(seconds))),
+      place ? h(Place) : h('div', {class: 'buttons'},
+        reservation ? button(`Pay ${price(total)}`, () => finish(key, 'confirm'))
+          : entry ? button('Join the queue', () => reserve(key, totalOf(entry.lines, products), entry.lines))
+            : button('Reserve', () => reserve(key, total, lines)),
         reservation && button('Abandon', () => finish(key, 'release'), 'quiet')),
+      others.length > 0 && h('p', {class: 'note later'}, `Not part of this queue, and kept in your basket for afterwards: ${named(others)}.`),
     ],
-    h('p', {role: 'status', class: problem ? 'problem' : reservation || step ? 'note' : ''},
-      problem ? sentence(problem) : step ? PROGRESS[step] : reservation ? advice(seconds) : notice)));
+    h('p', {key: 'status', role: 'status', class: problem ? 'problem' : open ? '' : 'note'},
+      problem ? sentence(problem) : step ? PROGRESS[step] : place ? WAITING : reservation ? advice(seconds) : notice)));
 }
 
 /** @param {string} name */
@@ -48,16 +80,14 @@ const advice = (seconds = Infinity) => (seconds < 60 ? 'Your basket is reserved 
   : 'Your basket is reserved. Paying places the orders; this page takes no money.');
 
 /**
+ * @param {string} name
  * @param {number} wanted
  * @param {number | undefined} left
  */
-function shortage(wanted, left) {
-  if (!left) {
-    return left === 0 ? 'sold out' : 'not for sale';
+function shortage(name, wanted, left) {
+  if (left === undefined) {
+    return 'not for sale';
   }
-  return left < wanted ? `only ${quantity(left)} left` : '';
+  return whyNone(name, left)?.toLowerCase()
+    ?? (left < wanted ? `only ${quantity(left)} left` : offerOf(name)?.state === 'upcoming' ? 'not open yet' : '');
 }
-
-/** @param {number | undefined} seconds */
-const countdown = (seconds) =>
-  (seconds === undefined ? '…' : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`);

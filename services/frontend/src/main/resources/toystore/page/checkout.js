@@ -3,28 +3,37 @@
 // A step is saved before it is sent, and any open tab repeats it until the store answers. Repeating
 // is safe: a reservation keeps its key and its body, and a checkout ends only once.
 
-import {addressOf} from './address.js';
 import {customer, keepNewReceipt} from './customer.js';
-import {explain, isUndecided, MAX_ANSWER_MS, newKey, timeOf} from './purchase.js';
+import {isUndecided, newKey, timeOf} from './purchase.js';
+import {isTimeToAsk, shareAQueue} from './queue.js';
+import {doubtOffers} from './refresh.js';
+import {explain} from './refusals.js';
+import {ask, jittered, onWaking, restMs} from './requests.js';
 import {load, save} from './saved.js';
 
 const TICK_MS = 500;
 const RETRY_MS = 1000;
+const MAX_RETRY_MS = 8000;
 /** How often a reservation is read, because the shop can extend or end it. */
 const READ_MS = 10_000;
 /** The store counts whole seconds. Following smaller differences would make the countdown jump. */
 const MAX_DRIFT_MS = 2000;
+/** The store does not say why a checkout has expired, or whether it had its turn. */
+const WAIT_ENDED = 'Your place in the queue has ended, and nothing was bought. Your turn may have passed while this page was closed or asleep. '
+  + 'Or the sale has closed or changed, the price has risen, or you would have passed a limit.';
 
 /**
  * @typedef {import('./customer.js').Line} Line
- * @typedef {{id: string, state: string, total: number, lines: Line[], expires_in: number, time: number}} Checkout
- * @typedef {{code: number, message: string, reason?: string}} Refusal
+ * @typedef {{id: string, state: string, total: number, lines: Line[], expires_in: number, ahead?: number, time: number}} Checkout
+ * @typedef {import('./refusals.js').Refusal} Refusal
  * @typedef {object} Basket
  * @property {string} key the Idempotency-Key of its reservation
  * @property {Line[]} lines
  * @property {'reserve' | 'confirm' | 'release'} [step] the request whose outcome is unknown
- * @property {object} [body] the body of this request
- * @property {{id: string, total: number}} [reservation]
+ * @property {Record<string, unknown>} [body] the body of this request
+ * @property {Line[]} [later] the lines that cannot wait in the queue of the others, and return when those are done
+ * @property {{id: string, total: number, ahead?: number}} [place] its checkout, while that waits in a queue
+ * @property {{id: string, total: number, turn?: boolean}} [reservation] with `turn` if it comes from a queue
  * @property {string} [notice] how the last checkout ended
  * @property {string} [problem] why the last request failed
  */
@@ -32,24 +41,33 @@ const MAX_DRIFT_MS = 2000;
 let changed = () => {};
 let sending = false;
 let askedMs = -Infinity;
+/** The factor by which the present pause is longer than its rule says. */
+let jitter = 1;
+/** The requests in a row without an answer. */
+let failures = 0;
+/** Whether the page has slept since the last answer. */
+let woken = false;
 /**
  * When a reservation ends, by performance.now(), because the browser's clock can be wrong or jump.
  * That time belongs to one tab, so each tab asks the store itself.
  */
-let deadline = {id: '', ms: 0};
+let deadline = {id: '', ms: 0, time: 0};
 
 /** @return {Basket} */
 export const basket = () => /** @type {Basket | null} */ (load('basket')) ?? {key: '', lines: []};
 
-/** @return {boolean} whether the lines are fixed, because they are or may be reserved */
+/** @return {boolean} whether the lines are fixed, because they wait, or are or may be reserved */
 export function isFixed() {
-  const {step, reservation} = basket();
-  return Boolean(step || reservation);
+  const {step, place, reservation} = basket();
+  return Boolean(step || place || reservation);
 }
 
 /** @return {number | undefined} undefined until the store has told this tab */
 export const secondsLeft = () =>
   (basket().reservation?.id === deadline.id ? Math.max(0, Math.round((deadline.ms - performance.now()) / 1000)) : undefined);
+
+/** @return {number | undefined} the end of the reservation in milliseconds since 1970, by the store's clock */
+export const payBy = () => (basket().reservation?.id === deadline.id ? deadline.time : undefined);
 
 /** @param {Basket} next */
 function update(next) {
@@ -83,11 +101,15 @@ export const removeFromBasket = (name) => fill(basket().lines.filter((line) => l
 /**
  * @param {string} key the key of the basket that the customer sees; another tab may have changed it
  * @param {number} total the total that the customer sees; the store refuses any other
+ * @param {Line[]} lines the lines that this total is for. The others stay in the basket for later
  */
-export function reserve(key, total) {
-  const {key: present, lines} = basket();
-  if (key === present && !isFixed()) {
-    update({key, lines, step: 'reserve', body: {lines, customer: customer(), expected_total: total}});
+export function reserve(key, total, lines) {
+  const now = basket();
+  if (key === now.key && !isFixed()) {
+    const later = now.lines.filter(({name}) => !lines.some((line) => line.name === name));
+    // If somebody else was faster, a place in the queue is better than a refusal.
+    const wait = shareAQueue(lines) || undefined;
+    update({key, lines, later, step: 'reserve', body: {lines, customer: customer(), expected_total: total, wait}});
     send();
   }
 }
@@ -98,24 +120,30 @@ export function reserve(key, total) {
  */
 export function finish(key, step) {
   const now = basket();
-  if (key === now.key && now.reservation && !now.step) {
+  if (key === now.key && (now.reservation || (now.place && step === 'release')) && !now.step) {
     update({...now, step, body: {}, problem: undefined});
     send();
   }
 }
 
-/** Sends the saved step once. Without a step, reads the reservation. */
+/** Sends the saved step once. Without a step, reads the checkout. */
 async function send() {
-  if (sending) {
+  if (sending || restMs() > 0) {
     return;
   }
   const sent = basket();
   sending = true;
+  const hadWoken = woken;
+  woken = false;
   const {data, error} = await request(sent);
   sending = false;
   askedMs = performance.now();
+  jitter = jittered(1);
+  failures = data || error ? 0 : failures + 1;
+  // The network of a phone returns later than its screen.
+  woken ||= hadWoken && failures > 0;
   const now = basket();
-  if (now.key !== sent.key || now.step !== sent.step) {
+  if (now.key !== sent.key || now.step !== sent.step || now.place?.id !== sent.place?.id) {
     // The customer or another tab has moved on.
     return;
   }
@@ -132,23 +160,21 @@ async function send() {
  * @param {Basket} basket
  * @return {Promise<{data?: Checkout, error?: Refusal}>} neither if the outcome is unknown
  */
-async function request({key, step, body, reservation}) {
-  const path = reservation ? `/checkouts/${reservation.id}${step ? `/${step}` : ''}` : '/checkouts';
+async function request({key, step, body, place, reservation}) {
+  const id = (reservation ?? place)?.id;
+  const path = id ? `/checkouts/${id}${step ? `/${step}` : ''}` : '/checkouts';
   try {
-    const response = await fetch(addressOf(path), {
-      signal: AbortSignal.timeout(MAX_ANSWER_MS),
-      ...(step && {
-        method: 'POST',
-        headers: {'Content-Type': 'application/json', 'Idempotency-Key': key},
-        body: JSON.stringify(body),
-      }),
+    const response = await ask(path, step && {
+      method: 'POST',
+      headers: {'Content-Type': 'application/json', 'Idempotency-Key': key},
+      body: JSON.stringify(body),
     });
     const answer = isUndecided(response) ? {} : await response.json();
     if (answer.data) {
       answer.data.time = timeOf(response);
     }
     // The checkout has ended in another way. If it is confirmed, the customer needs its orders.
-    return reservation && step && response.status === 409 ? request({key, lines: [], reservation}) : answer;
+    return id && step && response.status === 409 ? request({key, lines: [], place, reservation}) : answer;
   } catch {
     return {};
   }
@@ -159,19 +185,28 @@ async function request({key, step, body, reservation}) {
  * @param {Checkout} checkout
  * @return {Basket}
  */
-function afterAnswer(before, {id, state, total, lines, expires_in: seconds, time}) {
+function afterAnswer(before, {id, state, total, lines, expires_in: seconds, ahead, time}) {
+  const {key, later = [], body, place, reservation} = before;
+  const queued = Boolean(place || body?.wait);
+  if (state === 'waiting') {
+    return {key, lines, later, place: {id, total, ahead}};
+  }
   if (state === 'reserved') {
     const ms = performance.now() + 1000 * seconds;
     if (id !== deadline.id || Math.abs(ms - deadline.ms) > MAX_DRIFT_MS) {
-      deadline = {id, ms};
+      // `time` is the end of the second in which the store has answered.
+      deadline = {id, ms, time: time + 1000 * (seconds - 1)};
     }
-    return {key: before.key, lines, reservation: {id, total}};
+    return {key, lines, later, reservation: {id, total, turn: queued || reservation?.turn}};
   }
+  doubtOffers();
   if (state === 'confirmed') {
     keepNewReceipt({id, time, lines, total}).then(changed);
-    return {key: newKey(), lines: [], notice: 'Paid. Your receipt is under “Your orders”.'};
+    return {key: newKey(), lines: later, notice: 'Paid. Your receipt is under “Your orders”.'};
   }
-  return reopened(lines, `The reservation ${state === 'expired' ? 'has expired' : 'is released'}. Nothing was bought.`);
+  const expired = state === 'expired';
+  return reopened(before, queued ? (expired ? WAIT_ENDED : 'You have left the queue. Nothing was bought.')
+    : `The reservation ${expired ? 'has expired' : 'is released'}. Nothing was bought.`);
 }
 
 /**
@@ -179,26 +214,35 @@ function afterAnswer(before, {id, state, total, lines, expires_in: seconds, time
  * @param {Refusal} refusal
  * @return {Basket}
  */
-function afterRefusal({key, lines, reservation}, refusal) {
+function afterRefusal(before, refusal) {
+  const {key, lines, later = [], place, reservation} = before;
+  const problem = explain(refusal, lines);
+  if (place || reservation) {
+    return refusal.code === 404
+      ? reopened(before, `The store no longer knows this ${place ? 'place in the queue' : 'reservation'}.`)
+      : {key, lines, later, place, reservation, problem};
+  }
+  doubtOffers(refusal.reason);
   // The key stays: a refusal such as 401 does not say what became of an earlier attempt.
-  return reservation && refusal.code === 404
-    ? reopened(lines, 'The store no longer knows this reservation.')
-    : {key, lines, reservation, problem: explain(refusal)};
+  return {key, lines: [...lines, ...later], problem};
 }
 
 /**
- * @param {Line[]} lines
+ * @param {Basket} before
  * @param {string} notice
  * @return {Basket} the same products, ready for a new reservation at the current prices
  */
-const reopened = (lines, notice) => ({key: newKey(), lines: lines.map(({name, quantity}) => ({name, quantity})), notice});
+const reopened = ({lines, later = []}, notice) =>
+  ({key: newKey(), lines: [...lines, ...later].map(({name, quantity}) => ({name, quantity})), notice});
 
 function tick() {
-  const {step, reservation} = basket();
-  if (step || reservation) {
+  const {lines, step, place} = basket();
+  if (isFixed()) {
+    const sinceMs = (performance.now() - askedMs) / jitter;
+    const retryMs = Math.min(RETRY_MS * 2 ** Math.max(0, failures - 1), MAX_RETRY_MS);
     // Only the store decides that a reservation has expired.
-    const urgent = step || !secondsLeft();
-    if (performance.now() - askedMs >= (urgent ? RETRY_MS : READ_MS)) {
+    const due = place && !step ? isTimeToAsk(lines, place.ahead, sinceMs) : sinceMs >= (step || !secondsLeft() ? retryMs : READ_MS);
+    if (due || (woken && (failures === 0 || sinceMs >= retryMs))) {
       send();
     }
     changed();
@@ -213,8 +257,11 @@ function tick() {
 export function watchBasket(show) {
   changed = show;
   addEventListener('storage', show);
-  // performance.now() can stand still while the computer sleeps.
-  document.addEventListener('visibilitychange', () => { askedMs = -Infinity; });
+  onWaking(() => {
+    woken = isFixed();
+    failures = 0;
+    tick();
+  });
   setInterval(tick, TICK_MS);
   tick();
 }

@@ -7,13 +7,13 @@ import {addressOf} from './address.js';
 export {Component, h, render};
 
 /** The head of a page: the name of the store, the links, and whether the page is up to date. */
-export function PageHead({current, connected}) {
+export function PageHead({current, connected, polled}) {
   const link = (path, text) => h('a', {href: addressOf(path), 'aria-current': path === current ? 'page' : null}, text);
   return h('header', {class: 'head'},
     h('nav', {'aria-label': 'Pages'},
       h('span', {class: 'brand'}, 'toy store'), link('/', 'Store'), link('/console', 'Console')),
-    h('p', {class: 'connection', role: 'status', 'data-connected': connected},
-      connected === null ? 'Connecting…' : connected ? 'Live' : 'No connection to the store. Trying again…'));
+    h('p', {class: 'connection', role: 'status', 'data-connected': polled ? null : connected},
+      connected === null ? 'Connecting…' : connected ? 'Live' : polled ? 'Not live' : 'No connection to the store. Trying again…'));
 }
 
 /** A titled part of a page. It takes over the focus from a control that disappears from it. */

@@ -2,6 +2,7 @@
 
 const grouped = new Intl.NumberFormat('en');
 const clock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium'});
+const shortClock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'short'});
 const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'short'});
 
 /** A quantity, such as 12,480. Order numbers and log indexes are names, so they have no commas. */
@@ -19,6 +20,16 @@ export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1
 
 /** The time of day in the time zone of the browser, such as 14:03:12. */
 export const timeOfDay = (ms) => clock.format(ms);
+
+/** The time of day without its seconds, such as 14:03. */
+export const hourAndMinute = (ms) => shortClock.format(ms);
+
+/** Seconds that remain, such as 9:58, 2:03:11 or 3 days 2:03:11. */
+export function countdown(seconds) {
+  const [days, hours, minutes] = [seconds / 86_400, seconds / 3600 % 24, seconds / 60 % 60].map(Math.floor);
+  const two = (n) => String(n).padStart(2, '0');
+  return `${days ? `${counted(days, 'day')} ` : ''}${days || hours ? `${hours}:${two(minutes)}` : minutes}:${two(seconds % 60)}`;
+}
 
 /** A moment in the time zone of the browser, such as 24 Dec 2026, 14:03. */
 export const dateAndTime = (ms) => calendar.format(ms);

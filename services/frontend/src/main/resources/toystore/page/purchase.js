@@ -1,13 +1,11 @@
 // Buys a product, whatever happens on the way.
 
-import {addressOf} from './address.js';
-import {price} from './format.js';
+import {explain} from './refusals.js';
+import {ask, restMs} from './requests.js';
 import {recall, remember} from './storage.js';
 
 const FIRST_PAUSE_MS = 300;
 const MAX_PAUSE_MS = 5000;
-/** Longer than a front end works on a request. One that hangs would not answer at all. */
-export const MAX_ANSWER_MS = 15_000;
 const PENDING = 'toystore.pending-purchases';
 
 /**
@@ -17,7 +15,7 @@ const PENDING = 'toystore.pending-purchases';
  * @param purchase {key, name, quantity, customer, total}; the store refuses any other total
  * @param onRetry is called before each further attempt with the number of attempts so far and the
  *     reason
- * @return {receipt} or {error}, a sentence
+ * @return {receipt}, or {error, reason} with a sentence and the store's word for it
  */
 export async function buy(purchase, onRetry) {
   const resumed = pendingPurchases().some((other) => other.key === purchase.key);
@@ -34,7 +32,7 @@ export async function buy(purchase, onRetry) {
       return outcome;
     }
     onRetry(attempts, outcome.retry);
-    await new Promise((resume) => setTimeout(resume, pause));
+    await new Promise((resume) => setTimeout(resume, Math.max(pause, restMs())));
     pause = Math.min(pause * 2, MAX_PAUSE_MS);
   }
 }
@@ -48,32 +46,24 @@ export const isUndecided = ({status}) => status >= 500 || status === 408 || stat
  */
 export const timeOf = ({headers}) => (Date.parse(headers.get('Date')) || 0) + 999;
 
-/**
- * The message of a refusal, for a customer.
- *
- * @param {{message: string, reason?: string, total?: number}} refusal
- */
-export const explain = ({reason, total, message}) =>
-  (reason === 'price_changed' ? `the price has changed, so nothing was bought. The total is now ${price(total)}` : message);
-
 async function attempt({key, name, quantity, customer, total}, repeated) {
   // A purchase without a total was begun by the page of an older release. Its key belongs to /orders.
   const [path, body] = total === undefined
     ? ['/orders', {name, quantity, customer}]
     : ['/checkouts', {lines: [{name, quantity}], customer, expected_total: total, confirm: true}];
   try {
-    const response = await fetch(addressOf(path), {
+    const response = await ask(path, {
       method: 'POST',
       headers: {'Content-Type': 'application/json', 'Idempotency-Key': key},
       body: JSON.stringify(body),
-      signal: AbortSignal.timeout(MAX_ANSWER_MS),
     });
     // A token that is no longer valid says nothing about an earlier attempt.
     if (isUndecided(response) || (repeated && response.status === 401)) {
       return {retry: await problem(response)};
     }
     if (!response.ok) {
-      return {error: await problem(response)};
+      const refusal = await refusalIn(response);
+      return {error: explain(refusal, [{name}]), reason: refusal.reason};
     }
     const {data} = await response.json();
     return {
@@ -92,21 +82,16 @@ async function attempt({key, name, quantity, customer, total}, repeated) {
 /** Reads what a page can do without. The result is undefined if the store does not answer now. */
 export async function dataAt(path) {
   try {
-    const response = await fetch(addressOf(path), {signal: AbortSignal.timeout(MAX_ANSWER_MS)});
-    return (await response.json()).data;
+    return (await (await ask(path)).json()).data;
   } catch {
     return undefined;
   }
 }
 
-/** The error message of a response, or its status if the body is not one of the store's errors. */
-export async function problem(response) {
-  try {
-    return explain((await response.json()).error);
-  } catch {
-    return `status ${response.status}`;
-  }
-}
+/** The error of a response. Its message is the status if the body is not one of the store's errors. */
+const refusalIn = async (response) => (await response.json().catch(() => null))?.error ?? {message: `status ${response.status}`};
+
+export const problem = async (response) => explain(await refusalIn(response));
 
 /** The purchases whose outcome was unknown when this tab was reloaded. */
 export const pendingPurchases = () => JSON.parse(recall(PENDING) ?? '[]');

@@ -1,43 +1,66 @@
 // The store's page: products with live stock, a basket, purchases with their receipts, and a look-up of orders.
 
 import {h} from './preact.js';
-import {Basket} from './basket.js';
-import {addToBasket, basket, isFixed, watchBasket} from './checkout.js';
+import {Basket, totalOf} from './basket.js';
+import {addToBasket, basket, isFixed, reserve, watchBasket} from './checkout.js';
 import {announce, Button, draw} from './controls.js';
 import {customer, keepNewReceipt} from './customer.js';
 import {PageHead, Panel} from './elements.js';
 import {listen} from './events.js';
 import {cost, counted, price, quantity, sentence} from './format.js';
+import {offerOf} from './offers.js';
 import {OrderSearch, Receipts, updateReceipts, watchOrders} from './orders.js';
+import {headline, tellOfQueue} from './place.js';
+import {pollWithoutStream} from './polling.js';
 import {buy, newKey, pendingPurchases} from './purchase.js';
+import {mustWait, queueOf} from './queue.js';
+import {doubtOffers, rowsChanged, stockChanged, watchOffers} from './refresh.js';
+import {Sale} from './sale.js';
 import {matching} from './search.js';
-import {readTotals, Stock} from './stock.js';
+import {Stock} from './stock.js';
 
 const MAX_ROWS = 100;
 const FILTER_FROM = 15;
 const FIXED = 'Your basket is reserved. Pay or abandon it first.';
+const QUEUED = 'Your basket waits in a queue, so it cannot change.';
 
 const state = {
   connected: null,
+  /** Whether the store answers, although the page has no stream. */
+  polled: false,
   verdict: null,
   loaded: false,
   products: new Map(),
   filter: '',
+  /** The names that match the filter. A search of a large store takes too long for each drawing. */
+  matches: null,
   /** The purchases whose outcome is not known yet. */
   pending: [],
   /** By product, what its row says about the last purchase or change: {kind, text}. */
   news: new Map(),
 };
 
-const show = () => draw(Page);
+function show() {
+  draw(Page);
+  tellOfQueue();
+}
+
+const matches = () => (state.matches ??= matching([...state.products.values()], state.filter).map(({name}) => name));
+
+function setFilter(filter) {
+  Object.assign(state, {filter, matches: null});
+  show();
+  rowsChanged();
+}
 
 function Page() {
   return [
     h('a', {class: 'skip', href: '#basket'}, 'Go to the basket'),
-    h(PageHead, {current: '/', connected: state.connected}),
+    h(PageHead, {current: '/', connected: state.connected, polled: state.polled}),
     h('main', {class: 'store'},
       h('h1', {class: 'hidden'}, 'Store'),
       h(Verdict),
+      headline() && h('a', {class: 'headline', href: '#basket', 'data-turn': Boolean(basket().reservation)}, headline()),
       h(Products),
       h('aside', {'aria-label': 'Orders'},
         h(Basket, {products: state.products, loaded: state.loaded}), h(Receipts, {pending: state.pending}), h(OrderSearch))),
@@ -46,6 +69,9 @@ function Page() {
 
 function Verdict() {
   const {verdict, connected} = state;
+  if (state.polled) {
+    return h('p', {class: 'verdict', role: 'status'}, 'The store is busy, but you can buy.');
+  }
   const open = connected === false ? false : verdict?.can_buy;
   const text = connected === false ? 'You cannot buy now: the store does not answer.'
     : !verdict ? 'Asking the store…'
@@ -55,7 +81,7 @@ function Verdict() {
 
 function Products() {
   const {filter, loaded} = state;
-  const products = matching([...state.products.values()], filter);
+  const products = matches();
   return h(Panel, {
     title: 'Products', id: 'products',
     note: !loaded ? 'Loading…' : !state.products.size ? 'Nothing is for sale.'
@@ -64,11 +90,11 @@ function Products() {
   (state.products.size >= FILTER_FROM || filter !== '') && h('div', {class: 'filter'},
     h('input', {
       type: 'search', 'aria-label': 'Find a product', placeholder: 'Find a product', value: filter,
-      onInput: (event) => { state.filter = event.target.value; show(); },
+      onInput: (event) => setFilter(event.target.value),
     }),
     h('p', {role: 'status'}, filter.trim() && (products.length === 0 ? `No product matches “${filter.trim()}”.`
       : `${counted(products.length, 'product matches', 'products match')}.`))),
-  h('ul', {class: 'products'}, products.slice(0, MAX_ROWS).map((product) => h(Product, {key: product.name, product}))),
+  h('ul', {class: 'products'}, products.slice(0, MAX_ROWS).map((name) => h(Product, {key: name, product: state.products.get(name)}))),
   products.length > MAX_ROWS && h('p', {class: 'note'},
     `${counted(products.length - MAX_ROWS, 'more product')}. Type a part of the name above.`));
 }
@@ -76,26 +102,33 @@ function Products() {
 function Product({product}) {
   const {name} = product;
   const told = state.news.get(name);
-  const news = told?.text === FIXED && !isFixed() ? undefined : told;
+  const news = told?.text === (basket().place ? FIXED : QUEUED) || (!isFixed() && told?.text === FIXED) ? undefined : told;
   const inBasket = basket().lines.find((line) => line.name === name);
+  const offer = offerOf(name);
+  const closed = offer?.state === 'closed';
   const soldOut = product.quantity === 0;
+  const queued = Boolean(mustWait([{name, quantity: 1}], () => product.quantity));
   const priceId = `price-${encodeURIComponent(name)}`;
   const withQuantity = (act) => ({form}) => form.reportValidity() && act(product, form.elements.quantity.valueAsNumber);
   return h('li', {'data-product': name},
     h('h3', {}, name),
     h('p', {class: 'price number', id: priceId}, price(product.price)),
     h(Stock, {name, left: product.quantity}),
+    offer && !offer.plain && h(Sale, {name, offer}),
     h('form', {},
       h('input', {type: 'number', name: 'quantity', min: 1, max: 1000000, step: 1, defaultValue: 1, required: true, 'aria-label': `Quantity of ${name}`}),
       // Enter in the field presses the submit button, which therefore must not buy.
       h(Button, {
-        type: 'submit', disabled: soldOut, onPress: withQuantity(add),
+        type: 'submit', disabled: closed || (soldOut && !queued), onPress: withQuantity(add),
         'aria-label': `Add ${name} to the basket`, 'aria-describedby': priceId,
       }, 'Add to basket'),
-      h(Button, {
-        class: 'quiet', disabled: soldOut || state.pending.some((other) => other.name === name), terms: product.price,
-        onPress: withQuantity(buyNow), 'aria-label': `Buy ${name}`, 'aria-describedby': priceId,
-      }, 'Buy now')),
+      h(Button, {class: 'quiet', terms: `${product.price} ${queued}`, 'aria-describedby': priceId, ...(queued
+        ? {disabled: Boolean(inBasket) && isFixed(), onPress: withQuantity(join), 'aria-label': `Join the queue for ${name}`}
+        : {
+          disabled: soldOut || closed || offer?.state === 'upcoming' || state.pending.some((other) => other.name === name),
+          onPress: withQuantity(buyNow), 'aria-label': `Buy ${name}`,
+        }),
+      }, queued ? 'Join the queue' : 'Buy now')),
     h('p', {class: 'news'},
       h('span', {class: news?.kind}, news?.text),
       inBasket && h('a', {href: '#basket'}, `${quantity(inBasket.quantity)} in your basket`)));
@@ -109,12 +142,26 @@ function tell(name, kind, text, spoken = `${name}: ${text}`) {
 
 function add({name}, wanted) {
   if (isFixed()) {
-    tell(name, 'problem', FIXED);
+    tell(name, 'problem', basket().place ? QUEUED : FIXED);
   } else {
     state.news.delete(name);
     addToBasket(name, wanted);
     announce(`Added ${quantity(wanted)} × ${name} to the basket.`);
   }
+}
+
+/** A customer has one place in a queue, so the basket's other products of this queue join too. */
+function join(product, wanted) {
+  const {name} = product;
+  if (isFixed()) {
+    add(product, wanted);
+    return;
+  }
+  state.news.delete(name);
+  addToBasket(name, Math.max(0, wanted - (basket().lines.find((line) => line.name === name)?.quantity ?? 0)));
+  const lines = basket().lines.filter((line) => queueOf(line.name) === queueOf(name));
+  reserve(basket().key, totalOf(lines, state.products), lines);
+  document.querySelector('.basket').focus();
 }
 
 const buyNow = (product, wanted) =>
@@ -125,7 +172,7 @@ async function purchase(request) {
   const entry = {...request};
   state.pending.unshift(entry);
   tell(name, 'progress', 'Buying…');
-  const {receipt, error} = await buy(request, (attempts, reason) => {
+  const {receipt, error, reason: refusal} = await buy(request, (attempts, reason) => {
     Object.assign(entry, {attempts, reason});
     if (attempts === 1) {
       tell(name, 'progress', 'No answer yet. Trying again…');
@@ -134,6 +181,7 @@ async function purchase(request) {
   });
   state.pending = state.pending.filter((other) => other !== entry);
   if (error) {
+    doubtOffers(refusal);
     tell(name, 'problem', sentence(error), `${name} was not bought. ${sentence(error)}`);
   } else {
     keepNewReceipt({...receipt, id: key}).then(show);
@@ -146,7 +194,7 @@ function setConnected(connected) {
   if (connected && !state.connected) {
     updateReceipts();
   }
-  state.connected = connected;
+  Object.assign(state, {connected, polled: false});
   show();
 }
 
@@ -164,6 +212,7 @@ function notePrice({name, price: now}, before) {
 
 function updateProducts({all, products}) {
   const before = state.products;
+  const {size} = before;
   state.products = all ? new Map() : before;
   state.loaded = true;
   let spoken = '';
@@ -172,16 +221,32 @@ function updateProducts({all, products}) {
     spoken += old && old.price !== product.price ? notePrice(product, old.price) : '';
     state.products.set(product.name, product);
   }
+  if (all || state.products.size !== size) {
+    state.matches = null;
+  }
   if (spoken) {
     announce(spoken);
   }
   show();
-  readTotals(show);
+  stockChanged();
 }
 
 show();
+watchOffers({
+  names: () => [...state.products.keys()],
+  wanted: () => [...matches().slice(0, MAX_ROWS), ...basket().lines.map(({name}) => name)],
+  isWaiting: () => Boolean(basket().place),
+  show,
+});
 listen(['products', 'verdict'], {products: updateProducts, verdict: (verdict) => { state.verdict = verdict; show(); }},
   setConnected);
+pollWithoutStream(() => state, (products) => {
+  state.polled = Boolean(products);
+  if (products) {
+    updateProducts({all: false, products});
+  }
+  show();
+});
 watchBasket(show);
 watchOrders(show);
 pendingPurchases().forEach(purchase);

@@ -3,6 +3,8 @@
 import {addressOf} from './address.js';
 
 const RETRY_MS = 2000;
+/** A front end that has too many streams must not be asked again and again by all the other pages. */
+const MAX_RETRY_MS = 20_000;
 /** The front end sends something every second, and a busy machine may delay it. */
 const MAX_SILENCE_MS = 2300;
 /** After this silence, the network may have lost the connection without telling the browser. */
@@ -23,6 +25,7 @@ export function openStream(topics, receive) {
   let openedMs;
   let heardMs = performance.now();
   let live = null;
+  let retryMs = RETRY_MS;
 
   const report = (now) => {
     if (now !== live) {
@@ -32,6 +35,7 @@ export function openStream(topics, receive) {
   };
   const hear = () => {
     heardMs = performance.now();
+    retryMs = RETRY_MS;
     report(true);
   };
   const open = () => {
@@ -55,7 +59,8 @@ export function openStream(topics, receive) {
     }
     // After an error response, such as 503, the browser does not connect again by itself.
     const refused = source.readyState === EventSource.CLOSED;
-    if (now - openedMs > RETRY_MS && (refused || now - Math.max(heardMs, openedMs) > MAX_LOST_MS)) {
+    if (now - openedMs > retryMs && (refused || now - Math.max(heardMs, openedMs) > MAX_LOST_MS)) {
+      retryMs = refused ? Math.min(retryMs, MAX_RETRY_MS / 2) * (1 + Math.random()) : RETRY_MS;
       open();
     }
   };

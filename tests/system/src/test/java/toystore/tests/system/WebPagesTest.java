@@ -120,6 +120,81 @@ class WebPagesTest {
             data: JSON.stringify({all: true, products: names.map((name) => ({name, price, quantity: 5}))})}});
           """;
 
+  /** A phone whose time a test can skip, and which can sleep, go offline and lose answers. */
+  private static final String PHONE =
+      """
+      const [uptime, every, request] = [performance.now.bind(performance), setInterval, fetch];
+      let skipped = 0;
+      Object.assign(window, {asleep: false, offline: false, losesAnswers: false});
+      performance.now = () => uptime() + skipped;
+      window.skip = (ms) => { skipped += ms; };
+      window.wake = () => { offline = false; dispatchEvent(new Event('online')); };
+      window.setInterval = (act, ms) => every(() => asleep || act(), ms);
+      window.fetch = async (...given) => {
+        const response = offline || await request(...given);
+        return offline || losesAnswers ? Promise.reject(new Error()) : response;
+      };
+      window.load = (file) => import(new URL(file, document.querySelector('script').src));
+      if (location.hash === '#without-stream') {
+        window.SharedWorker = class {
+          port = {set onmessage(receive) { setTimeout(receive, 0, {data: {type: 'live', data: false}}); }};
+          addEventListener() {}
+        };
+      }
+      """;
+
+  /** The seconds until a page with 0, 1,000 and 100,000 people ahead asks again, without jitter. */
+  private static final String PAUSES =
+      """
+      async () => {
+        const {isTimeToAsk} = await load('queue.js');
+        const pauses = () => [0, 1000, 100_000].map((ahead) =>
+          [...Array(999).keys()].find((s) => isTimeToAsk([{name: 'Adult'}], ahead, 1000 * s))).join(' ');
+        const visible = pauses();
+        Object.defineProperty(document, 'hidden', {value: true, configurable: true});
+        const hidden = pauses();
+        delete document.hidden;
+        return `${visible} hidden: ${hidden}`;
+      }
+      """;
+
+  /** Whether a page that wakes asks for its checkout before and after the end of a Retry-After. */
+  private static final String ASKS_AFTER_RETRY_AFTER =
+      """
+      async () => {
+        const {restMs} = await load('requests.js');
+        const send = fetch;
+        let asked;
+        window.fetch = async (url, options) => {
+          asked ||= url.includes('/checkouts/');
+          return url.includes('/checkouts/')
+            ? new Response('', {status: 429, headers: {'Retry-After': '200'}}) : send(url, options);
+        };
+        while (restMs() < 100_000) {
+          wake();
+          await new Promise((resume) => setTimeout(resume, 20));
+        }
+        const asksAfter = (ms) => { asked = false; skip(ms); wake(); return asked; };
+        const early = asksAfter(60_000);
+        window.fetch = (url, options) => { asked ||= url.includes('/checkouts/'); return send(url, options); };
+        return `${early} ${asksAfter(300_000)}`;
+      }
+      """;
+
+  /** The page's sentences for the refusals that it usually avoids. */
+  private static final String REFUSALS =
+      """
+      async () => {
+        const {explain} = await load('refusals.js');
+        return [
+          {reason: 'not_open', opens_at: '2027-01-08T11:00:00Z'},
+          ...['others_waiting', 'already_waiting', 'queue_full', 'waiting'].map((reason) => ({reason})),
+          {reason: 'expired', cause: 'closed'},
+          {reason: 'out_of_stock', lines: [{name: 'Hall', wanted: 4, available: 3}]},
+        ].map((refusal) => explain(refusal, [{name: 'Adult'}])).join();
+      }
+      """;
+
   private static TestBrowser browser;
   private static TestStore store;
 
@@ -251,7 +326,10 @@ class WebPagesTest {
 
   private static JsonNode checkoutsOf(Page page) {
     Object customer = page.evaluate("JSON.parse(localStorage['toystore.shop.customer'])");
-    return store.get(store.frontEnd() + "/checkouts?customer=" + customer).json().get("data");
+    return store
+        .get(store.frontEnd() + "/checkouts?view=full&customer=" + customer)
+        .json()
+        .get("data");
   }
 
   /** The store executes the request of a button, but no answer arrives until after a reload. */
@@ -294,20 +372,19 @@ class WebPagesTest {
     assertThat(store.quantities()).containsEntry("Seat", 8L).containsEntry("Box", 8L);
     add(page, "Seat", 3);
     button(page, "Reserve").click();
-    assertThat(page.locator(".basket")).containsText("limit: 2 of 'Seat' left");
+    assertThat(page.locator(".basket")).containsText("limit: it allows 2 more of 'Seat'");
     button(page, "Remove Seat").click();
     assertThat(page.locator(".basket")).containsText("empty");
   }
 
   @Test
-  @DisplayName(
-      "A reservation sells a product out until it is abandoned, expires or is paid elsewhere")
+  @DisplayName("A reservation blocks a product until it is abandoned, expires or is paid elsewhere")
   void shopShowsEachEndOfAReservation() {
     offer("Stall", 2);
     Page page = open("/");
     add(page, "Stall", 2);
     button(page, "Reserve").click();
-    assertThat(product(page, "Stall")).containsText("Sold out");
+    assertThat(product(page, "Stall")).containsText("All reserved");
     assertThat(button(page, "Buy Stall")).isDisabled();
     TestBrowser.screenshot(page, "shop-reserved");
     Page tab = browser.openTab(page.context(), store.frontEnd() + "/");
@@ -340,6 +417,180 @@ class WebPagesTest {
     assertThat(page.locator(".receipts li")).containsText("2 × Stall");
     assertThat(checkoutsOf(page).findValuesAsText("state"))
         .containsExactly("released", "expired", "confirmed");
+  }
+
+  /** Lets time pass for the page, until it shows a text. */
+  private static void skipUntil(Locator part, String text) {
+    poll()
+        .untilAsserted(
+            () -> {
+              part.page().evaluate("skip(60_000)");
+              assertThat(part.textContent()).contains(text);
+            });
+  }
+
+  private static void press(Page page, String name) {
+    assertThat(button(page, name)).isEnabled();
+    button(page, name).press("Enter");
+  }
+
+  @Test
+  @DisplayName("On a phone that sleeps, a customer joins a queue, has a place and a turn, and pays")
+  void customerWaitsInAQueue() {
+    String concert =
+        """
+        {"user":"test","changes":[
+          {"action":"add-pool","name":"Hall","quantity":1,"limit":3,"queue":true,"opens_at":"%1$s"},
+          {"action":"add","name":"Adult","price":40,"quantity":9,"uses":[{"name":"Hall","quantity":1}]},
+          {"action":"add","name":"Child","price":20,"quantity":9,"uses":[{"name":"Hall","quantity":1}]},
+          {"action":"add","name":"Poster","price":5,"quantity":9,"opens_at":"%1$s"}]}
+        """
+            .formatted(Instant.now().plus(Duration.ofHours(2)));
+    poll()
+        .until(
+            () -> store.post("/product-changes", concert, "Idempotency-Key", "concert").status(),
+            status -> status == 200);
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.PHONE, WRONG_CLOCK + PHONE);
+    joinBeforeTheOpening(page);
+    getAPlace(page);
+    sleepUntilTheTurn(page);
+    leaveAndSeeTheClose(page);
+    assertThat(page.evaluate(REFUSALS))
+        .asString()
+        .containsSubsequence(
+            "It opens on 8 Jan 2027",
+            "You can join the queue",
+            "you already have a place",
+            "the queue is full",
+            "not your turn yet",
+            "cannot be renewed: the sale has closed",
+            "needs 4 of “Hall”, which has only 3 left");
+    // The other tests have a store without pools.
+    for (String name : List.of("Adult", "Child", "Poster", "Hall")) {
+      change("{\"action\":\"retire\",\"name\":\"" + name + "\"}");
+    }
+  }
+
+  private static void joinBeforeTheOpening(Page page) {
+    Pattern twoHours = Pattern.compile("Opens in (1:5\\d|2:00):\\d\\d");
+    assertThat(product(page, "Poster")).containsText(twoHours);
+    page.evaluate("offline = true, skip(3 * 3600_000)");
+    assertThat(product(page, "Poster")).containsText("Opening now");
+    assertThat(button(page, "Buy Poster")).isDisabled();
+    page.evaluate("wake()");
+    assertThat(product(page, "Adult")).containsText(twoHours);
+
+    press(page, "Add Whale");
+    quantity(page, "Adult").fill("2");
+    press(page, "Add Adult");
+    TestBrowser.screenshot(page, "queue-countdown");
+    Locator basket = page.locator(".basket");
+    page.evaluate("losesAnswers = true");
+    basket.getByText("Join the queue").press("Enter");
+    assertThat(basket).containsText("No answer yet");
+    page.reload();
+    assertThat(basket).containsText("a draw gives you your place");
+    assertThat(basket).containsText(twoHours);
+    assertThat(basket).containsText("for afterwards: 1 × Whale");
+    assertThat(checkoutsOf(page).findValuesAsText("state")).containsExactly("waiting");
+    TestBrowser.screenshot(page, "queue-draw");
+  }
+
+  /** The hall has one place, and the customer wants two. */
+  private static void getAPlace(Page page) {
+    change("{\"action\":\"set\",\"name\":\"Hall\",\"opens_at\":\"none\"}");
+    skipUntil(page.locator(".basket"), "Your place: 1");
+    assertThat(page).hasTitle("Place 1 in the queue – Toy store");
+    assertThat(page.evaluate(PAUSES)).isEqualTo("3 23 45 hidden: 20 46 90");
+
+    String rival =
+        """
+        {"lines":[{"name":"Child","quantity":1}],"customer":"rival","wait":true}
+        """;
+    String id = store.post("/checkouts", rival).json().at("/data/id").asText();
+    skipUntil(product(page, "Adult"), "All reserved");
+    TestBrowser.screenshot(page, "queue-place");
+    assertThat(store.post("/checkouts/" + id + "/confirm", "{}").status()).isEqualTo(200);
+    skipUntil(product(page, "Adult"), "Sold out");
+    assertThat(page.evaluate(ASKS_AFTER_RETRY_AFTER)).isEqualTo("false true");
+  }
+
+  private static void sleepUntilTheTurn(Page page) {
+    page.evaluate("asleep = offline = true");
+    change("{\"action\":\"restock\",\"name\":\"Hall\",\"quantity\":2}");
+    poll().until(() -> checkoutsOf(page).findValuesAsText("state").contains("reserved"));
+    // The timers stay off, so only waking can make the page ask.
+    poll()
+        .until(
+            () -> page.evaluate("wake(), document.title").toString(),
+            title -> title.matches("Your turn! Pay by \\d\\d:\\d\\d – Toy store"));
+    page.evaluate("asleep = false");
+    assertThat(announcement(page)).containsText("It is your turn. Pay within");
+    assertThat(page.getByRole(AriaRole.TIMER)).hasText(Pattern.compile("10:00|\\d:\\d\\d"));
+    TestBrowser.screenshot(page, "queue-turn");
+    TestBrowser.checkAccessibility(page);
+    assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth")).isEqualTo(true);
+
+    press(page, "Pay 80.00");
+    assertThat(page.locator(".receipts li")).containsText("2 × Adult");
+    assertThat(page.locator(".basket li")).containsText("1 × Whale");
+    assertThat(page).hasTitle("Toy store");
+  }
+
+  private static void leaveAndSeeTheClose(Page page) {
+    Locator basket = page.locator(".basket");
+    quantity(page, "Child").fill("2");
+    press(page, "Join the queue for Child");
+    assertThat(basket).isFocused();
+    assertThat(basket).containsText("“Hall” has a limit for each customer");
+    press(page, "Remove Child");
+    press(page, "Join the queue for Adult");
+    assertThat(basket).containsText("You are in the queue");
+
+    Page tab = browser.openTab(page.context(), store.frontEnd() + "/#without-stream");
+    assertThat(product(tab, "Adult")).containsText("Join the queue");
+    press(tab, "Leave the queue");
+    press(tab, "Give up my place");
+    assertThat(basket).containsText("You have left the queue");
+    tab.close();
+
+    press(page, "Join the queue for Adult");
+    assertThat(basket).containsText("You are in the queue");
+    change("{\"action\":\"set\",\"name\":\"Hall\",\"closes_at\":\"2020-01-01T00:00:00Z\"}");
+    skipUntil(basket, "Your place in the queue has ended");
+    skipUntil(product(page, "Adult"), "Sale closed");
+    assertThat(button(page, "Add Adult")).isDisabled();
+    press(page, "Reserve");
+    assertThat(basket).containsText("The sale has closed.");
+    assertThat(checkoutsOf(page).findValuesAsText("state"))
+        .containsExactly("confirmed", "released", "expired");
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("Of 100,000 products without pools, the page reads only those that it shows")
+  void largeStoreIsReadInPart() {
+    Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, OWN_STREAM);
+    page.evaluate(
+        """
+        () => {
+          const names = Array.from({length: 100_000}, (_, i) => `p${i}`);
+          window.asked = new Set();
+          window.fetch = async (url) => {
+            const {pathname, search, searchParams: query} = new URL(url);
+            asked.add(pathname + search);
+            const from = names.indexOf(query.get('after')) + 1;
+            return Response.json({data: names.slice(from, from + Number(query.get('limit')))
+              .map((name) => ({name, quantity: 5, reserved: 1, sold: 2}))});
+          };
+          offer(names, 1);
+        }
+        """);
+    assertThat(product(page, "p99")).containsText("of 8");
+    page.getByLabel("Find a product").fill("p77777");
+    assertThat(product(page, "p77777")).containsText("of 8");
+    assertThat(page.evaluate("[...asked].join(' ')"))
+        .isEqualTo("/products?view=full&limit=100 /products?view=full&limit=1&after=p77776");
   }
 
   private static void change(String change) {

@@ -1,0 +1,69 @@
+// Shows the customer's place in a queue and the turn: in the basket, above the page, and in the tab's title.
+
+import {basket, finish, payBy, secondsLeft} from './checkout.js';
+import {announce, Button} from './controls.js';
+import {h} from './elements.js';
+import {counted, duration, hourAndMinute, quantity} from './format.js';
+import {offerOf} from './offers.js';
+import {Opening} from './sale.js';
+
+const TITLE = document.title;
+
+/** The id of the checkout whose customer is asked whether to leave. */
+let leaving = '';
+/** What a screen reader has last heard of. */
+let told = '';
+
+/** @param {number} ahead */
+const othersAhead = (ahead) => (ahead === 0 ? 'Nobody is ahead of you.' : `At most ${counted(ahead, 'person is', 'people are')} ahead of you.`);
+
+export function Place() {
+  const {key, lines, place, step} = basket();
+  const offer = offerOf(lines[0].name);
+  /** @type {(text: string, onPress: () => void, style?: string) => unknown} */
+  const button = (text, onPress, style) => h(Button, {key: text, class: style, disabled: Boolean(step), onPress}, text);
+  /** @type {(id: string, spoken: string) => void} */
+  const ask = (id, spoken) => {
+    leaving = id;
+    announce(spoken);
+  };
+  return place && [
+    h('div', {class: 'place'}, place.ahead === undefined
+      ? [h('strong', {}, 'You are in the draw'),
+        h('p', {}, offer?.state === 'upcoming' ? h(Opening, {offer}) : 'Your place will appear in a moment.'),
+        h('p', {class: 'note'}, 'At the opening, a draw gives you your place. Coming early or reloading gives no advantage.')]
+      : [h('strong', {class: 'number'}, `Your place: ${quantity(place.ahead + 1)}`),
+        h('p', {}, othersAhead(place.ahead)),
+        offer?.left === 0 && !offer.allReserved && h('p', {class: 'note'}, 'All is sold. Your turn comes only if something is returned.')]),
+    leaving === place.id && h('p', {class: 'problem'}, 'If you leave, your place is lost for good.'),
+    h('div', {class: 'buttons'}, leaving === place.id
+      ? [button('Stay', () => ask('', 'You stay in the queue.')), button('Give up my place', () => finish(key, 'release'), 'quiet')]
+      : button('Leave the queue', () => ask(place.id, 'If you leave, your place is lost for good. Stay, or give up your place?'), 'quiet')),
+  ];
+}
+
+/** @return {string | undefined} the customer's state in a few words, if it concerns a queue */
+export function headline() {
+  const {place, reservation} = basket();
+  if (reservation?.turn) {
+    return payBy() ? `Your turn! Pay by ${hourAndMinute(payBy())}` : 'Your turn!';
+  }
+  return place && (place.ahead === undefined ? 'In the draw' : `Place ${quantity(place.ahead + 1)} in the queue`);
+}
+
+/** Keeps the title up to date. Announces the first place and the turn, but not each step forward. */
+export function tellOfQueue() {
+  const {place, reservation} = basket();
+  const title = headline() ? `${headline()} – ${TITLE}` : TITLE;
+  if (document.title !== title) {
+    document.title = title;
+  }
+  const seconds = secondsLeft();
+  const [news, text] = reservation?.turn && seconds ? [`turn ${reservation.id}`, `It is your turn. Pay within ${duration(1000 * seconds)}.`]
+    : place?.ahead !== undefined ? [`place ${place.id}`, `You have a place in the queue. ${othersAhead(place.ahead)}`] : [told, ''];
+  // A screen reader ignores a hidden tab.
+  if (news !== told && !document.hidden) {
+    told = news;
+    announce(text);
+  }
+}
