@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class MetricsTest {
-  private static final int MAX_BYTES = 85_000;
+  private static final int MAX_BYTES = 95_000;
   private static final String OPEN_METRICS = "application/openmetrics-text";
 
   /**
@@ -95,7 +95,25 @@ class MetricsTest {
     assertDocumented(store);
   }
 
+  /** Only a pool that exists has metrics. A new store refuses pools for a moment. */
+  private static void addPool(TestStore store) {
+    String change =
+"""
+{"user":"test","changes":[{"action":"add-pool","name":"Measured","quantity":7}]}""";
+    Awaitility.await()
+        .until(
+            () ->
+                store.post("/product-changes", change, "Idempotency-Key", "measured").status()
+                    == 200);
+    Awaitility.await()
+        .until(
+            () ->
+                sum(store, "toystore_pool_units{pool=\"Measured\",state=\"free\"}", store.catalog())
+                    == 7);
+  }
+
   static void assertDocumented(TestStore store) throws IOException {
+    addPool(store);
     String document = Files.readString(SourceTree.HOME.resolve("docs/metrics.md"), UTF_8);
     Map<String, Set<Metric>> documented = new TreeMap<>();
     Matcher row = ROW.matcher(document);
