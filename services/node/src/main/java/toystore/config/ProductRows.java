@@ -77,6 +77,10 @@ final class ProductRows {
     for (String column : ProductCsv.COLUMNS) {
       String title = titles.getOrDefault(column, column);
       List<Integer> found = title.isEmpty() ? List.of() : table.columns(title);
+      if (found.isEmpty() && !titles.containsKey(column) && TermsColumns.ALL.contains(column)) {
+        // Passing over a column "Opens at" would open the sale at once.
+        found = table.columns(column.replace('_', ' '));
+      }
       if (found.size() > 1) {
         throw invalid(
             table.line(),

@@ -40,7 +40,7 @@ class EventFileTest {
   void readsAnEvent() throws IOException {
     assertThat(
             read(
-                HEADER
+                HEADER.replace("opens_at", "Opens at")
                     + """
             Family,1,5,,,Hall = 4,,,no,0
             Shirt,1,5,,no,none,none,none,,

@@ -1,6 +1,7 @@
 package toystore.toyctl.cli;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.Sales;
+import toystore.client.StoreException;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FeedEvent;
@@ -47,7 +49,10 @@ final class CheckoutCommand {
       @Nullable String howToRepeat,
       ThrowingStoreClient.SalesCall<Checkout> call)
       throws InterruptedException {
-    Checkout checkout = context.sales("checkout", howToRepeat, call);
+    return show(context, context.sales("checkout", howToRepeat, call));
+  }
+
+  private static int show(CommandContext context, Checkout checkout) {
     TextTable lines = new TextTable("NAME", "QUANTITY", "UNIT PRICE", "ORDER");
     checkout
         .lines()
@@ -70,8 +75,16 @@ final class CheckoutCommand {
     TextTable table =
         new TextTable("CHECKOUT", "STATE", "SECONDS LEFT", "TOTAL", "CUSTOMER", "REFERENCE");
     checkouts.forEach(
-        c -> table.row(c.id(), c.state(), c.expiresIn(), c.total(), c.customer(), c.reference()));
+        c -> table.row(c.id(), state(c), c.expiresIn(), c.total(), c.customer(), c.reference()));
     return table.render();
+  }
+
+  private static String state(Checkout checkout) {
+    return checkout.state() != Checkout.State.WAITING
+        ? checkout.state().toString()
+        : checkout.ahead() == null
+            ? "waiting for the draw"
+            : "waiting, " + checkout.ahead() + " ahead";
   }
 
   /** {@code toyctl checkout create NAME QUANTITY …} */
@@ -112,6 +125,12 @@ final class CheckoutCommand {
     @Option(names = "--confirm", description = "Place the orders at once.")
     private boolean confirm;
 
+    @Option(
+        names = "--wait",
+        description =
+            "Join the queue of the pool if the basket cannot be reserved at once. Needs --customer.")
+    private boolean waits;
+
     @Mixin private final KeyOption key = new KeyOption();
 
     CreateCommand(CommandContext context) {
@@ -131,7 +150,8 @@ final class CheckoutCommand {
         }
         lines.add(new Basket.Line(words.get(i), Integer.parseInt(words.get(i + 1))));
       }
-      Basket basket = new Basket(lines, customer.value(), reference, seconds, total, confirm);
+      Basket basket =
+          new Basket(lines, customer.value(), reference, seconds, total, confirm, waits);
       return show(context, key.howToRepeat(), sales -> sales.create(basket, key.value()));
     }
   }
@@ -151,18 +171,47 @@ final class CheckoutCommand {
   /** {@code toyctl checkout get ID} */
   @Command(name = "get", description = "Shows one checkout.")
   static final class GetCommand extends WithId {
+    @Option(
+        names = "--await-turn",
+        paramLabel = "SECONDS",
+        converter = SecondsConverter.class,
+        description =
+            "Wait this long for the turn of a waiting checkout, and fail unless it is then reserved or confirmed.")
+    private @Nullable Duration longest;
+
     GetCommand(CommandContext context) {
       super(context);
     }
 
     @Override
     public Integer call() throws InterruptedException {
-      return show(context, null, sales -> sales.checkout(id));
+      Duration limit = longest;
+      if (limit == null) {
+        return show(context, null, sales -> sales.checkout(id));
+      }
+      Checkout checkout = context.sales("checkout", null, sales -> sales.awaitTurn(id, limit));
+      return switch (checkout.state()) {
+        case RESERVED, CONFIRMED -> show(context, checkout);
+        case WAITING ->
+            throw new ToyctlException(
+                ExitCode.TIMED_OUT,
+                "checkout",
+                "it is still " + state(checkout) + ", and keeps its place",
+                "toyctl pool list");
+        case RELEASED, EXPIRED ->
+            throw new ToyctlException(
+                ExitCode.FAILED,
+                "checkout",
+                "it has ended: it is " + checkout.state(),
+                "toyctl pool list");
+      };
     }
   }
 
   /** {@code toyctl checkout confirm ID} */
-  @Command(name = "confirm", description = "Places the orders of a checkout. A refusal is final.")
+  @Command(
+      name = "confirm",
+      description = "Places the orders of a checkout. A refusal is final, unless it still waits.")
   static final class ConfirmCommand extends WithId {
     enum IfExpired {
       REFUSE,
@@ -187,7 +236,10 @@ final class CheckoutCommand {
   }
 
   /** {@code toyctl checkout release ID} */
-  @Command(name = "release", description = "Ends a reservation, so that others can buy its units.")
+  @Command(
+      name = "release",
+      description =
+          "Ends a reservation, so that others can buy its units, or gives up a place in a queue.")
   static final class ReleaseCommand extends WithId {
     ReleaseCommand(CommandContext context) {
       super(context);
@@ -242,7 +294,7 @@ final class CheckoutCommand {
         names = "--state",
         paramLabel = "STATE",
         description =
-            "Only those in this state: reserved. With --customer or --reference, also confirmed, released or expired.")
+            "Only those in this state: reserved or waiting. With --customer or --reference, also confirmed, released or expired.")
     private Checkout.@Nullable State state;
 
     @Option(names = "--after", paramLabel = "ID", description = "Only those after this checkout.")
@@ -253,6 +305,11 @@ final class CheckoutCommand {
         paramLabel = "N",
         description = "Maximum number of checkouts (default: 100).")
     private int limit = 100;
+
+    @Option(
+        names = "--full",
+        description = "Include those that have not had their turn in the formats for programs too.")
+    private boolean full;
 
     ListCommand(CommandContext context) {
       this.context = context;
@@ -266,6 +323,7 @@ final class CheckoutCommand {
       }
       if (state != null
           && state != Checkout.State.RESERVED
+          && state != Checkout.State.WAITING
           && customer == null
           && reference == null) {
         throw new ToyctlException(
@@ -289,18 +347,30 @@ final class CheckoutCommand {
     }
 
     private Sales.Page<Checkout> read(Sales sales) throws InterruptedException {
+      if (!full && context.output().isVerbose()) {
+        try {
+          return read(sales, true);
+        } catch (StoreException e) {
+          // A store that is not upgraded yet refuses the full view.
+          if (e.status() == 0) {
+            throw e;
+          }
+        }
+      }
+      return read(sales, full);
+    }
+
+    private Sales.Page<Checkout> read(Sales sales, boolean fullView) throws InterruptedException {
       Checkout.State wanted =
           state == null && customer == null && reference == null ? Checkout.State.RESERVED : state;
       List<Checkout> all = new ArrayList<>();
       String next = after;
       do {
+        int most = Math.min(FeedEvent.MAX_PAGE, limit - all.size());
         Sales.Page<Checkout> page =
-            sales.checkouts(
-                customer,
-                reference,
-                wanted,
-                next,
-                Math.min(FeedEvent.MAX_PAGE, limit - all.size()));
+            fullView
+                ? sales.fullCheckouts(customer, reference, wanted, next, most)
+                : sales.checkouts(customer, reference, wanted, next, most);
         all.addAll(page.items());
         next = page.next();
       } while (next != null && all.size() < limit);

@@ -40,6 +40,12 @@ final class FeedCommand implements Callable<Integer> {
       description = "Wait for further events, also while nodes fail.")
   private boolean follow;
 
+  @Option(
+      names = "--full",
+      description =
+          "Also print the time of each event, waiting checkouts, draws, and more of cancellations.")
+  private boolean full;
+
   FeedCommand(CommandContext context) {
     this.context = context;
   }
@@ -51,6 +57,18 @@ final class FeedCommand implements Callable<Integer> {
     }
   }
 
+  /** A line of CSV in the full view. */
+  record FullRow(String id, String type, String data, @Nullable String time) {
+    static FullRow of(FeedEvent event) {
+      return new FullRow(event.id(), event.type(), Row.of(event).data(), event.time());
+    }
+
+    String text() {
+      return TextTable.printable(
+          id + "  " + (time == null ? "" : time + "  ") + type + "  " + data);
+    }
+  }
+
   @Override
   public Integer call() throws InterruptedException {
     context.output().endProgress();
@@ -59,22 +77,26 @@ final class FeedCommand implements Callable<Integer> {
 
   private int print(Sales sales) throws InterruptedException {
     String place = "now".equals(after) ? sales.endOfFeed() : after;
-    List<FeedEvent> events = sales.events(place, FeedEvent.MAX_PAGE);
+    List<FeedEvent> events = page(sales, place);
     if (events.isEmpty() && !follow) {
-      context.output().noElements(Row.class, false);
+      context.output().noElements(full ? FullRow.class : Row.class, false);
     }
     for (boolean first = true; follow || !events.isEmpty(); events = next(sales, place)) {
       if (events.isEmpty()) {
         Thread.sleep(PAUSE);
         continue;
       }
-      List<Row> rows = events.stream().map(Row::of).toList();
+      List<FullRow> rows = events.stream().map(FullRow::of).toList();
       Supplier<String> text =
-          () ->
-              rows.stream()
-                  .map(row -> TextTable.printable(row.id() + "  " + row.type() + "  " + row.data()))
-                  .collect(Collectors.joining("\n"));
-      if (!context.output().elements(context.output().isCsv() ? rows : events, first, text)) {
+          () -> rows.stream().map(FullRow::text).collect(Collectors.joining("\n"));
+      if (!context
+          .output()
+          .elements(
+              !context.output().isCsv()
+                  ? events
+                  : full ? rows : events.stream().map(Row::of).toList(),
+              first,
+              text)) {
         break;
       }
       first = false;
@@ -83,10 +105,16 @@ final class FeedCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
+  private List<FeedEvent> page(Sales sales, @Nullable String place) throws InterruptedException {
+    return full
+        ? sales.fullEvents(place, FeedEvent.MAX_PAGE)
+        : sales.events(place, FeedEvent.MAX_PAGE);
+  }
+
   private List<FeedEvent> next(Sales sales, @Nullable String place) throws InterruptedException {
     for (boolean warned = false; ; warned = true) {
       try {
-        return sales.events(place, FeedEvent.MAX_PAGE);
+        return page(sales, place);
       } catch (StoreException e) {
         if (!follow || !e.failure().temporary()) {
           throw e;

@@ -1,9 +1,12 @@
 package toystore.toyctl.cli;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +19,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import toystore.config.ItemTerms;
 import toystore.config.NameAppearance;
+import toystore.config.UsesText;
 import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** The commands that change products, and the record of all changes. */
 final class ProductChangeCommands {
@@ -35,9 +43,17 @@ final class ProductChangeCommands {
 
   /** A command that makes one change. */
   abstract static class ChangeCommand implements Callable<Integer> {
-    private final CommandContext context;
+    /** What the name must mean. The API has the same actions for products and pools. */
+    enum Subject {
+      PRODUCT,
+      POOL,
+      NEW_POOL
+    }
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product.")
+    private final CommandContext context;
+    Subject subject = Subject.PRODUCT;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product or pool.")
     private String name = "";
 
     ChangeCommand(CommandContext context) {
@@ -46,6 +62,11 @@ final class ProductChangeCommands {
 
     /** The fields of the change in the API, without the name. */
     abstract Map<String, Object> fields();
+
+    /** The pools, sale times and queue that the change sets. */
+    TermsChange terms() {
+      return TermsChange.NONE;
+    }
 
     /** Whether the output says if the product refills itself. */
     boolean setsRules() {
@@ -59,9 +80,21 @@ final class ProductChangeCommands {
 
     @Override
     public Integer call() throws InterruptedException {
+      TermsChange terms = terms();
+      Map<String, Object> fields = new HashMap<>(fields());
+      fields.putAll(TermsWords.fields(terms));
+      if (subject == Subject.POOL) {
+        var _ = PoolCommand.read(context, name);
+      }
+      for (PoolUse use : ItemTerms.uses(terms)) {
+        var _ = PoolCommand.read(context, use.name());
+      }
       ThrowingStoreClient store = context.store();
-      ProductChanges.State product = store.changeProduct(name, fields(), context.timeout());
+      ProductChanges.State product = send(store, fields);
       context.output().outcome(product, () -> text(product));
+      if (!terms.equals(TermsChange.NONE)) {
+        context.output().progress(String.join(", ", TermsWords.words(terms)));
+      }
       warnings(product).forEach(context.output()::warn);
       FullProduct full =
           setsRules() && context.output().isVerbose()
@@ -73,7 +106,65 @@ final class ProductChangeCommands {
       return ExitCode.OK;
     }
 
+    private ProductChanges.State send(ThrowingStoreClient store, Map<String, Object> fields)
+        throws InterruptedException {
+      try {
+        return store.changeProduct(name, fields, context.timeout());
+      } catch (ToyctlException e) {
+        if (subject == Subject.PRODUCT || !e.what().startsWith("product")) {
+          throw e;
+        }
+        String remedy =
+            e.exitCode() == ExitCode.USAGE
+                ? "toyctl pool --help"
+                : e.exitCode() != ExitCode.FAILED
+                    ? e.remedy()
+                    : fields.containsValue("retire") ? "toyctl product list" : "toyctl pool list";
+        throw new ToyctlException(e.exitCode(), PoolCommand.what(name), e.why(), remedy, e);
+      }
+    }
+
+    /** What may surprise a user who has added a product or pool with this quantity. */
+    static List<String> warningsOfAdd(ProductChanges.State added, long quantity) {
+      // Only a new one has the first version.
+      if (requireNonNullElse(added.ownVersion(), added.version()) > 1) {
+        return List.of(
+            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; 'toyctl %s adjust --help' says how to correct the stock"
+                .formatted(
+                    added.name(),
+                    quantity,
+                    Math.max(
+                        0, requireNonNullElse(added.ownQuantity(), added.quantity()) - quantity),
+                    added.pool() == null ? "product" : "pool"));
+      }
+      if (added.ownQuantity() != null && quantity == 0) {
+        return List.of(
+            "nobody can buy '"
+                + added.name()
+                + "' yet: its own stock is a second cap besides its pools, and 'toyctl product restock' raises it");
+      }
+      return NameAppearance.hasStrayCharacter(added.name())
+          ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(added.name()) + "'")
+          : List.of();
+    }
+
     private static String text(ProductChanges.State product) {
+      if (product.pool() != null) {
+        return "pool "
+            + product.name()
+            + (product.retired() ? " is retired" : ": " + product.quantity() + " free")
+            + ", version "
+            + product.version();
+      }
+      if (product.ownQuantity() != null && !product.retired()) {
+        return "%s: price %s, %s left, %s in its own stock, own version %s"
+            .formatted(
+                product.name(),
+                product.price(),
+                product.quantity(),
+                product.ownQuantity(),
+                product.ownVersion());
+      }
       return product.name()
           + (product.retired()
               ? " is no longer sold"
@@ -115,15 +206,12 @@ final class ProductChangeCommands {
 
     @Override
     List<String> warnings(ProductChanges.State product) {
-      // Only a new product has the first version.
-      if (product.version() > 1) {
-        return List.of(
-            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; 'toyctl product adjust --help' says how to correct the stock"
-                .formatted(product.name(), quantity, Math.max(0, product.quantity() - quantity)));
-      }
-      return NameAppearance.hasStrayCharacter(product.name())
-          ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(product.name()) + "'")
-          : List.of();
+      return warningsOfAdd(product, quantity);
+    }
+
+    @Override
+    TermsChange terms() {
+      return rules.terms();
     }
   }
 
@@ -189,12 +277,15 @@ final class ProductChangeCommands {
     /** The changes after this number are not printed, because they may need further columns. */
     private long end = Long.MAX_VALUE;
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Show only this product.")
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "NAME",
+        description = "Show only this product or pool.")
     private @Nullable String name;
 
     @Option(
         names = "--full",
-        description = "Include the automatic restocks in the formats for programs too.")
+        description = "Include automatic restocks and pools in the formats for programs too.")
     private boolean full;
 
     HistoryCommand(CommandContext context) {
@@ -265,12 +356,23 @@ final class ProductChangeCommands {
             change.has(PRICE) ? change.get(PRICE).decimalValue().setScale(2) : null,
             change.has(QUANTITY) ? change.get(QUANTITY).longValue() : null,
             change.path("version").longValue(),
-            Stream.of("restock", "limit", "reason")
+            Stream.of(
+                    "restock", "limit", "uses", "opens_at", "closes_at", "queue", "pace", "reason")
                 .filter(change::has)
-                .map(field -> field + ": " + change.get(field).asText())
+                .map(field -> field + ": " + note(field, change.get(field)))
                 .collect(Collectors.joining(", ")));
       }
       return table;
+    }
+
+    private static String note(String field, JsonNode value) {
+      if (!field.equals("uses")) {
+        return value.asText();
+      }
+      List<PoolUse> uses = new ArrayList<>();
+      value.forEach(
+          use -> uses.add(new PoolUse(use.path("name").asText(), use.path(QUANTITY).asInt())));
+      return UsesText.format(uses);
     }
   }
 }

@@ -1,15 +1,22 @@
 package toystore.toyctl.cli;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import toystore.config.UsesText;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.SaleState;
+import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
 
 /** The commands for finite stock: the rules of a product, and corrections. */
 final class StockCommands {
@@ -39,6 +46,29 @@ final class StockCommands {
         description = "The most units for one customer, or 0 for any number.")
     private @Nullable Long limit;
 
+    @Option(
+        names = "--uses",
+        paramLabel = "POOL[=N]|none",
+        description =
+            "The pools from which each unit takes units, such as Hall, Hall=4 or Saturday+Sunday. It replaces all earlier ones.")
+    private List<String> uses = new ArrayList<>();
+
+    @Mixin private final TimeOptions times = new TimeOptions();
+
+    TermsChange terms() {
+      try {
+        return times.terms(
+            uses.isEmpty() ? null : UsesText.parse(String.join("+", uses)), null, null);
+      } catch (IllegalArgumentException e) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--uses",
+            String.valueOf(e.getMessage()),
+            "toyctl product set --help",
+            e);
+      }
+    }
+
     Map<String, Object> addTo(Map<String, Object> fields) {
       return with(with(fields, "restock", restock), "limit", limit);
     }
@@ -47,8 +77,13 @@ final class StockCommands {
     static String inWords(FullProduct product) {
       return (product.restock() == RestockPolicy.AUTO
               ? "It refills itself when it is sold out; --restock never ends that."
-              : "It is never restocked automatically (by --restock never or catalog.restock-to: 0).")
-          + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".");
+              : !TermsWords.uses(product).isEmpty()
+                  ? "It uses a pool, so it never refills itself."
+                  : "It is never restocked automatically (by --restock never or catalog.restock-to: 0).")
+          + (product.limit() == 0 ? "" : " Each customer gets at most " + product.limit() + ".")
+          + (product.state() == null || product.state() == SaleState.OPEN
+              ? ""
+              : " Its sale is " + product.state() + ".");
     }
   }
 
@@ -65,7 +100,8 @@ final class StockCommands {
   /** {@code toyctl product set} */
   @Command(
       name = "set",
-      description = "Sets whether a product refills itself, or its limit for each customer.")
+      description =
+          "Sets whether a product refills itself, its limit for each customer, its pools or its sale times.")
   static final class SetCommand extends ProductChangeCommands.ChangeCommand {
     @Mixin private final Rules rules = new Rules();
 
@@ -76,6 +112,11 @@ final class StockCommands {
     @Override
     Map<String, Object> fields() {
       return rules.addTo(Map.of("action", "set"));
+    }
+
+    @Override
+    TermsChange terms() {
+      return rules.terms();
     }
 
     @Override
@@ -116,14 +157,15 @@ final class StockCommands {
     @Parameters(
         index = "1",
         paramLabel = "N",
-        description = "Units that can be bought, without the reserved ones.")
+        description = "Units on hand, without the reserved ones, and whatever pools allow.")
     private long quantity;
 
     @Option(
         names = "--if-version",
         required = true,
         paramLabel = "VERSION",
-        description = "The version that toyctl product list -o wide showed before the count.")
+        description =
+            "The version that toyctl product list -o wide or toyctl pool list showed before the count. If it shows an OWN VERSION, that one.")
     private long version;
 
     @Mixin private final Reason reason = new Reason();

@@ -210,6 +210,7 @@ public final class ToyctlMain {
                 .addSubcommand(new ProductFileCommands.ImportCommand(context))
                 .addSubcommand(new ProductFileCommands.ExportCommand(context))
                 .addSubcommand(new ProductChangeCommands.HistoryCommand(context)));
+    commands.put("pool", () -> PoolCommand.withSubcommands(context));
     commands.put("buy", () -> new BuyCommand(context));
     commands.put(
         "order",

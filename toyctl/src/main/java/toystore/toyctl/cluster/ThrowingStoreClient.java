@@ -331,8 +331,8 @@ public final class ThrowingStoreClient {
         throw new ToyctlException(
             e.status() == WRONG_ARGUMENT ? ExitCode.USAGE : ExitCode.FAILED,
             what,
-            ErrorText.reason(e.failure()),
-            "toyctl " + what.split(" ", 2)[0] + " --help",
+            ErrorText.reason(e.failure()) + RefusalHints.addition(e.refusal()),
+            RefusalHints.remedy(e.refusal(), "toyctl " + what.split(" ", 2)[0] + " --help"),
             e);
       }
       throw howToRepeat == null || unsent

@@ -43,6 +43,8 @@ class EmptyOutputTest {
         "product list        | NAME     | [] | name,price,quantity",
         "product export      | name     | [] | name,price,quantity",
         "product history     | TIME     | [] | number,time_ms,user,action,name,price,quantity,version,",
+        "pool list           | NAME     | [] | name,quantity,reserved,sold,limit,",
+        "feed --full         | ''       | '' | id,type,data,time",
         "checkout list       | CHECKOUT | [] | " + CHECKOUT,
         "backup list         | NAME     | [] | name,directory,created,store,orders,products,store_id",
         "feed                | ''       | '' | id,type,data",

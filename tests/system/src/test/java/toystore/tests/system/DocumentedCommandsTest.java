@@ -282,6 +282,7 @@ class DocumentedCommandsTest {
         boolean hasSubcommand =
             List.of(
                         "checkout",
+                        "pool",
                         "product",
                         "order",
                         "demo",
