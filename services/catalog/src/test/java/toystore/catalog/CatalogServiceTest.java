@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -58,7 +60,10 @@ import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
+import toystore.protocol.api.Product;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.FeatureLevel;
@@ -67,6 +72,8 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
+import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.pool.TermsChange;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.StockMove;
@@ -927,5 +934,107 @@ class CatalogServiceTest {
     // A repeated request for the same hold gets the original answer.
     assertThat(service().hold(tux)).containsExactly(new Hold.Granted(1599, 2));
     assertPublished(90, 2, true);
+  }
+
+  private static ProductCsv.Item item(String name, boolean pool, TermsChange terms) {
+    return new ProductCsv.Item(
+        name, new Price(pool ? 0 : 1599), pool ? 10 : 100, null, null, pool, terms);
+  }
+
+  private static final TermsChange IN_HALL =
+      new TermsChange(List.of(new PoolUse("Hall", 2)), null, null, null, null);
+
+  /** Calls the catalog as an order leader that knows pools, and whose journal has one record. */
+  private List<BasketHold.Answer> holdWithPools(String... names) throws Exception {
+    StockMove begun = new StockMove(StockMove.Way.NONE, null, 0, List.of(), null);
+    List<BasketHold> holds =
+        Stream.of(names)
+            .map(
+                name ->
+                    new BasketHold(
+                        Uuids.fresh(),
+                        Uuids.fresh(),
+                        List.of(new Basket.Line(name, 1)),
+                        true,
+                        null))
+            .toList();
+    return service()
+        .baskets(
+            new BasketHold.Batch(
+                new StockMove.Page(0, List.of(begun), 1, FeatureLevel.POOLS), List.of(), holds, 0))
+        .answers();
+  }
+
+  @Test
+  @DisplayName(
+      "A product joins a pool after one invalidation, and is then read from the applied state")
+  void pooledProductIsNeverCached() throws Exception {
+    restartWith(
+        List.of(
+            new ProductCsv.Item("Tux", new Price(1599), 100),
+            item("Fox", false, IN_HALL),
+            item("Hall", true, TermsChange.NONE)));
+    ProductViews views = new ProductViews(Objects.requireNonNull(state), publisher());
+    var _ = holdWithPools();
+    startFrontEnd();
+    var joins =
+        new ProductChanges.Change(
+            ProductChanges.Action.SET, "Tux", 0, 0, null, null, null, null, IN_HALL);
+    var edit =
+        async(
+            () -> service().edit(new ProductChanges(Uuids.fresh(), "ada", List.of(joins)), false));
+    Invalidation invalidation = next();
+    soon()
+        .until(() -> Objects.requireNonNull(Objects.requireNonNull(state).product("Tux")).shared());
+    assertThat(views.product("Tux").product().product().quantity()).isEqualTo(100);
+    invalidation.acknowledge();
+    assertThat(edit).succeedsWithin(SOON);
+
+    assertThat(views.read("Tux").cacheable()).isFalse();
+    assertThat(holdWithPools("Fox", "Tux")).hasOnlyElementsOfType(BasketHold.Granted.class);
+    var tux = new Product.Versioned(new Product("Tux", new Price(1599), 3), 5);
+    assertThat(views.read("Tux")).isEqualTo(new ProductReadRequest.Answer(tux, false, null));
+    assertThat(views.page(null, 9))
+        .extracting(ProductViews.Shown::product)
+        .containsExactly(tux, new Product.Versioned(new Product("Fox", new Price(1599), 3), 4));
+    assertThat(invalidations).isEmpty();
+
+    assertThat(views.read("Hall").product()).isNull();
+    assertThat(views.read("Hal").suggestion()).isNull();
+    assertThatThrownBy(() -> views.page("Hall", 9)).hasMessage("product not found");
+  }
+
+  @Test
+  @DisplayName("A close that has passed is logged before a hold, and an idle clock logs nothing")
+  void closeIsLoggedBeforeAHold() throws Exception {
+    long closeMs = Instant.parse("3000-01-01T00:00:00Z").toEpochMilli();
+    restartWith(
+        List.of(
+            item("Hall", true, new TermsChange(null, 1L, closeMs, null, null)),
+            item("Tux", false, IN_HALL)));
+    wallMs.set(closeMs - 1);
+    assertThat(holdWithPools("Tux")).hasOnlyElementsOfType(BasketHold.Granted.class);
+    long before = Objects.requireNonNull(log).status().commitIndex();
+    var _ = service().poolChanges(new PoolChanges.Since(null, 0, true, List.of(), false, null));
+    wallMs.set(closeMs);
+    var _ = service().poolChanges(new PoolChanges.Since(null, 0, false, List.of(), false, null));
+    assertThat(log.status().commitIndex()).isEqualTo(before);
+
+    assertThat(holdWithPools("Tux"))
+        .containsExactly(
+            new BasketHold.Denied(new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null)));
+  }
+
+  @Test
+  @DisplayName("A part of the first import has fewer products if they name pools")
+  void partsCountPools() {
+    assertThat(
+            CatalogOpening.partBefore(
+                Collections.nCopies(5_000, new ProductCsv.Item("Tux", new Price(1), 1)), 5_000))
+        .isEqualTo(3_000);
+    assertThat(
+            CatalogOpening.partBefore(
+                Collections.nCopies(5_000, item("Tux", false, IN_HALL)), 5_000))
+        .isEqualTo(4_333);
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,8 +34,18 @@ class StockMetricsTest {
             .toList());
   }
 
+  private static CatalogCommand.Edit pools(String... names) {
+    return new CatalogCommand.Edit(
+        0,
+        new UUID(1, names.length),
+        "ada",
+        Stream.of(names)
+            .map(name -> new ProductChanges.Change(ProductChanges.Action.ADD_POOL, name, 0, 9))
+            .toList());
+  }
+
   @Test
-  @DisplayName("A product that is added later has metrics too, up to the limit")
+  @DisplayName("A product that is added later has metrics too, up to the limit, and so has a pool")
   void addedProductHasMetrics() {
     SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     try (Database database =
@@ -51,15 +62,21 @@ class StockMetricsTest {
               new WriteBehind.FlushPolicy(Duration.ofMillis(10), 5_000, 20_000),
               new NoOtherCatalogs());
       StockMetrics stock = new StockMetrics(state, 2, metrics);
-      state.apply(new LogPosition(1, 1), addition("Tux").encode());
+      state.apply(new LogPosition(1, 1), pools("Hall").encode());
+      state.apply(new LogPosition(1, 2), addition("Tux").encode());
       stock.addNewProducts();
-      state.apply(new LogPosition(1, 2), addition("Owl", "Fox").encode());
+      state.apply(new LogPosition(1, 3), addition("Owl", "Fox").encode());
+      state.apply(new LogPosition(1, 4), pools("Tent", "Yard").encode());
       stock.addNewProducts();
       stock.addNewProducts();
 
       assertThat(metrics.find("toystore.stock").tag("state", "on_hand").gauges())
           .extracting(gauge -> gauge.getId().getTag("product") + " " + gauge.value())
           .containsExactlyInAnyOrder("Tux 7.0", "Owl 7.0");
+      assertThat(metrics.find("toystore.pool.units").tag("state", "free").gauges())
+          .extracting(gauge -> gauge.getId().getTag("pool") + " " + gauge.value())
+          .containsExactlyInAnyOrder("Hall 9.0", "Tent 9.0");
+      assertThat(metrics.get("toystore.products").gauge().value()).isEqualTo(3);
       state.persist().join();
     }
   }

@@ -133,6 +133,8 @@ final class ProductEdits {
       TermsChange terms = change.terms();
       if (terms != null) {
         after = rules.apply(after, terms, requireNonNullElse(edit.wallMs(), edit.timeMs()));
+        // A product that leaves its pools may refill itself again.
+        after = after.withRules(change.restock(), null);
       }
       if (before == null) {
         added.put(ProductName.ignoringCase(after.name()), after.name());

@@ -13,8 +13,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.codec.Added;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.TermsChange;
 
 class RecordTableTest {
   record Inner(String user, boolean settled) {}
@@ -26,7 +28,8 @@ class RecordTableTest {
       @Nullable String hash,
       @Nullable UUID id,
       ProductChanges.@Nullable Action action,
-      @Added @Nullable Long most) {}
+      @Added @Nullable Long most,
+      @Added @Nullable TermsChange terms) {}
 
   private static final RecordTable<Row> TABLE =
       new RecordTable<>("items", Row.class)
@@ -38,13 +41,20 @@ class RecordTableTest {
   void keepsEachKindOfField() throws SQLException {
     Row full =
         new Row(
-            1, new Inner("'ada'", true), 2, "00ff", new UUID(3, 4), ProductChanges.Action.ADD, 0L);
-    Row empty = new Row(1, new Inner("", false), 0, null, null, null, null);
+            1,
+            new Inner("'ada'", true),
+            2,
+            "00ff",
+            new UUID(3, 4),
+            ProductChanges.Action.ADD,
+            0L,
+            new TermsChange(List.of(new PoolUse("Hall", 2)), null, 5L, true, null));
+    Row empty = new Row(1, new Inner("", false), 0, null, null, null, null, null);
     try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:");
         Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE TABLE items(most BIGINT, action INT, id UUID, hash BINARY(2), quantity INT,"
-              + " settled BOOLEAN, user_name VARCHAR, row_number BIGINT PRIMARY KEY)");
+              + " terms VARBINARY, settled BOOLEAN, user_name VARCHAR, row_number BIGINT PRIMARY KEY)");
       TABLE.insert(connection, List.of(full));
       assertThat(TABLE.find(connection, "WHERE hash = X'00ff' AND action = ?", 0)).isEqualTo(full);
       assertThatThrownBy(() -> TABLE.insert(connection, List.of(empty)))

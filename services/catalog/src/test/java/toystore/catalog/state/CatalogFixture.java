@@ -1,0 +1,249 @@
+package toystore.catalog.state;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.LogPosition;
+import toystore.db.storage.Database;
+import toystore.db.storage.WriteBehind;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.PoolShare;
+import toystore.protocol.pool.TermsChange;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.StockMove;
+
+/**
+ * A catalog with its file, to which a test applies commands as a leader and an order log would.
+ * Lines and uses are texts such as {@code Adult:2 Family:1}.
+ */
+final class CatalogFixture implements AutoCloseable {
+  /** The time of the log. The wall clock has small numbers, so that a mix-up shows. */
+  static final long LOG_MS = 1_800_000_000_000L;
+
+  private final Database database;
+  private boolean closed;
+  final CatalogState state;
+  long wallMs = 1_000;
+  int level = FeatureLevel.POOLS;
+
+  /** A basket with the catalog's answer. */
+  record Asked(BasketHold basket, BasketHold.Answer answer) {
+    BasketHold.Granted granted() {
+      assertThat(answer).isInstanceOf(BasketHold.Granted.class);
+      return (BasketHold.Granted) answer;
+    }
+
+    SaleAnswer denied() {
+      assertThat(answer).isInstanceOf(BasketHold.Denied.class);
+      return ((BasketHold.Denied) answer).why();
+    }
+
+    List<PoolShare> shares() {
+      return requireNonNullElse(granted().pools(), List.<BasketHold.PoolTerms>of()).stream()
+          .map(BasketHold.PoolTerms::share)
+          .toList();
+    }
+
+    List<UUID> holds() {
+      return IntStream.range(0, basket.lines().size() + shares().size())
+          .mapToObj(i -> SaleIds.line(basket.holdId(), i))
+          .toList();
+    }
+
+    StockMove move(StockMove.Way way) {
+      List<CheckoutRow.Line> lines = new ArrayList<>();
+      for (Basket.Line line : basket.lines()) {
+        BasketHold.Terms terms = granted().lines().get(lines.size());
+        lines.add(
+            new CheckoutRow.Line(
+                line.name(), line.quantity(), terms.unitPriceCents(), terms.version()));
+      }
+      return new StockMove(way, basket.holdId(), 0, lines, null, shares());
+    }
+  }
+
+  CatalogFixture(Path file) {
+    this(file, new NoOtherCatalogs());
+  }
+
+  /** A catalog that can install this page. */
+  CatalogFixture(Path file, CatalogPage page) {
+    this(
+        file,
+        new OtherCatalogs() {
+          @Override
+          public CatalogPage fetch(String member, EndedHoldKey after) {
+            return page;
+          }
+
+          @Override
+          public List<ProductChangeRow> changes(String member, long after, long maxLogIndex) {
+            return List.of();
+          }
+        });
+  }
+
+  private CatalogFixture(Path file, OtherCatalogs others) {
+    database =
+        Database.open(
+            EmptyCatalogFile.TEMPLATE.at(file),
+            CatalogTables.MIGRATIONS,
+            new Database.Sizes(1024, 2),
+            e -> {
+              throw new AssertionError("the file cannot be written", e);
+            });
+    state =
+        new CatalogState(
+            database, new WriteBehind.FlushPolicy(Duration.ofSeconds(1), 50_000, 200_000), others);
+  }
+
+  CatalogCommand.Result apply(CatalogCommand command) {
+    return (CatalogCommand.Result)
+        state.apply(new LogPosition(1, state.recoveredPosition().index() + 1), command.encode());
+  }
+
+  static List<PoolUse> uses(String text) {
+    return Stream.of(text.split(" "))
+        .filter(use -> !use.isEmpty())
+        .map(use -> use.split(":"))
+        .map(use -> new PoolUse(use[0], Integer.parseInt(use[1])))
+        .toList();
+  }
+
+  /** A change such as {@code add Adult 100 uses=Hall:1+Bar:2 opens=5000 closes=none}. */
+  static ProductChanges.Change change(String text) {
+    List<String> words = List.of(text.strip().split(" +"));
+    var action =
+        ProductChanges.Action.valueOf(words.get(0).toUpperCase(Locale.ROOT).replace('-', '_'));
+    Map<String, String> given = new HashMap<>();
+    words.stream()
+        .filter(word -> word.contains("="))
+        .map(word -> word.split("=", 2))
+        .forEach(pair -> given.put(pair[0], pair[1].replace("none", "-1")));
+    TermsChange terms =
+        new TermsChange(
+            field(given, "uses", uses -> uses(uses.replace('+', ' '))),
+            field(given, "opens", Long::valueOf),
+            field(given, "closes", Long::valueOf),
+            field(given, "queue", Boolean::valueOf),
+            field(given, "pace", Integer::valueOf));
+    return new ProductChanges.Change(
+        action,
+        words.get(1),
+        action == ProductChanges.Action.ADD ? 100 : 0,
+        action.hasQuantity() ? Long.parseLong(words.get(2)) : 0,
+        field(given, "restock", RestockPolicy::named),
+        field(given, "limit", Long::valueOf),
+        field(given, "version", Long::valueOf),
+        null,
+        terms.equals(TermsChange.NONE) ? null : terms);
+  }
+
+  private static <T> @Nullable T field(
+      Map<String, String> given, String name, Function<String, T> parse) {
+    String value = given.get(name);
+    return value == null ? null : parse.apply(value);
+  }
+
+  /** Requests changes that commas separate. */
+  CatalogCommand.Result tryEdit(String changes) {
+    return apply(
+        new CatalogCommand.Edit(
+            LOG_MS,
+            Uuids.fresh(),
+            "ada",
+            Stream.of(changes.split(",")).map(CatalogFixture::change).toList(),
+            null,
+            wallMs));
+  }
+
+  List<ProductChanges.State> edit(String changes) {
+    CatalogCommand.Result result = tryEdit(changes);
+    assertThat(result.refusal()).isNull();
+    return result.edited();
+  }
+
+  static BasketHold basket(String lines) {
+    return new BasketHold(
+        Uuids.fresh(),
+        Uuids.fresh(),
+        uses(lines).stream().map(line -> new Basket.Line(line.name(), line.quantity())).toList(),
+        true,
+        null,
+        List.of());
+  }
+
+  Asked hold(String lines) {
+    return hold(basket(lines));
+  }
+
+  Asked hold(BasketHold basket) {
+    return new Asked(basket, baskets(List.of(), List.of(), List.of(basket)).getFirst());
+  }
+
+  void follow(StockMove move) {
+    baskets(List.of(move), List.of(), List.of());
+  }
+
+  List<BasketHold.Answer> baskets(
+      List<StockMove> moves, List<UUID> released, List<BasketHold> holds) {
+    long from = state.followed();
+    return apply(
+            new CatalogCommand.Baskets(
+                LOG_MS,
+                new StockMove.Page(from, moves, from + moves.size(), level),
+                released,
+                holds))
+        .baskets();
+  }
+
+  /** Sets the wall clock, and logs its time. */
+  void passTo(long timeMs) {
+    wallMs = timeMs;
+    apply(new CatalogCommand.Advance(LOG_MS, wallMs, 1_000));
+  }
+
+  ProductRow row(String name) {
+    return requireNonNull(state.product(name));
+  }
+
+  EffectiveProduct seen(String name) {
+    return requireNonNull(state.effective(name));
+  }
+
+  /** The units on hand, held, reserved and sold. */
+  String units(String name) {
+    ProductRow row = row(name);
+    return row.onHand() + " " + row.held() + " " + row.reservedUnits() + " " + row.sold();
+  }
+
+  @Override
+  public void close() {
+    if (!closed) {
+      closed = true;
+      state.persist().join();
+      database.close();
+    }
+  }
+}
