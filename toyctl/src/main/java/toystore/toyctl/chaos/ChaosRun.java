@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import toystore.client.Deadline;
 import toystore.toyctl.chaos.check.AcknowledgementTimes;
+import toystore.toyctl.chaos.check.PoolLedger;
+import toystore.toyctl.chaos.check.RandomEvents;
 import toystore.toyctl.chaos.check.SaleCheck;
 import toystore.toyctl.chaos.check.SaleLedger;
 import toystore.toyctl.chaos.check.WorkloadMonitor;
@@ -108,12 +110,15 @@ public final class ChaosRun {
     try (ChaosExperiment experiment =
             ChaosExperiment.start(
                 store, PRODUCTS, WorkloadProfile.READERS, clients, seed, listener);
-        SaleCheck sales = new SaleCheck(store.frontEnds(), experiment.monitor().violations())) {
+        SaleCheck sales = new SaleCheck(store.frontEnds(), experiment.monitor().violations());
+        RandomEvents events =
+            new RandomEvents(store.frontEnds(), experiment.monitor().violations(), seed)) {
       sales.startRandom(clients, IN_BASKETS, seed);
       ChaosRun chaos = new ChaosRun(experiment, randomFaults);
       chaos.injectUntil(Deadline.in(length.duration), length.faults);
       SaleLedger.Totals checkouts = sales.finish();
-      PromiseReport proof = experiment.finish().with(checkouts);
+      PoolLedger.Totals pools = events.finish();
+      PromiseReport proof = experiment.finish().with(checkouts).withPools(pools);
       WorkloadMonitor monitor = experiment.monitor();
       return new ChaosReport(
           seed,

@@ -13,6 +13,7 @@ import toystore.config.StoreConfig;
 import toystore.protocol.codec.Added;
 import toystore.protocol.message.LoggedOrder;
 import toystore.toyctl.chaos.check.AcknowledgedOrders;
+import toystore.toyctl.chaos.check.PoolLedger;
 import toystore.toyctl.chaos.check.SaleLedger;
 import toystore.toyctl.chaos.check.WorkloadMonitor;
 import toystore.toyctl.cluster.ErrorText;
@@ -30,6 +31,7 @@ import toystore.toyctl.cluster.verify.VerifyReport;
  * @param findings descriptions of the first violations, including violations that clients observed
  * @param findingCount the number of all violations
  * @param sales the checkouts with which promises P9 to P11 were checked, or null
+ * @param pools the pools and queues with which promises P12 and P13 were checked, or null
  */
 public record PromiseReport(
     AcknowledgedOrders.Result ledger,
@@ -37,7 +39,8 @@ public record PromiseReport(
     boolean stockExact,
     List<String> findings,
     long findingCount,
-    @Added SaleLedger.@Nullable Totals sales) {
+    @Added SaleLedger.@Nullable Totals sales,
+    @Added PoolLedger.@Nullable Totals pools) {
   public PromiseReport {
     findings = List.copyOf(findings);
   }
@@ -49,11 +52,17 @@ public record PromiseReport(
       boolean stockExact,
       List<String> findings,
       long findingCount) {
-    this(ledger, replicasEqual, stockExact, findings, findingCount, null);
+    this(ledger, replicasEqual, stockExact, findings, findingCount, null, null);
   }
 
   public PromiseReport with(SaleLedger.@Nullable Totals checked) {
-    return new PromiseReport(ledger, replicasEqual, stockExact, findings, findingCount, checked);
+    return new PromiseReport(
+        ledger, replicasEqual, stockExact, findings, findingCount, checked, pools);
+  }
+
+  public PromiseReport withPools(PoolLedger.Totals checked) {
+    return new PromiseReport(
+        ledger, replicasEqual, stockExact, findings, findingCount, sales, checked);
   }
 
   /** Whether all promises held. */
@@ -129,6 +138,9 @@ public record PromiseReport(
   /** The results as text, for a terminal. */
   public String text() {
     return (sales == null ? "" : sales.text() + "\n")
+        + (pools == null
+            ? ""
+            : "checked for P12 shared stock and P13 fair turns:\n" + pools.text().indent(2))
         + String.format(
             Locale.ROOT,
             "orders: acknowledged %d, found %d, lost %d, duplicated %d, wrong %d, missing numbers %d\n"

@@ -8,26 +8,33 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Draw;
 import toystore.toyctl.chaos.check.SaleLedger;
 import toystore.toyctl.chaos.report.LineChart;
 import toystore.toyctl.chaos.report.ReportPage;
+import toystore.toyctl.cluster.verify.DrawCheck;
 
 /**
  * The result of a {@link SaleDemo}.
  *
+ * @param tickets the places of the hall. The units in the samples and in the proof are places too
+ * @param openingMs when the sale was to open, in milliseconds since its start
  * @param killsMs when each kill happened, in milliseconds since the start of the sale
+ * @param draw what {@code toyctl pool draw} finds in the feed
  */
 public record SaleReport(
     long seed,
     int buyers,
     int tickets,
+    long openingMs,
     List<Long> killsMs,
     PromiseReport proof,
+    DrawCheck.Report draw,
     List<Sample> samples,
     List<FaultTimeline.Event> timeline)
     implements FaultReport {
-  /** The tickets at one moment, as the feed had told them. */
-  public record Sample(long ms, long reserved, long sold) {}
+  /** The places and the length of the queue at one moment, as the feed had told them. */
+  public record Sample(long ms, long reserved, long sold, long waiting) {}
 
   public SaleReport {
     killsMs = List.copyOf(killsMs);
@@ -46,24 +53,28 @@ public record SaleReport(
         buyers
             + " buyers, "
             + tickets
-            + " tickets, "
+            + " places, "
             + killsMs.size()
             + " kills, "
             + samples.getLast().ms() / 1000
             + " s, seed "
             + seed,
         totals.text(),
+        requireNonNull(proof.pools()).text(),
+        "seed of the draw: "
+            + draw.draws().stream().map(Draw::seed).collect(Collectors.joining(", ")),
         "sold: "
             + totals.sold()
             + " of "
             + tickets
-            + "; most of one kind for one buyer: "
+            + "; most places for one buyer: "
             + totals.mostPerCustomer()
             + " (limit "
-            + SaleDemo.LIMIT
+            + SaleCrowd.LIMIT
             + ")",
         proof.holds()
-            ? "Everybody who was told yes has their tickets. The replicas are equal, and the stock is exact."
+            ? "Nothing was sold early, and the turns followed the draw. Everybody who was told yes has their tickets.\n"
+                + "The replicas are equal, and the stock is exact."
             : "A PROMISE IS BROKEN: " + proof.findingCount() + " violations");
   }
 
@@ -71,7 +82,15 @@ public record SaleReport(
   public String text() {
     int rows = 10;
     int width = 50;
-    StringBuilder chart = new StringBuilder("       # sold   + reserved   . free\n");
+    StringBuilder chart =
+        new StringBuilder(
+            String.format(
+                Locale.ROOT,
+                "%7s%-50s %5s %7s\n",
+                "",
+                "# sold   + reserved   . free",
+                "sold",
+                "waiting"));
     for (int row = 1; row <= rows; row++) {
       Sample sample = samples.get((samples.size() - 1) * row / rows);
       int sold = Math.clamp(sample.sold() * width / tickets, 0, width);
@@ -79,12 +98,13 @@ public record SaleReport(
       chart.append(
           String.format(
               Locale.ROOT,
-              "%3d s  %s%s%s %d\n",
+              "%3d s  %s%s%s %5d %7d\n",
               sample.ms() / 1000,
               "#".repeat(sold),
               "+".repeat(taken - sold),
               ".".repeat(width - taken),
-              sample.sold()));
+              sample.sold(),
+              sample.waiting()));
     }
     return chart + "\n" + String.join("\n", conclusions());
   }
@@ -98,15 +118,24 @@ public record SaleReport(
     return new ReportPage(
         "A sale with crashes",
         proof.holds(),
-        conclusions(),
+        conclusions().stream().flatMap(String::lines).toList(),
         proof.findings(),
         List.of(
             ReportPage.Section.overTime(
-                "Tickets",
+                "Places",
                 "Each dashed line is a kill -9 of the order leader or of the catalog.",
                 samples.stream().map(Sample::ms).toList(),
                 killsMs,
                 lines),
+            ReportPage.Section.overTime(
+                "Queue",
+                String.format(
+                    Locale.ROOT,
+                    "The sale opens after %.1f s. Its close ends the checkouts that still wait.",
+                    openingMs / 1e3),
+                samples.stream().map(Sample::ms).toList(),
+                killsMs,
+                List.of(line("waiting", Sample::waiting))),
             ReportPage.Section.text(
                     "Timeline",
                     timeline.stream()

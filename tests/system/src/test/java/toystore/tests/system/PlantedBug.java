@@ -46,7 +46,14 @@ enum PlantedBug {
 
   /** The product cache ignores invalidations. */
   IGNORED_INVALIDATIONS(
-      PlantedFault.in("cache/ProductCache.java", "current.entries.remove(n);", ";"));
+      PlantedFault.in("cache/ProductCache.java", "current.entries.remove(n);", ";")),
+
+  /** A draw leaves the checkouts in the order of their entry. */
+  IGNORED_DRAW(
+      PlantedFault.in("order/queue/DrawOrder.java", "order[at] = index;", "order[i] = i;")),
+
+  /** Units can be taken before the opening. */
+  IGNORED_OPENING(PlantedFault.in("protocol/pool/Demand.java", "return last;", "return null;"));
 
   @SuppressWarnings("ImmutableEnumChecker") // A PlantedFault is immutable.
   private final PlantedFault fault;

@@ -12,9 +12,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.config.Role;
 import toystore.toyctl.chaos.ChaosExperiment;
 import toystore.toyctl.chaos.PromiseReport;
+import toystore.toyctl.chaos.check.RandomEvents;
+import toystore.toyctl.chaos.check.Violations;
 import toystore.toyctl.chaos.check.WorkloadProfile;
 import toystore.toyctl.chaos.faults.DiskFault;
 import toystore.toyctl.chaos.faults.KillFault;
@@ -147,6 +151,20 @@ class PlantedBugsTest {
             experiment -> {});
 
     assertThat(report.findings()).anyMatch(finding -> finding.startsWith("stale read"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"IGNORED_DRAW, had its turn before", "IGNORED_OPENING, before the opening"})
+  @DisplayName("The checkers find a sale that ignores its draw or its opening")
+  void findsAnUnfairSale(PlantedBug bug, String finding) throws Exception {
+    ThrowawayStorePlan plan = plan().withOverridingClasses(List.of(bug.plant(temp)));
+    System.out.println("seed " + plan.seed());
+    Violations violations = new Violations();
+    try (ThrowawayStore store = ThrowawayStore.start(plan);
+        RandomEvents events = new RandomEvents(store.frontEnds(), violations, plan.seed())) {
+      var _ = events.finish();
+    }
+    assertThat(violations.first()).anyMatch(found -> found.contains(finding));
   }
 
   @Test

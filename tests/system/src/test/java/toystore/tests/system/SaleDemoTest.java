@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SaleDemoTest {
   @Test
   @DisplayName(
-      "A short sale sells exactly its tickets while the order leader and the catalog are killed")
+      "A short sale sells exactly its places, in the order of its draw, while the order leader and the catalog are killed")
   void sellsExactlyItsTickets(@TempDir Path directory) {
     Path page = directory.resolve("sale.html");
     JsonNode report =
@@ -26,7 +26,15 @@ class SaleDemoTest {
 
     assertThat(report.at("/proof/sales/sold").asInt()).isEqualTo(50);
     assertThat(report.at("/proof/sales/most_per_customer").asInt()).isBetween(1, 4);
+    assertThat(report.at("/proof/pools/draws").asInt()).isEqualTo(1);
+    assertThat(report.at("/proof/pools/drawn").asInt()).isEqualTo(425);
+    assertThat(report.at("/proof/pools/waiting").asInt(-1)).isZero();
+    assertThat(report.at("/proof/pools/refusals").fieldNames())
+        .toIterable()
+        .contains("not_open", "limit_exceeded", "already_waiting");
+    assertThat(report.at("/proof/sales/events/checkout.expired").asInt()).isPositive();
+    assertThat(report.at("/draw/verdict").asText()).isEqualTo("followed");
     assertThat(report.get("kills_ms")).hasSizeGreaterThanOrEqualTo(2);
-    assertThat(page).content().contains("All promises held", "data-plot");
+    assertThat(page).content().contains("All promises held", "data-plot", "<h2>Queue</h2>");
   }
 }

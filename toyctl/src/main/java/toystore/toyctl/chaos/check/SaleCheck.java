@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Sales;
 import toystore.client.StoreClient;
@@ -22,7 +26,7 @@ import toystore.toyctl.cluster.ErrorText;
  */
 public final class SaleCheck implements AutoCloseable {
   /** Longer than any fault. */
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private static final int CUSTOMERS_AT_ONCE = 4;
   private static final int BASKETS_PER_CUSTOMER = 6;
@@ -31,10 +35,13 @@ public final class SaleCheck implements AutoCloseable {
   private final List<String> frontEnds;
   private final Violations violations;
   private final SaleLedger ledger;
+  private final @Nullable Consumer<FeedEvent> fullFeed;
+  private final Lock reading = new ReentrantLock(true);
   private final String start;
   private final List<Integer> sequence = new ArrayList<>();
   private final List<Thread> shoppers = new ArrayList<>();
   private final Thread follower;
+  private String lastRead;
   private volatile boolean shopping = true;
   private volatile boolean following = true;
 
@@ -46,6 +53,18 @@ public final class SaleCheck implements AutoCloseable {
 
   /** Begins to follow the feed of a store. */
   public SaleCheck(List<String> frontEnds, Violations violations) throws InterruptedException {
+    this(frontEnds, violations, null);
+  }
+
+  /**
+   * Begins to follow the feed of a store.
+   *
+   * @param fullFeed gets each event of the full view; null for a store that may not know this view
+   */
+  public SaleCheck(
+      List<String> frontEnds, Violations violations, @Nullable Consumer<FeedEvent> fullFeed)
+      throws InterruptedException {
+    this.fullFeed = fullFeed;
     this.frontEnds = List.copyOf(frontEnds);
     this.violations = violations;
     this.ledger =
@@ -55,12 +74,18 @@ public final class SaleCheck implements AutoCloseable {
                 .filter(product -> product.limit() > 0)
                 .collect(Collectors.toMap(FullProduct::name, FullProduct::limit)));
     this.start = sales(0).endOfFeed();
+    this.lastRead = start;
     this.follower = thread(0, _ -> follow());
   }
 
   /** A client that prefers one of the front ends. */
   public Sales sales(int number) {
-    return new Sales(new StoreClient(http, frontEnds, number % frontEnds.size()), PATIENCE, true);
+    return new Sales(client(number), PATIENCE, true);
+  }
+
+  /** Like {@link #sales}, for the other requests. */
+  public StoreClient client(int number) {
+    return new StoreClient(http, frontEnds, number % frontEnds.size());
   }
 
   public SaleLedger.Totals totals() {
@@ -125,20 +150,41 @@ public final class SaleCheck implements AutoCloseable {
   }
 
   private void follow() throws InterruptedException {
-    String place = start;
-    for (int turn = 0; ; turn++) {
-      boolean last = !following;
-      List<FeedEvent> events = sales(turn).events(place, FeedEvent.MAX_PAGE);
+    for (int turn = 0; following; turn++) {
+      Thread.sleep(readPage(turn) > 100 ? 0 : 100);
+    }
+    catchUp();
+  }
+
+  /** Checks all events that the feed has by now. */
+  public void catchUp() throws InterruptedException {
+    int turn = 0;
+    while (readPage(turn) > 0) {
+      turn++;
+    }
+  }
+
+  /** Checks the next events, and returns their number. */
+  private int readPage(int turn) throws InterruptedException {
+    reading.lockInterruptibly();
+    try {
+      List<FeedEvent> events = events(sales(turn), lastRead, FeedEvent.MAX_PAGE);
       for (FeedEvent event : events) {
         ledger.saw(event);
+        if (fullFeed != null) {
+          fullFeed.accept(event);
+        }
         sequence.add(event.hashCode());
-        place = event.id();
+        lastRead = event.id();
       }
-      if (last && events.isEmpty()) {
-        return;
-      }
-      Thread.sleep(last || events.size() > 100 ? 0 : 100);
+      return events.size();
+    } finally {
+      reading.unlock();
     }
+  }
+
+  private List<FeedEvent> events(Sales sales, String after, int limit) throws InterruptedException {
+    return fullFeed == null ? sales.events(after, limit) : sales.fullEvents(after, limit);
   }
 
   /** Waits until all shoppers so far have ended. */
@@ -166,7 +212,7 @@ public final class SaleCheck implements AutoCloseable {
     String place = start;
     for (int read = 0; read < sequence.size(); ) {
       List<FeedEvent> events =
-          sales.events(place, Math.min(FeedEvent.MAX_PAGE, sequence.size() - read));
+          events(sales, place, Math.min(FeedEvent.MAX_PAGE, sequence.size() - read));
       if (events.isEmpty()
           || !events.stream()
               .map(FeedEvent::hashCode)

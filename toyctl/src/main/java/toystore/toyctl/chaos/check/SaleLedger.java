@@ -15,6 +15,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullCancellation;
 import toystore.protocol.api.FullOrder;
 
 /**
@@ -31,6 +32,7 @@ public final class SaleLedger {
     final Basket basket;
     long deadlineNanos;
     boolean refused;
+    boolean wasReserved;
     Checkout.@Nullable State told;
     @Nullable Checkout answer;
     @Nullable Checkout inFeed;
@@ -147,7 +149,7 @@ public final class SaleLedger {
 
   /** Checks the next event of the feed. */
   synchronized void saw(FeedEvent event) {
-    switch (event.data()) {
+    switch (event.data() instanceof FullCancellation full ? full.plain() : event.data()) {
       case Checkout checkout when baskets.containsKey(checkout.reference()) ->
           changed(event.type(), checkout);
       case FullOrder order when baskets.containsKey(order.reference()) -> {
@@ -177,10 +179,15 @@ public final class SaleLedger {
     Entry entry = entry(now);
     Checkout.State before = entry.inFeed == null ? null : entry.inFeed.state();
     boolean late = before == Checkout.State.EXPIRED && now.state() == Checkout.State.CONFIRMED;
+    boolean waited = before == Checkout.State.WAITING;
     require(
-        type.equals("checkout.reserved")
-            ? before == null
-            : before == Checkout.State.RESERVED || late,
+        switch (type) {
+          case "checkout.waiting" -> before == null;
+          case "checkout.reserved" -> before == null || waited;
+          case "checkout.released", "checkout.expired" ->
+              before == Checkout.State.RESERVED || waited;
+          default -> before == Checkout.State.RESERVED || (late && entry.wasReserved);
+        },
         now,
         "has the event " + type + " in the state " + before);
     require(
@@ -192,10 +199,12 @@ public final class SaleLedger {
         "has other lines than its basket");
     require(
         now.state() != Checkout.State.EXPIRED
+            || waited
             || System.nanoTime() + ROUNDING_NANOS - entry.deadlineNanos >= 0,
         now,
         "has expired before its deadline");
     entry.inFeed = now;
+    entry.wasReserved |= now.state() == Checkout.State.RESERVED;
     confirmedLate += late ? 1 : 0;
     int opened =
         (now.state() == Checkout.State.RESERVED ? 1 : 0)

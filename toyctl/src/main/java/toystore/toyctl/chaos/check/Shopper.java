@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.Sales;
@@ -44,6 +45,11 @@ public record Shopper(Sales sales, SaleLedger ledger) {
 
   /** Returns null if the store refuses the basket, whose reference is also its key. */
   public @Nullable Checkout reserve(Basket basket) throws InterruptedException {
+    return reserve(basket, _ -> {});
+  }
+
+  @Nullable Checkout reserve(Basket basket, Consumer<Refusal.Reason> onRefusal)
+      throws InterruptedException {
     ledger.requested(basket);
     Deadline firstRequest = Deadline.in(FIRST_REQUEST);
     try {
@@ -51,7 +57,7 @@ public record Shopper(Sales sales, SaleLedger ledger) {
       ledger.told(checkout);
       return checkout;
     } catch (StoreException e) {
-      var _ = refusal(e);
+      onRefusal.accept(refusal(e).reason());
       if (!firstRequest.passed()) {
         ledger.refused(basket);
       }

@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.toyctl.chaos.SaleDemo;
+import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.SeedOption;
 import toystore.toyctl.cluster.ExitCode;
@@ -15,9 +16,10 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "sale",
     description = {
-      "Lets buyers rush for a tenth as many tickets while nodes are killed.",
-      "Some pay, some pay late, some leave, and some are refunded. The command fails unless exactly all"
-          + " tickets are sold, nobody passes the limit of four of a kind, and everybody who was told yes has their tickets."
+      "Lets buyers queue for a tenth as many places while nodes are killed.",
+      "Three kinds of ticket share the places. Most buyers enter before the opening, and a draw orders them."
+          + " Some pay, some pay late, some have left at their turn, and some are refunded. The command fails unless exactly all"
+          + " places are sold, nobody has more than four, nothing is sold early, and the turns follow the draw."
     })
 public final class SaleDemoCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -42,7 +44,7 @@ public final class SaleDemoCommand implements Callable<Integer> {
     return report.run(
         context,
         "demo sale",
-        SaleDemo.plan(buyers, seed.value()),
+        ThrowawayStorePlan.minimal(seed.value()),
         store -> SaleDemo.run(store, buyers, seed.value(), context.output()::progress));
   }
 }

@@ -28,6 +28,15 @@ class SaleLedgerTest {
     "reserved reserved, reserved, 9, in the state reserved",
     "reserved expired, reserved, 4, before its deadline",
     "reserved, reserved, 1, more than the limit",
+    "waiting reserved confirmed placed, confirmed, 4, ''",
+    "waiting expired, waiting, 1, ''",
+    "waiting released, released, 1, ''",
+    "waiting, waiting, 4, is waiting",
+    "waiting waiting expired, waiting, 4, in the state waiting",
+    "waiting expired reserved, waiting, 4, in the state expired",
+    "waiting released expired, released, 4, in the state released",
+    "waiting confirmed placed, confirmed, 4, in the state waiting",
+    "waiting expired confirmed placed, confirmed, 4, in the state expired",
     "reserved confirmed placed cancelled, confirmed, 4, cancellations in the feed"
   })
   @DisplayName("The ledger accepts a right feed, and names what is wrong with each other one")
