@@ -49,12 +49,24 @@ public final class ProductChangesRoute {
   }
 
   public void change(ServerRequest request, ServerResponse response) throws Exception {
-    byte[] body = RequestBody.readJson(request, settings.maxBodyBytes());
+    byte[] body = receive(request);
     Deadline deadline = Deadline.in(settings.requestDeadline());
     ApiResponses.sendLargeData(
         request,
         response,
         edits.inTurn(body, CHANGE_WEIGHT, () -> change(request, body, deadline)));
+  }
+
+  private byte[] receive(ServerRequest request) {
+    try {
+      return RequestBody.readJson(request, settings.maxBodyBytes());
+    } catch (ApiException e) {
+      if (e.status() != 413) {
+        throw e;
+      }
+      throw new ApiException(
+          413, e.getMessage() + "; send fewer changes at a time, or raise http.max-body-bytes", e);
+    }
   }
 
   private Object change(ServerRequest request, byte[] body, Deadline deadline) throws IOException {

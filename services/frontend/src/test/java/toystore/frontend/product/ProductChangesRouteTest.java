@@ -41,6 +41,8 @@ class ProductChangesRouteTest {
         String body = "{'user':'ada','changes':[{'name':'Tux','action':" + fields + "}]}";
         answers.add(server.post("/changes", body.replace('\'', '"')).body());
       }
+      assertThat(server.post("/changes", " ".repeat(70_000)).body())
+          .contains("\"code\":413", "send fewer changes");
     }
 
     assertThat(made).containsExactly(ApiPaths.PRODUCT_CHANGES, SalePaths.CHANGES);
