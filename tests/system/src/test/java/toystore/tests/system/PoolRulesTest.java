@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -123,6 +124,7 @@ class PoolRulesTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName(
       "Units return to the pools that gave them, a limit spans products, and verify agrees")
   void unitsReturnAndLimitsHold(TestStore store) {
@@ -159,6 +161,7 @@ class PoolRulesTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("Units are taken only between the opening and the close, also by a late payment")
   void timesAreChecked() {
     shop.change(
@@ -220,6 +223,7 @@ class PoolRulesTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName(
       "A queue refuses at entry what could never have a turn, and gives a customer one place")
   void entryIsChecked() {
@@ -315,6 +319,7 @@ class PoolRulesTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName(
       "Free units go to the first checkout that fits, at the pace of the pool, and nobody passes")
   void turnsKeepTheirOrder() {
@@ -349,6 +354,7 @@ class PoolRulesTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A waiting checkout expires for good when it can no longer have its turn")
   void waitingEnds() {
     shop.change(
