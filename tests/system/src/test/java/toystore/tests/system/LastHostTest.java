@@ -424,6 +424,34 @@ class LastHostTest {
 
   @Test
   @Tag("long")
+  @DisplayName(
+      "A catalog that lacks a pool gets it from the journal, closed, and the waiting checkouts expire")
+  void catalogLacksPool() throws Exception {
+    startStore("builtin");
+    try (ToyStore client = client(SOON, SURVIVOR)) {
+      Concert concert =
+          new Concert(client.sales(), command -> on(1, command.split(" ", -1)).succeeded());
+      concert.addTicket();
+      var _ = verify(3);
+      on(SURVIVOR, "stop", "catalog-2").succeeded();
+      on(1, "stop", "order-1").succeeded();
+      concert.addHall();
+      concert.joinHall();
+      var _ = concert.sell(concert.draw(5).subList(0, 2));
+      kill(1, 3);
+
+      JsonNode recovered = recover();
+
+      assertThat(recovered.get("ended_waiting").asLong()).isEqualTo(3);
+      assertThat(recovered.get("warnings").toString()).contains("the pool Hall", "Ticket uses");
+      Concert.assertVerified(on(SURVIVOR, "verify", "-o", "json").succeeded().json(), 0, 2);
+      concert.assertQueue(List.of());
+      RandomSalesTest.expect("409 closed", () -> client.buy("Ticket", 1));
+    }
+  }
+
+  @Test
+  @Tag("long")
   @DisplayName("Of several stopped replicas on one host, a backup uses the one with the latest log")
   void backupUsesLatestReplica() throws IOException {
     ToyctlInTest toyctl =

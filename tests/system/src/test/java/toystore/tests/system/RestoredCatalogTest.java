@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.tests.system.RandomSalesTest.expect;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +13,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.client.Sales;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.SaleState;
 
 /** Replaces the catalog with an older copy or a backup (P3). */
 @Tag("long")
@@ -60,6 +66,75 @@ class RestoredCatalogTest {
       assertThat(store.quantities()).containsEntry("Tux", tux - 3).containsEntry("Fox", fox);
       store.assertExact();
     }
+  }
+
+  @Test
+  @DisplayName(
+      "A catalog from before the opening, the uses or the pool draws no second time, and sells no place twice")
+  void keepsToThePoolsOfTheJournal() throws Exception {
+    try (TestStore store = TestStore.start();
+        ToyStore client = new ToyStore(List.of(store.frontEnd()), Concert.PATIENCE)) {
+      Sales sales = client.sales();
+      Concert concert =
+          new Concert(sales, command -> store.toyctl().run(command.split(" ", -1)).succeeded());
+      concert.addTicket();
+      String beforePool = backup(store);
+      concert.addHall();
+      concert.toyctl().accept("pool restock Hall 2");
+      String beforeUses = backup(store);
+      concert.joinHall();
+      concert.toyctl().accept("pool adjust Hall -2");
+      String beforeOpening = backup(store);
+      List<String> fans = concert.draw(5);
+      var _ = concert.sell(fans.subList(0, 2));
+
+      restoreCatalog(store, beforeOpening);
+      concert.open();
+      concert.assertQueue(fans.subList(2, 5));
+      Concert.assertVerified(store.verify().succeeded().json(), 0, 2);
+
+      restoreCatalog(store, beforeUses);
+      concert.open();
+      assertThat(sales.product("Ticket").uses()).containsExactly(new PoolUse("Hall", 1));
+      assertThat(sales.product("Ticket").quantity()).isZero();
+      expect(
+          "409 others_waiting",
+          () -> sales.create(Basket.of(new Basket.Line("Ticket", 1)).forCustomer("ann"), "ann"));
+      concert.assertQueue(fans.subList(2, 5));
+      var _ = concert.sell(fans.subList(2, 3));
+
+      restoreCatalog(store, beforePool);
+      expect("409 closed", () -> client.buy("Ticket", 1));
+      assertThat(store.post("/orders", TestStore.purchase("Hall", 1)).status()).isEqualTo(404);
+      assertThat(store.quantities()).containsEntry("Ticket", 0L).doesNotContainKey("Hall");
+      assertThat(sales.pool("Hall").state()).isEqualTo(SaleState.CLOSED);
+      Concert.assertVerified(store.verify().succeeded().json(), 0, 3);
+      var _ = backup(store);
+
+      // The steps that the manual gives for such a pool.
+      concert.toyctl().accept("pool restock Hall 4");
+      concert.toyctl().accept("pool set Hall --queue --closes-at=none");
+      assertThat(sales.pool("Hall").state()).isEqualTo(SaleState.OPEN);
+      expect("waiting", () -> sales.create(Concert.tickets("late", 2), "late").state());
+      assertThat(concert.draws()).hasSize(1);
+    }
+  }
+
+  private static String backup(TestStore store) {
+    return store
+        .toyctl()
+        .run("backup", "create", "-o", "json")
+        .succeeded()
+        .json()
+        .get("name")
+        .asText();
+  }
+
+  private static void restoreCatalog(TestStore store, String backup) throws IOException {
+    store.kill("catalog");
+    delete(store.data().resolve("catalog"));
+    store.toyctl().run("backup", "restore", "--catalog", backup).succeeded();
+    store.startNode("catalog");
   }
 
   private static void copy(Path from, Path to) throws IOException {

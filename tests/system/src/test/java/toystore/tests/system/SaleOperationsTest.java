@@ -1,5 +1,6 @@
 package toystore.tests.system;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static toystore.tests.system.RandomSalesTest.expect;
 import static toystore.tests.system.RandomSalesTest.feed;
@@ -29,7 +30,10 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Pool;
 import toystore.protocol.api.Restore;
+import toystore.protocol.api.SaleState;
 import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cluster.ParallelTasks;
@@ -120,6 +124,74 @@ class SaleOperationsTest {
       assertRemembers(sales, paid);
       assertSellsTheLargestBasket(store, sales);
       store.assertExact();
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "Pools, limits and places survive an archive, heals, a restart and another engine; a restore ends the queue")
+  void eventSurvivesEveryTask() throws Exception {
+    try (TestStore store = TestStore.startWithShippedProducts("catalog: {replicas: 3}");
+        ToyStore client = new ToyStore(List.of(store.frontEnd()), PATIENCE)) {
+      Sales sales = client.sales();
+      Concert concert = new Concert(sales, command -> run(store, command));
+      concert.addTicket();
+      concert.addHall();
+      concert.joinHall();
+      List<String> fans = concert.draw(8);
+      String archived = requireNonNull(concert.sell(fans.subList(0, 3)).getFirst().customer());
+      fans.add(sales.create(Concert.tickets("late", 1), "late").id());
+
+      run(store, "archive create --keep=1");
+      expect("409 limit_exceeded", () -> sales.create(Concert.tickets(archived, 2), "more"));
+      run(store, "order cancel 2 1 --restock");
+      assertThat(sales.awaitTurn(fans.get(3), PATIENCE).state()).isEqualTo(Checkout.State.RESERVED);
+      List<String> waiting = fans.subList(4, 9);
+      Concert.assertVerified(store.verify().succeeded().json(), 0, 2);
+
+      for (String node : List.of("order-1", "catalog-2")) {
+        store.kill(node);
+        DurableFiles.deleteTree(store.data().resolve(node));
+        run(store, "heal " + node);
+        run(store, "leader transfer " + node);
+      }
+      concert.assertQueue(waiting);
+      Concert.assertVerified(store.verify().succeeded().json(), 0, 2);
+
+      run(store, "pool set Hall --pace=600 --closes-at=9000-01-01T00:00:00Z");
+      String history = store.get(store.frontEnd() + "/product-changes?view=full").body();
+      FullProduct ticket = sales.product("Ticket");
+      assertThat(run(store, "backup create"))
+          .contains("3 orders and " + sales.products().size() + " products");
+      run(store, "backup check");
+
+      store.down();
+      run(store, "engine convert --to ratis");
+      run(store, "up --skip-cache --wait-timeout=180");
+      concert.assertQueue(waiting);
+      var _ = concert.sell(waiting.subList(0, 1));
+
+      store.down();
+      Files.move(store.data(), store.directory().resolve("lost"));
+      assertThat(store.toyctl().run("backup", "restore").succeeded().err())
+          .contains("5 waiting checkouts have expired", "1 reservation is closed");
+      run(store, "up --skip-cache --wait-timeout=180");
+
+      concert.assertQueue(List.of());
+      for (String id : fans.subList(3, 9)) {
+        expect("409 expired", () -> sales.confirm(id, true));
+      }
+      assertThat(concert.draws()).hasSize(1);
+      assertThat(store.get(store.frontEnd() + "/product-changes?view=full").body())
+          .isEqualTo(history);
+      assertThat(sales.pool("Hall"))
+          .extracting(Pool::limit, Pool::closesAt, Pool::state, Pool::queue, Pool::pace)
+          .containsExactly(2L, "9000-01-01T00:00:00Z", SaleState.OPEN, true, 600);
+      assertThat(sales.product("Ticket").uses()).isEqualTo(ticket.uses());
+      assertThat(sales.product("Ticket").version()).isGreaterThan(ticket.version());
+      Concert.assertVerified(store.verify().succeeded().json(), 1, 2);
+      expect("409 limit_exceeded", () -> sales.create(Concert.tickets(archived, 2), "more"));
+      expect("reserved", () -> sales.create(Concert.tickets("late", 1), "again").state());
     }
   }
 
