@@ -47,7 +47,8 @@ final class StoredDataRecorder {
           "^earlier|^data/(logs|run|settings-file)|lock$|\\.trace\\.db$|^(data/)?[^/]*\\.yaml$");
 
   private static final Pattern NOTHING = Pattern.compile("(?!)");
-  private static final Pattern SET_BY_RESTORE = Pattern.compile("\\.(version|time_ms) ");
+  private static final Pattern SET_BY_RESTORE =
+      Pattern.compile("\\.(version|own_version|time_ms) ");
 
   private final TestStore store;
   private final Transcript transcript;
@@ -161,6 +162,8 @@ final class StoredDataRecorder {
     changeProducts(sale, ticket, retired);
     buy(sale, shop, ticket);
     checkOut(sale, shop, ticket);
+    usePools(sale, shop);
+    queue(sale, shop);
     cancel(sale, shop, ticket);
   }
 
@@ -227,10 +230,7 @@ final class StoredDataRecorder {
       paths.add(reserve(shop, sale + "-" + state, basket.formatted(state, 1)));
     }
     for (String path : paths) {
-      Awaitility.await("the expiry of " + path)
-          .until(
-              () -> transcript.data(Request.get(shop, path)).get("state").asText(),
-              "expired"::equals);
+      awaitState(shop, path, "expired");
     }
     String retry = "{'if_expired':'retry'}";
     assertThat(transcript.send(Request.post(shop, paths.get(1) + "/confirm", null, "{}")).status())
@@ -256,6 +256,80 @@ final class StoredDataRecorder {
     for (String customer : List.of("Zoë", "late", "reserved", "confirmed", "released")) {
       expect(409, Request.post(shop, "/orders", sale + "-over", purchase(ticket, 5, customer)));
     }
+  }
+
+  /** Takes and returns units of a pool in each way, and leaves sale times in each state. */
+  private void usePools(String sale, String shop) {
+    post(
+        operator,
+        "/product-changes",
+        sale + "-pools",
+        """
+        {'changes':[
+          {'action':'add-pool','name':'%1$s Hall','quantity':30,'limit':12,
+           'opens_at':'2001-01-01T01:00:00+01:00','closes_at':'2999-01-01T00:00:00Z'},
+          {'action':'add','name':'%1$s Family','price':30,'quantity':9,
+           'uses':[{'name':'%1$s Hall','quantity':4}]},
+          {'action':'add','name':'%1$s Presale','price':8,'quantity':9,
+           'uses':[{'name':'%1$s Hall','quantity':1}]},
+          {'action':'restock','name':'%1$s Hall','quantity':2}]}
+        """
+            .formatted(sale));
+    String family = sale + " Family";
+    String presale = sale + " Presale";
+    String late = reserve(shop, sale + "-too-late", basket(presale, "too late", ",'expires_in':1"));
+    change(
+        sale + "-close",
+        "{'action':'set','name':'%s','closes_at':'2002-01-01T00:00:00Z'}".formatted(presale));
+    awaitState(shop, late, "expired");
+    expect(409, Request.post(shop, late + "/confirm", null, "{'if_expired':'retry'}"));
+    reserve(shop, sale + "-pooled", basket(family, "family", ",'expires_in':86400"));
+    JsonNode order = post(shop, "/orders", sale + "-family", purchase(family, 2, "family"));
+    post(
+        shop,
+        "/orders/" + order.get("order_number") + "/cancellations",
+        sale + "-pool-return",
+        "{'quantity':1,'restock':true}");
+    expect(409, Request.post(shop, "/orders", sale + "-over", purchase(family, 2, "family")));
+  }
+
+  /** Leaves a draw, a turn, a place, a given-up place, and an entry that waits for its draw. */
+  private void queue(String sale, String shop) {
+    for (String name : List.of(sale + " Box", sale + " Encore")) {
+      change(
+          name,
+          """
+          {'action':'add-pool','name':'%1$s','quantity':1,'queue':true,'pace':600,
+           'opens_at':'2999-01-01T00:00:00Z'},
+          {'action':'add','name':'%1$s seat','price':5,'quantity':9,
+           'uses':[{'name':'%1$s','quantity':1}]}
+          """
+              .formatted(name));
+    }
+    String seat = sale + " Box seat";
+    String waits = ",'wait':true,'expires_in':86400";
+    reserve(shop, sale + "-early", basket(sale + " Encore seat", "early", waits));
+    String drawn = reserve(shop, sale + "-drawn", basket(seat, "drawn", waits));
+    post(shop, reserve(shop, sale + "-left", basket(seat, "left", waits)) + "/release", null, "{}");
+    change(sale + "-open", "{'action':'set','name':'%s Box','opens_at':'none'}".formatted(sale));
+    awaitState(shop, drawn, "reserved");
+    reserve(shop, sale + "-waiting", basket(seat, "waiting", waits));
+  }
+
+  private void change(String key, String changes) {
+    post(operator, "/product-changes", key, "{'changes':[" + changes + "]}");
+  }
+
+  private static String basket(String name, String customer, String fields) {
+    return "{'lines':[{'name':'%s','quantity':1}],'customer':'%s'%s}"
+        .formatted(name, customer, fields);
+  }
+
+  private void awaitState(String shop, String checkout, String state) {
+    Awaitility.await(checkout + " is " + state)
+        .until(
+            () -> transcript.data(Request.get(shop, checkout)).get("state").asText(),
+            state::equals);
   }
 
   /** The last cancellation returns units, so the catalog has followed all of the sale. */
@@ -299,7 +373,10 @@ final class StoredDataRecorder {
             "/checkouts?state=reserved",
             "/checkouts?customer=late",
             "/checkouts?reference=cart-closed",
+            "/checkouts?state=waiting",
+            "/pools",
             "/events?limit=1000",
+            "/events?limit=1000&view=full",
             "/restores");
     return Stream.concat(repeated.stream(), paths.map(path -> Request.get(operator, path)))
         .toList();

@@ -30,11 +30,12 @@ import toystore.protocol.codec.Json;
 final class Transcript implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** The fields that differ between two equal answers, or are only for people. */
+  /** The fields that differ between two equal answers, lag, or are only for people. */
   private static final Pattern FLEETING =
-      Pattern.compile("^\\$\\.(error\\.(request_id|message)|data(\\[\\d+])?\\.expires_in) ");
+      Pattern.compile(
+          "^\\$\\.(error\\.(request_id|message)|data(\\[\\d+])?\\.(expires_in|waiting|ahead)) ");
 
-  private static final Pattern VERSION = Pattern.compile("(.*)\\.version = (\\d+)");
+  private static final Pattern VERSION = Pattern.compile("(.*\\.(?:own_)?)version = (\\d+)");
 
   /** A request that can be repeated. With a body, it has the method POST. */
   record Request(String secret, String path, @Nullable String key, @Nullable String body) {
