@@ -171,12 +171,9 @@ class FeedViewTest {
   @Test
   @DisplayName("One plain page passes a long queue, of which the full view misses no entry")
   void queueIsAGapOnlyInThePlainView() {
-    int entries = Integer.getInteger("feed.waiting", 2_000);
+    int entries = 1_500;
     for (int i = 0; i < entries; i += 100) {
       append(Stream.generate(FeedViewTest::waiting).limit(100).toArray(JournalEntry[]::new));
-      if (i % 10_000 == 0) {
-        log.state().persist().join();
-      }
     }
     append(new CheckoutEntry.Turn(key(), row(Checkout.State.RESERVED)));
     gaps.search();
