@@ -12,13 +12,13 @@ import concurrent.futures
 import datetime
 import json
 import pathlib
-import statistics
 import sys
 import tempfile
 import threading
 import time
 import urllib.request
 from collections.abc import Callable
+from statistics import median
 from typing import Any
 
 import usage
@@ -35,7 +35,8 @@ IDLE_SECONDS = 10
 
 
 def call(store: Store, path: str, body: object = None) -> Any:
-    request = urllib.request.Request(store.front_end + path, None if body is None else json.dumps(body).encode(),
+    data = None if body is None else json.dumps(body).encode()
+    request = urllib.request.Request(store.front_end + path, data,
                                      {"Content-Type": "application/json"})
     with HTTP.open(request, timeout=30) as response:
         return json.load(response)["data"]
@@ -75,8 +76,8 @@ def slowest_purchase(store: Store, stop: threading.Event) -> float:
 
 def opening(store: Store) -> None:
     opens = time.time() + 5
-    change(store, {"action": "set", "name": "Hall",
-                   "opens_at": datetime.datetime.fromtimestamp(opens, datetime.timezone.utc).isoformat()})
+    text = datetime.datetime.fromtimestamp(opens, datetime.timezone.utc).isoformat()
+    change(store, {"action": "set", "name": "Hall", "opens_at": text})
     stop = threading.Event()
     with concurrent.futures.ThreadPoolExecutor() as threads:
         slowest = threads.submit(slowest_purchase, store, stop)
@@ -85,7 +86,7 @@ def opening(store: Store) -> None:
             wait_until("the first turn", lambda: call(store, "/pools/Hall")["reserved"] > 0)
             print(f"the first turn: {time.time() - opens:.1f} s after the opening")
             wait_until("the last turn", lambda: call(store, "/pools/Hall")["reserved"] == PLACES)
-            print(f"all {PLACES:,} places are reserved: {time.time() - opens:.1f} s after the opening")
+            print(f"the last turn: {time.time() - opens:.1f} s after the opening")
             time.sleep(2)
         finally:
             stop.set()
@@ -100,14 +101,15 @@ def cores(store: Store) -> float:
 
 def crowd(work: pathlib.Path, count: int = 200_000) -> None:
     with started(Store(work)) as store:
-        change(store, {"action": "add-pool", "name": "Hall", "quantity": PLACES, "limit": 6, "queue": True,
-                       "opens_at": "9999-01-01T00:00:00Z"},
-               product("Pair", "Hall", 2), product("Family", "Hall", 4), product("Group", "Hall", 6))
+        change(store, {"action": "add-pool", "name": "Hall", "quantity": PLACES, "limit": 6,
+                       "queue": True, "opens_at": "9999-01-01T00:00:00Z"},
+               product("Pair", "Hall", 2), product("Family", "Hall", 4),
+               product("Group", "Hall", 6))
         began, entered = time.monotonic(), 0
         while entered < count:
             done = wrk(store.front_end, 4 * CONNECTIONS, 5, ("wait", "Pair", "Family", "Group"))
             if done.failed:
-                raise CompareError(f"{done.failed} checkouts could not enter after {entered + done.done:,}")
+                raise CompareError(f"{done.failed} checkouts failed after {entered + done.done:,}")
             entered += done.done
         print(f"{entered:,} checkouts have entered in {time.monotonic() - began:.0f} s")
         opening(store)
@@ -116,7 +118,8 @@ def crowd(work: pathlib.Path, count: int = 200_000) -> None:
             raise CompareError("the places have gaps or repetitions")
         without = cores(store)
         change(store, {"action": "restock", "name": "Hall", "quantity": 1})
-        print(f"cores in use: {without:.2f} without a free unit, {cores(store):.2f} with one that fits nobody")
+        print(f"cores in use: {without:.2f} without a free unit, "
+              f"{cores(store):.2f} with one that fits nobody")
         store.toyctl("down")
         began = time.monotonic()
         store.up("--wait-timeout=300")
@@ -127,7 +130,7 @@ def crowd(work: pathlib.Path, count: int = 200_000) -> None:
 
 
 def compare(loads: dict[str, Callable[[int], Any]], ratios: list[tuple[str, str]]) -> None:
-    """Measures the loads in rounds, every second one in reverse, and prints the ratios within a round."""
+    """Measures in rounds, every second one in reverse, and prints the ratios within a round."""
     rates: dict[str, list[float]] = {name: [] for name in loads}
     for load in loads.values():
         load(WARM_UP_SECONDS)
@@ -141,8 +144,8 @@ def compare(loads: dict[str, Callable[[int], Any]], ratios: list[tuple[str, str]
             rates[name].append(measured.per_second)
     for one, other in ratios:
         found = [a / b for a, b in zip(rates[one], rates[other])]
-        print(f"{one} / {other}: {statistics.median(found):.2f} ({min(found):.2f} to {max(found):.2f}); "
-              f"{statistics.median(rates[one]):,.0f} and {statistics.median(rates[other]):,.0f} a second")
+        print(f"{one} / {other}: {median(found):.2f} ({min(found):.2f} to {max(found):.2f}); "
+              f"{median(rates[one]):,.0f} and {median(rates[other]):,.0f} a second")
 
 
 def load_of(store: Store, workload: str, names: tuple[str, ...]) -> Callable[[int], Any]:
@@ -152,11 +155,13 @@ def load_of(store: Store, workload: str, names: tuple[str, ...]) -> Callable[[in
 def pools(work: pathlib.Path) -> None:
     with started(Store(work)) as store:
         loads = {}
-        for count, kind in ((3, "queue"), (3, "plain"), (3, "pool"), (1000, "plain"), (1000, "pool")):
+        for count, kind in ((3, "queue"), (3, "plain"), (3, "pool"), (1000, "plain"),
+                            (1000, "pool")):
             group = f"{kind}-{count}"
             names = tuple(f"{group}-{number}" for number in range(count))
             if kind != "plain":
-                change(store, {"action": "add-pool", "name": group, "quantity": PLENTY, "queue": kind == "queue"})
+                change(store, {"action": "add-pool", "name": group, "quantity": PLENTY,
+                               "queue": kind == "queue"})
             change(store, *(product(name, None if kind == "plain" else group) for name in names))
             loads[group] = load_of(store, "checkout", names)
         compare(loads, [("pool-3", "plain-3"), ("pool-1000", "plain-1000"), ("queue-3", "plain-3")])
@@ -170,7 +175,8 @@ def against(work: pathlib.Path, checkout: pathlib.Path) -> None:
     with started(Store(work)) as store, started(OtherStore(work)) as other:
         compare({f"{workload}, {each.name}": load_of(each, workload, PRODUCTS)
                  for workload in ("purchase", "checkout") for each in (store, other)},
-                [(f"{workload}, store", f"{workload}, other") for workload in ("purchase", "checkout")])
+                [(f"{workload}, store", f"{workload}, other")
+                 for workload in ("purchase", "checkout")])
 
 
 def main(arguments: list[str]) -> None:
