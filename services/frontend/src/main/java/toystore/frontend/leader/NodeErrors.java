@@ -52,15 +52,6 @@ public final class NodeErrors {
     return notUpgraded("one runs an older version");
   }
 
-  /** The error for a reply with the status {@link SalePaths#NOT_UPGRADED}. */
-  static ApiException notUpgraded(NodeReply reply) {
-    try {
-      return error(reply, _ -> false);
-    } catch (IOException _) {
-      return olderNode();
-    }
-  }
-
   private static ApiException notUpgraded(String why) {
     return ApiException.unavailable("this request needs all replicas upgraded: " + why);
   }

@@ -113,7 +113,6 @@ public final class OrderReader {
   private Answer get(String path, List<String> urls, Deadline deadline, boolean limited)
       throws InterruptedException {
     Throwable last = null;
-    NodeReply notUpgraded = null;
     for (int i = 0; !deadline.passed(); i++) {
       String replica = urls.get(i % urls.size());
       try {
@@ -126,10 +125,6 @@ public final class OrderReader {
         if (reply.status() < 500 || reply.status() == SalePaths.NOT_UPGRADED) {
           return new Answer(replica, reply);
         }
-        if (reply.status() == SalePaths.NOT_UPGRADED) {
-          // This replica may only be behind, so the others are asked too.
-          notUpgraded = reply;
-        }
         last = new IOException(replica + path + " answered " + reply.status());
       } catch (InterruptedException e) {
         throw e;
@@ -139,9 +134,6 @@ public final class OrderReader {
       if (i % urls.size() == urls.size() - 1) {
         Thread.sleep(Math.min(PAUSE_MS, deadline.left().toMillis()));
       }
-    }
-    if (notUpgraded != null) {
-      throw NodeErrors.notUpgraded(notUpgraded);
     }
     throw new ApiException(503, "no order replica can answer now", last);
   }
