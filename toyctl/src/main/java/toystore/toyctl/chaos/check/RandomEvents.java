@@ -117,7 +117,7 @@ public final class RandomEvents implements AutoCloseable {
       SaleCheck check, PoolLedger ledger, int count, Queue<Checkout> abandoned)
       throws InterruptedException {
     for (int i = 0; i < count; i++) {
-      Thread.sleep(BETWEEN_VISITORS);
+      Thread.sleep(selling ? BETWEEN_VISITORS : Duration.ZERO);
       unanswered.acquire();
       Random own = new Random(random.nextLong());
       StoreClient store = check.client(i);
@@ -188,7 +188,7 @@ public final class RandomEvents implements AutoCloseable {
     return visitor.awaitTurn(checkout);
   }
 
-  /** Lets the present sale close, and returns the sums of all events. */
+  /** Hurries the present sale to its close, and returns the sums of all events. */
   public PoolLedger.Totals finish() throws InterruptedException {
     selling = false;
     thread.join();
