@@ -47,7 +47,7 @@ public final class QueueRules {
   }
 
   /** The key of a checkout's turn, through which a doubtful hold is found. */
-  static UUID turnKey(UUID checkout) {
+  public static UUID turnKey(UUID checkout) {
     return SaleIds.of("turn", checkout.toString());
   }
 

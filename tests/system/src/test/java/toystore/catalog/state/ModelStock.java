@@ -1,27 +1,46 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.message.Hold;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.TermsChange;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.StockMove;
 
-/** One product under the catalog's production rules, in memory, for a model in another package. */
+/**
+ * Products and a pool under the catalog's production rules, in memory, for a model in another
+ * package.
+ */
 public final class ModelStock {
-  private ProductRow product;
+  public static final String POOL = "Hall";
+
+  private static final long OPENS_MS = 1;
+  private static final long CLOSES_MS = 2;
+
+  private final Map<String, ProductRow> rows = new TreeMap<>();
+  private final Map<String, Long> stocked;
   private final Map<UUID, HoldRow> open = new TreeMap<>();
   private final Set<UUID> ended = new TreeSet<>();
   private long followed;
+  private long wallMs;
+  private boolean tookOutOfTime;
 
   private final HoldRules.Inventory inventory =
       new HoldRules.Inventory() {
         @Override
-        public ProductRow product(String name) {
-          return product;
+        public @Nullable ProductRow product(String name) {
+          return rows.get(name);
         }
 
         @Override
@@ -46,12 +65,13 @@ public final class ModelStock {
 
         @Override
         public void put(ProductRow row, boolean visible) {
-          product = row;
+          rows.put(row.name(), row);
         }
 
         @Override
         public void open(HoldRow hold) {
           open.put(hold.holdId(), hold);
+          tookOutOfTime |= rows.containsKey(POOL) && (isUpcoming() || isClosed());
         }
 
         @Override
@@ -61,19 +81,65 @@ public final class ModelStock {
         }
       };
 
-  public ModelStock(int units, long limit) {
-    product = new ProductRow("Tux", 0, 100, units, units, 0, 0, 1).withRules(null, limit);
+  private ModelStock(ProductRow... all) {
+    Stream.of(all).forEach(row -> rows.put(row.name(), row));
+    stocked = Stream.of(all).collect(Collectors.toMap(ProductRow::name, ProductRow::stocked));
   }
 
   public ModelStock(ModelStock other) {
-    product = other.product;
+    rows.putAll(other.rows);
+    stocked = other.stocked;
     open.putAll(other.open);
     ended.addAll(other.ended);
     followed = other.followed;
+    wallMs = other.wallMs;
+    tookOutOfTime = other.tookOutOfTime;
   }
 
-  public ProductRow row() {
-    return product;
+  /** The product Tux alone. */
+  public static ModelStock product(int units, long limit) {
+    return new ModelStock(row("Tux", units).withRules(null, limit));
+  }
+
+  /** An upcoming pool, of which Tux and Whale use one unit each. Their own stock is larger. */
+  public static ModelStock pool(int units, long limit, boolean queue) {
+    var times = new TermsChange(null, OPENS_MS, CLOSES_MS, queue, null);
+    var uses = new TermsChange(List.of(new PoolUse(POOL, 1)), null, null, null, null);
+    return new ModelStock(
+        row(POOL, units).withRules(null, limit).withTerms(Terms.first(true, times, 0)),
+        row("Tux", 9).withTerms(Terms.first(false, uses, 0)),
+        row("Whale", 9).withTerms(Terms.first(false, uses, 0)));
+  }
+
+  private static ProductRow row(String name, int units) {
+    return new ProductRow(name, 0, 100, units, units, 0, 0, 1);
+  }
+
+  public Set<String> names() {
+    return rows.keySet();
+  }
+
+  public @Nullable Article article(String name) {
+    return rows.get(name);
+  }
+
+  /** Lets the clock reach the opening, or else the close. */
+  public void passTime() {
+    wallMs = isUpcoming() ? OPENS_MS : CLOSES_MS;
+    rows.replaceAll((_, row) -> row.withTerms(Terms.at(row.saleTerms(), wallMs)));
+  }
+
+  public boolean isUpcoming() {
+    return wallMs < OPENS_MS;
+  }
+
+  public boolean isClosed() {
+    return wallMs >= CLOSES_MS;
+  }
+
+  /** Whether a hold was made while the pool was not open. */
+  public boolean tookOutOfTime() {
+    return tookOutOfTime;
   }
 
   public long followed() {
@@ -82,6 +148,10 @@ public final class ModelStock {
 
   public boolean isOpen(UUID holdId) {
     return open.containsKey(holdId);
+  }
+
+  public List<Hold.InDoubt> openHolds() {
+    return open.values().stream().map(HoldRow::inDoubt).toList();
   }
 
   public BasketHold.Answer hold(BasketHold basket) {
@@ -96,25 +166,47 @@ public final class ModelStock {
     followed = BasketRules.follow(inventory, followed, 0, page);
   }
 
+  /**
+   * How a product or pool breaks the promise of exact stock, or null.
+   *
+   * @param reserved the units that are reserved according to the order log, and likewise sold
+   * @param rested this stock after it has learnt everything from the order log
+   */
+  public @Nullable String imbalance(String name, long reserved, long sold, ModelStock rested) {
+    long free = requireNonNull(stocked.get(name)) - reserved - sold;
+    if (sold < 0 || requireNonNull(rows.get(name)).onHand() > free) {
+      return "a unit of " + name + " exists twice";
+    }
+    ProductRow row = requireNonNull(rested.rows.get(name));
+    return figures(row).equals(List.of(free, 0L, reserved, sold))
+        ? null
+        : "the stock at rest is wrong: " + row;
+  }
+
+  private static List<Long> figures(ProductRow row) {
+    return List.of(row.onHand(), row.held(), row.reservedUnits(), row.sold());
+  }
+
   /** Whether no step has changed this copy of the other stock. */
   public boolean isSameAs(ModelStock before) {
-    return product.equals(before.product)
+    return rows.equals(before.rows)
         && followed == before.followed
         && open.size() == before.open.size()
         && ended.size() == before.ended.size();
   }
 
-  /** Everything but the version, on which no decision depends. */
+  /** Everything but the versions, on which no decision depends. */
   @Override
   public String toString() {
     return List.of(
-            product.onHand(),
-            product.held(),
-            product.reservedUnits(),
-            product.sold(),
+            rows.values().stream().map(ModelStock::figures).toList(),
             followed,
-            open.keySet(),
-            ended)
+            open.values().stream()
+                .map(hold -> List.of(hold.inDoubt(), hold.name(), hold.quantity()))
+                .toList(),
+            ended,
+            wallMs,
+            tookOutOfTime)
         .toString();
   }
 }

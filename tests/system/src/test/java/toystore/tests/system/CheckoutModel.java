@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,21 +19,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.state.ModelStock;
-import toystore.catalog.state.ProductRow;
-import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleIndex;
 import toystore.order.checkout.SaleRules;
-import toystore.order.journal.JournalBook;
-import toystore.order.journal.JournalRows;
-import toystore.order.journal.JournalWriter;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.journal.CheckoutEntry;
-import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.CheckoutRow;
@@ -45,7 +42,8 @@ import toystore.tests.models.ModelState;
 
 /**
  * One state of the protocol of checkouts. {@link SaleRules} and the catalog's rules make every
- * decision. One customer wants one unit with each basket.
+ * decision. One customer wants one unit with each basket. In a setup with a pool, the keys want
+ * different products of it, and the stock and the limit are the pool's.
  *
  * <p>Requests to the catalog, releases, pages of moves and the requests of clients arrive at any
  * later time, any number of times, or never. An entry is applied once or never. A leader that
@@ -55,15 +53,25 @@ import toystore.tests.models.ModelState;
  * same key. The model takes from the stamps only what {@code LateMessageSearchTest} shows: none of
  * these appends an entry after the awaited one.
  */
-final class CheckoutModel
-    implements ModelState<CheckoutModel>, SaleBook, JournalBook, JournalWriter.Orders {
+final class CheckoutModel implements ModelState<CheckoutModel> {
   /**
    * The purpose of each attempt that needs a hold: a basket with the key A or B, or a Late payment.
    */
-  record Setup(String attempts, int stock, int limit, Fault fault) {
-    Setup(String attempts, int stock, int limit) {
-      this(attempts, stock, limit, Fault.NONE);
+  record Setup(String attempts, int stock, int limit, Shape shape, Fault fault) {
+    Setup(String attempts, int stock, int limit, Shape shape) {
+      this(attempts, stock, limit, shape, Fault.NONE);
     }
+
+    Setup(String attempts, int stock, int limit) {
+      this(attempts, stock, limit, Shape.PRODUCT);
+    }
+  }
+
+  /** What the catalog has. A timed pool opens and closes at any moment. */
+  enum Shape {
+    PRODUCT,
+    POOL,
+    TIMED_POOL
   }
 
   /** A fault in the leader's steps, which the model takes itself. */
@@ -75,7 +83,8 @@ final class CheckoutModel
 
   /** The catalog refuses in the first of these setups, and the log in the second. */
   static List<Setup> refusals(Fault fault) {
-    return List.of(new Setup("BAa", 1, 0, fault), new Setup("BAa", 2, 1, fault));
+    return List.of(
+        new Setup("BAa", 1, 0, Shape.PRODUCT, fault), new Setup("BAa", 2, 1, Shape.PRODUCT, fault));
   }
 
   static final List<Setup> SETUPS =
@@ -85,13 +94,22 @@ final class CheckoutModel
           new Setup("AB", 2, 1),
           new Setup("ALL", 2, 0),
           new Setup("ALB", 1, 0),
-          new Setup("ALB", 2, 1));
+          new Setup("ALB", 2, 1),
+          new Setup("AB", 1, 0, Shape.POOL),
+          new Setup("AL", 1, 0, Shape.TIMED_POOL));
+
+  static final List<Setup> LONG_SETUPS =
+      List.of(
+          new Setup("AB", 2, 1, Shape.POOL),
+          new Setup("AA", 2, 0, Shape.POOL),
+          new Setup("ALB", 1, 0, Shape.TIMED_POOL),
+          new Setup("ALB", 2, 1, Shape.POOL));
 
   /** Returns the first violation in any setup. Another class loader can run it. */
   public static final class Search implements Supplier<String> {
     @Override
     public String get() {
-      return SETUPS.stream()
+      return Stream.concat(SETUPS.stream(), LONG_SETUPS.stream())
           .map(setup -> BreadthFirstSearch.explore(new CheckoutModel(setup)).violation())
           .filter(Objects::nonNull)
           .findFirst()
@@ -107,22 +125,20 @@ final class CheckoutModel
     LOGGED
   }
 
+  private static final long FIRST_NUMBER = 2;
   private static final UUID RANDOM = new UUID(1, 2);
-  private static final UUID FIRST = SaleIds.checkout(RANDOM, 1);
-  private static final List<Basket.Line> LINES = List.of(new Basket.Line("Tux", 1));
+  private static final UUID FIRST = SaleIds.checkout(RANDOM, FIRST_NUMBER);
 
   private static final UUID AWAITED_KEY = new UUID(8, 'A');
-  private static final BoughtOrder BOUGHT =
-      new BoughtOrder(
-          new OrdersSince.Sale(0, Uuids.fromIdempotencyKey("from the journal"), "Tux", 1, 100, 1),
-          "ann");
+  private static final UUID ORDER_HOLD = Uuids.fromIdempotencyKey("from the journal");
 
   private final Setup setup;
   private final ModelStock stock;
-  private final List<JournalRows> journal = new ArrayList<>();
+  final ModelJournal log;
   private final List<Phase> phases;
-  private final Set<UUID> tombstones = new TreeSet<>();
-  private final Set<UUID> releases = new TreeSet<>();
+
+  /** What the catalog has granted to each attempt. */
+  private final Map<Integer, BasketHold.Granted> grants = new HashMap<>();
 
   /** The final outcomes of the first checkout that clients were told. */
   private final Set<Checkout.State> told = new TreeSet<>();
@@ -135,19 +151,23 @@ final class CheckoutModel
 
   CheckoutModel(Setup setup) {
     this.setup = setup;
-    stock = new ModelStock(setup.stock(), setup.limit());
+    stock =
+        setup.shape() == Shape.PRODUCT
+            ? ModelStock.product(setup.stock(), setup.limit())
+            : ModelStock.pool(setup.stock(), setup.limit(), false);
+    if (setup.shape() == Shape.POOL) {
+      stock.passTime();
+    }
     phases = new ArrayList<>(Collections.nCopies(setup.attempts().length(), Phase.NEW));
-    writer().begin();
-    stock.follow(moves(0, 1));
+    log = new ModelJournal(stock);
   }
 
   private CheckoutModel(CheckoutModel from) {
     setup = from.setup;
     stock = new ModelStock(from.stock);
     phases = new ArrayList<>(from.phases);
-    journal.addAll(from.journal);
-    tombstones.addAll(from.tombstones);
-    releases.addAll(from.releases);
+    log = new ModelJournal(from.log);
+    grants.putAll(from.grants);
     told.addAll(from.told);
     refused = from.refused;
     timeMs = from.timeMs;
@@ -165,11 +185,24 @@ final class CheckoutModel
           }
         };
     IntStream.range(0, phases.size()).forEach(attempt -> attemptSteps(attempt, may));
-    for (long from = stock.followed() - 1; from < Math.min(count(), stock.followed() + 2); from++) {
-      StockMove.Page page = moves(from, from + 1);
+    for (Hold.InDoubt hold : stock.openHolds()) {
+      may.accept("the log resolves hold " + hold.holdId(), next -> next.log.resolve(hold));
+      if (log.releases.contains(hold.holdId())) {
+        may.accept(
+            "the catalog releases hold " + hold.holdId(),
+            next -> next.stock.release(hold.holdId()));
+      }
+    }
+    if (setup.shape() == Shape.TIMED_POOL) {
+      may.accept("the next sale time passes", next -> next.stock.passTime());
+    }
+    for (long from = stock.followed() - 1;
+        from < Math.min(log.count(), stock.followed() + 2);
+        from++) {
+      StockMove.Page page = log.moves(from, from + 1);
       may.accept("the catalog gets move " + from, next -> next.stock.follow(page));
     }
-    CheckoutRow first = checkout(FIRST);
+    CheckoutRow first = log.checkout(FIRST);
     if (first == null) {
       return;
     }
@@ -180,7 +213,7 @@ final class CheckoutModel
       return;
     }
     may.accept("the deadline passes", next -> next.timeMs = 1_000);
-    may.accept("expiry", next -> next.rules().expire(List.of(1L)));
+    may.accept("expiry", next -> next.rules().expire(List.of(FIRST_NUMBER)));
     for (SaleRequest request :
         List.of(
             new SaleRequest.Confirm(FIRST, false),
@@ -190,20 +223,23 @@ final class CheckoutModel
           request.getClass().getSimpleName(),
           next -> next.decide(new SaleStep(request, null, null)));
     }
-    for (int key = 0; key < 2 && nextNumber() > 0; key++) {
+    for (int key = 0; key < 2 && log.nextNumber() > 0; key++) {
+      var bought =
+          new BoughtOrder(
+              new OrdersSince.Sale(0, ORDER_HOLD, first.lines().getFirst().name(), 1, 100, 1),
+              "ann",
+              first.shares().isEmpty() ? null : PoolShare.usesOf(first.shares(), 0));
       SaleStep cancel =
-          new SaleStep(new SaleRequest.Cancel(new UUID(9, key), 0, 1, true, null), null, BOUGHT);
+          new SaleStep(new SaleRequest.Cancel(new UUID(9, key), 0, 1, true, null), null, bought);
       may.accept("cancel with key " + key, next -> next.decide(cancel));
     }
   }
 
   /** Most steps repeat a message and change nothing. This test is much cheaper than a key. */
   private boolean isSameAs(CheckoutModel before) {
-    return journal.size() == before.journal.size()
+    return log.isSameAs(before.log)
         && stock.isSameAs(before.stock)
         && phases.equals(before.phases)
-        && tombstones.size() == before.tombstones.size()
-        && releases.size() == before.releases.size()
         && told.size() == before.told.size()
         && timeMs == before.timeMs;
   }
@@ -213,8 +249,8 @@ final class CheckoutModel
     boolean late = hold.keyId().equals(FIRST);
     boolean awaited = setup.attempts().charAt(attempt) == 'a';
     if (phases.get(attempt) == Phase.NEW && late) {
-      CheckoutRow first = checkout(FIRST);
-      if (first != null && mayRetake(first)) {
+      CheckoutRow first = log.checkout(FIRST);
+      if (first != null && log.mayRetake(first)) {
         may.accept(
             "a late payment asks for hold " + attempt,
             next -> next.phases.set(attempt, Phase.ASKED));
@@ -228,7 +264,8 @@ final class CheckoutModel
           if (phases.get(attempt) == Phase.LOGGED) {
             return;
           }
-          if (answer instanceof BasketHold.Granted) {
+          if (answer instanceof BasketHold.Granted granted) {
+            next.grants.put(attempt, granted);
             next.phases.set(attempt, Phase.GRANTED);
           } else if (awaited && answer instanceof BasketHold.Denied(SaleAnswer.OutOfStock _)) {
             next.phases.set(attempt, Phase.DENIED);
@@ -237,7 +274,7 @@ final class CheckoutModel
     SaleRequest request =
         late
             ? new SaleRequest.Retake(FIRST)
-            : new SaleRequest.Create(hold.keyId(), LINES, "ann", null, 1, null, false);
+            : new SaleRequest.Create(hold.keyId(), hold.lines(), "ann", null, 1, null, false);
     if (phases.get(attempt) == Phase.DENIED) {
       may.accept(
           "the log applies the entry without steps of attempt " + attempt,
@@ -245,13 +282,14 @@ final class CheckoutModel
             next.phases.set(attempt, Phase.LOGGED);
             next.refused =
                 setup.fault() == Fault.REFUSAL_IGNORES_EARLIER_ENTRY
-                    || repeat(request, timeMs) == null;
+                    || log.repeat(request, timeMs) == null;
           });
     }
     if (phases.get(attempt) == Phase.GRANTED && !hasOutdatedStamp(attempt)) {
-      var held =
-          new SaleStep.Held(
-              hold.holdId(), 0, RANDOM, List.of(new BasketHold.Terms(100, 1, setup.limit())));
+      BasketHold.Granted granted = requireNonNull(grants.get(attempt));
+      // No decision depends on a version, and each would make further states.
+      var terms = List.of(new BasketHold.Terms(100, 1, granted.lines().getFirst().limit()));
+      var held = new SaleStep.Held(hold.holdId(), 0, RANDOM, terms, granted.pools());
       may.accept(
           "the log decides attempt " + attempt,
           next -> {
@@ -259,15 +297,9 @@ final class CheckoutModel
             SaleAnswer answer = next.decide(new SaleStep(request, held, null));
             next.refused |= awaited && answer instanceof SaleAnswer.OverLimit;
             if (SaleRules.releases(held, answer)) {
-              next.releases.add(hold.holdId());
+              next.log.releases.addAll(held.holds());
             }
           });
-    }
-    if (stock.isOpen(hold.holdId())) {
-      may.accept("the log resolves hold " + attempt, next -> next.resolve(hold));
-    }
-    if (releases.contains(hold.holdId())) {
-      may.accept("the catalog releases hold " + attempt, next -> next.stock.release(hold.holdId()));
     }
   }
 
@@ -286,23 +318,18 @@ final class CheckoutModel
 
   private BasketHold hold(int attempt) {
     char purpose = Character.toUpperCase(setup.attempts().charAt(attempt));
+    CheckoutRow late = purpose == 'L' ? log.checkout(FIRST) : null;
+    String product = purpose == 'B' && setup.shape() != Shape.PRODUCT ? "Whale" : "Tux";
     return new BasketHold(
-        new UUID(attempt, 0), purpose == 'L' ? FIRST : new UUID(8, purpose), LINES, true, null);
-  }
-
-  private void resolve(BasketHold hold) {
-    if (!holdsOf(hold.keyId()).test(hold.holdId())) {
-      tombstones.add(hold.holdId());
-      releases.add(hold.holdId());
-    }
-  }
-
-  private JournalWriter writer() {
-    return new JournalWriter(this, this, new JournalRecord.Stamp(0, timeMs, 0));
+        new UUID(attempt, 0),
+        purpose == 'L' ? FIRST : new UUID(8, purpose),
+        late == null ? List.of(new Basket.Line(product, 1)) : late.basket(),
+        true,
+        null);
   }
 
   private SaleRules rules() {
-    return new SaleRules(this, writer());
+    return new SaleRules(log, log.writer(timeMs));
   }
 
   private SaleAnswer decide(SaleStep entry) {
@@ -316,71 +343,56 @@ final class CheckoutModel
     return answer;
   }
 
-  private Stream<JournalRecord> records() {
-    return journal.stream().map(JournalRows::record);
-  }
-
-  private StockMove.Page moves(long from, long end) {
-    return new StockMove.Page(
-        from, records().limit(end).skip(from).map(JournalRecord::move).toList(), count());
-  }
-
-  long made(Class<? extends JournalEntry> kind) {
-    return records().filter(record -> kind.isInstance(record.entry())).count();
-  }
-
   @Override
   public @Nullable String violation() {
-    long reserved =
-        records()
-            .filter(r -> r.entry() instanceof CheckoutEntry.Reserved)
-            .filter(
-                r -> requireNonNull(latest(r.number())).entry() instanceof CheckoutEntry.Reserved)
-            .count();
-    long sold = nextNumber() - made(OrderCancelled.class);
-    if (told.size() > 1 || nextNumber() > 1) {
+    long sold = log.nextNumber() - log.made(OrderCancelled.class);
+    if (told.size() > 1 || log.nextNumber() > 1) {
       return "a checkout has two outcomes";
     }
-    if (made(CheckoutEntry.Reserved.class)
+    if (log.made(CheckoutEntry.Reserved.class)
         > setup.attempts().replace("L", "").replace("a", "").chars().distinct().count()) {
       return "one key has two checkouts";
     }
-    if (refused && byKey(AWAITED_KEY) != null) {
+    if (refused && log.byKey(AWAITED_KEY) != null) {
       return "a refused request has a checkout";
     }
-    if (timeMs == 0 && made(CheckoutEntry.Expired.class) > 0) {
+    if (timeMs == 0 && log.made(CheckoutEntry.Expired.class) > 0) {
       return "a reservation has expired early";
     }
-    if (setup.limit() > 0 && reserved + sold > setup.limit()) {
+    if (stock.tookOutOfTime()) {
+      return "a unit was taken outside the sale's times";
+    }
+    List<CheckoutRow> reserved =
+        log.reserved(
+            log.records()
+                .filter(r -> r.entry() instanceof CheckoutEntry.Reserved)
+                .map(JournalRecord::number)
+                .toList());
+    if (setup.limit() > 0 && reserved.size() + sold > setup.limit()) {
       return "the customer has passed the limit";
     }
-    if (sold < 0 || reserved + sold + stock.row().onHand() > setup.stock()) {
-      return "a unit exists twice";
+    ModelStock rested = log.atRest(stock);
+    for (String name : stock.names()) {
+      String wrong =
+          stock.imbalance(
+              name,
+              reserved.stream().filter(checkout -> takes(checkout, name)).count(),
+              sold != 0 && takes(requireNonNull(log.checkout(FIRST)), name) ? sold : 0,
+              rested);
+      if (wrong != null) {
+        return wrong;
+      }
     }
-    CheckoutModel rested = new CheckoutModel(this);
-    rested.stock.follow(moves(stock.followed(), count()));
-    IntStream.range(0, phases.size()).forEach(attempt -> rested.resolve(hold(attempt)));
-    rested.releases.forEach(rested.stock::release);
-    ProductRow row = rested.stock.row();
-    return row.reservedUnits() == reserved
-            && row.sold() == sold
-            && row.onHand() == setup.stock() - reserved - sold
-            && row.held() == 0
-        ? null
-        : "the stock at rest is wrong: " + row;
+    return null;
+  }
+
+  private static boolean takes(CheckoutRow checkout, String name) {
+    return name.equals(ModelStock.POOL) || checkout.lines().getFirst().name().equals(name);
   }
 
   @Override
   public long key() {
-    String state =
-        requireNonNull(last()).hash()
-            + stock
-            + phases
-            + tombstones
-            + releases
-            + told
-            + refused
-            + timeMs;
+    String state = log.toString() + stock + phases + told + refused + timeMs;
     return UUID.nameUUIDFromBytes(state.getBytes(UTF_8)).getLeastSignificantBits();
   }
 
@@ -389,72 +401,5 @@ final class CheckoutModel
     List<String> steps = new ArrayList<>();
     successors(next -> steps.add(next.step));
     return steps.get(index);
-  }
-
-  @Override
-  public @Nullable JournalRecord last() {
-    return record(journal.size() - 1L);
-  }
-
-  @Override
-  public @Nullable JournalRecord record(long number) {
-    return number < 0 || number >= journal.size() ? null : journal.get((int) number).record();
-  }
-
-  @Override
-  public @Nullable JournalRecord lastChange(long number) {
-    return records()
-        .filter(r -> SaleIndex.firstNumber(r) == number)
-        .reduce((_, later) -> later)
-        .orElse(record(number));
-  }
-
-  @Override
-  public long value(UUID name) {
-    return journal.reversed().stream()
-        .map(rows -> rows.values().get(name))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(0L);
-  }
-
-  @Override
-  public long nextNumber() {
-    return journal.isEmpty() ? 0 : journal.getLast().record().ordersAfter();
-  }
-
-  @Override
-  public boolean hasOrder(UUID orderId) {
-    return false;
-  }
-
-  @Override
-  public JournalBook journal() {
-    return this;
-  }
-
-  @Override
-  public boolean isOutdated(UUID orderId) {
-    return false;
-  }
-
-  @Override
-  public boolean isVoid(UUID holdId, long askedAtMs) {
-    return tombstones.contains(holdId);
-  }
-
-  @Override
-  public void append(JournalRecord record) {
-    journal.add(JournalRows.of(record, List.of(new SaleIndex(this))));
-  }
-
-  @Override
-  public List<Long> list(UUID name, long after, int limit) {
-    return journal.stream()
-        .filter(rows -> rows.lists().contains(name))
-        .map(rows -> rows.record().number())
-        .filter(number -> number > after)
-        .limit(limit)
-        .toList();
   }
 }

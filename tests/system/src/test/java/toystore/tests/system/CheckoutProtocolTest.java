@@ -25,6 +25,7 @@ import toystore.tests.simulation.ReplacingLoader;
 /** Explores every state of the {@link CheckoutModel}, with and without planted faults. */
 class CheckoutProtocolTest {
   private static final String RULES = "order/checkout/SaleRules.java";
+  private static final String DEMAND = "protocol/pool/Demand.java";
   private static final String STOCK = "catalog/state/BasketRules.java";
 
   @Test
@@ -35,13 +36,24 @@ class CheckoutProtocolTest {
       var result =
           BreadthFirstSearch.explore(
               new CheckoutModel(setup),
-              state -> reached.add(requireNonNull(state.last()).entry().getClass()));
+              state -> reached.add(requireNonNull(state.log.last()).entry().getClass()));
       System.out.println(setup + ": " + result.states() + " states");
       assertThat(result.violation()).isNull();
     }
     assertThat(reached)
         .map(Class::getSimpleName)
         .contains("Confirmed", "Released", "Expired", "Retaken", "Closed", "OrderCancelled");
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("No longer sequence breaks a promise of pools")
+  void noLongerSequenceBreaksAPromise() {
+    for (CheckoutModel.Setup setup : CheckoutModel.LONG_SETUPS) {
+      var result = BreadthFirstSearch.explore(new CheckoutModel(setup));
+      System.out.println(setup + ": " + result.states() + " states");
+      assertThat(result.violation()).isNull();
+    }
   }
 
   @Test
@@ -84,8 +96,7 @@ class CheckoutProtocolTest {
         Arguments.of(PlantedFault.in(RULES, "&& isVoid(held)", "&& false"), "exists twice"),
         Arguments.of(
             PlantedFault.in(RULES, "checkout.deadlineMs() <= writer.timeMs()", "true"), "early"),
-        Arguments.of(
-            PlantedFault.in(RULES, "available < line.quantity()", "available < 0"), "limit"),
+        Arguments.of(PlantedFault.in(RULES, "available < each.units()", "available < 0"), "limit"),
         Arguments.of(
             PlantedFault.in(RULES, "cancel.quantity() > remaining", "false"), "exists twice"),
         Arguments.of(
@@ -93,8 +104,25 @@ class CheckoutProtocolTest {
             "exists twice"),
         Arguments.of(PlantedFault.in(STOCK, ".skip(followed - page.from())", ""), "at rest"),
         Arguments.of(
-            PlantedFault.in(STOCK, "      return followed;", "followed = page.from();"),
-            "at rest"));
+            PlantedFault.in(STOCK, "      return followed;", "followed = page.from();"), "at rest"),
+        Arguments.of(
+            PlantedFault.in(RULES, "held.holds().stream()", "held.holds().stream().limit(1)"),
+            "Hall exists twice"),
+        Arguments.of(PlantedFault.in(RULES, "held.pools() != null", "false"), "limit"),
+        Arguments.of(
+            PlantedFault.in("order/journal/JournalBook.java", " + move.shares().size()", ""),
+            "Hall exists twice"),
+        Arguments.of(
+            PlantedFault.in(
+                STOCK,
+                "i < move.shares().size()",
+                "move.way().taken() >= 0 && i < move.shares().size()"),
+            "at rest"),
+        Arguments.of(
+            PlantedFault.in(DEMAND, "if (terms.closed())", "if (false)"),
+            "outside the sale's times"),
+        Arguments.of(
+            PlantedFault.in(DEMAND, "!terms.opened() &&", "false &&"), "outside the sale's times"));
   }
 
   @ParameterizedTest
@@ -103,12 +131,16 @@ class CheckoutProtocolTest {
   @DisplayName("The search finds each fault that is planted in the production rules")
   void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
       throws Exception {
-    Class<?> search =
-        new ReplacingLoader(fault.classFiles(directory), List.of("toystore."), Map.of())
-            .loadClass(CheckoutModel.Search.class.getName());
+    assertThat(searchWith(fault, CheckoutModel.Search.class, directory)).contains(violation);
+  }
 
-    assertThat(((Supplier<?>) search.getConstructor().newInstance()).get())
-        .asString()
-        .contains(violation);
+  /** Runs a search with a fault in the production rules, and returns the violation. */
+  static String searchWith(
+      PlantedFault fault, Class<? extends Supplier<String>> search, Path directory)
+      throws Exception {
+    Class<?> faulty =
+        new ReplacingLoader(fault.classFiles(directory), List.of("toystore."), Map.of())
+            .loadClass(search.getName());
+    return String.valueOf(((Supplier<?>) faulty.getConstructor().newInstance()).get());
   }
 }
