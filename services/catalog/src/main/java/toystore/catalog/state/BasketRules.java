@@ -78,16 +78,14 @@ public final class BasketRules {
       return grant(inventory, basket, List.of(), timeMs);
     }
     Demand demand = new Demand(basket.lines(), basket.hasCustomer(), inventory::product);
+    if (!demand.shares().isEmpty() && !room.admits(PoolShare.bytes(demand.shares()))) {
+      return denied(new SaleAnswer.NoRoom());
+    }
     BasketHold.Answer obstacle =
         missing.isEmpty()
             ? mismatch(inventory, basket, demand)
             : obstacle(inventory, basket, demand, level);
-    if (obstacle != null) {
-      return obstacle;
-    }
-    return demand.shares().isEmpty() || room.admits(PoolShare.bytes(demand.shares()))
-        ? grant(inventory, basket, demand.shares(), timeMs)
-        : denied(new SaleAnswer.NoRoom());
+    return obstacle != null ? obstacle : grant(inventory, basket, demand.shares(), timeMs);
   }
 
   private static BasketHold.Granted grant(

@@ -13,7 +13,9 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.pool.Article;
 import toystore.protocol.pool.Demand;
+import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.QueueEntry;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;
@@ -50,6 +52,10 @@ public final class Admission {
   private final WaitingRoom room;
   private final Set<String> entered = new HashSet<>();
   private final Set<String> behindOpenHolds = new HashSet<>();
+
+  /** A refusal can name every pool of its basket, and all answers must fit into one message. */
+  private final ByteBudget poolBytes = new ByteBudget();
+
   private long length;
   private long weight;
   private int queues;
@@ -72,6 +78,9 @@ public final class Admission {
     if (problem != null) {
       return new Refuse(problem);
     }
+    if (!poolBytes.admits(PoolShare.bytes(demand.shares()))) {
+      return new Refuse(new SaleAnswer.NoRoom());
+    }
     return attempt.request() instanceof SaleRequest.Create create && create.waits() != null
         ? enter(create, demand)
         : pass(wanted, attempt.customer(), demand);
@@ -85,7 +94,11 @@ public final class Admission {
     List<Refusal.Line> shortage = stock.shortage(demand);
     List<Article> busy =
         demand.queues().stream()
-            .filter(pool -> entered.contains(pool.name()) || plan.remaining(pool) > 0)
+            .filter(
+                pool ->
+                    entered.contains(pool.name())
+                        || plan.remaining(pool) > 0
+                        || plan.obstacle(pool) != null)
             .toList();
     for (Article pool : busy) {
       if (!stock.mayFit(demand)

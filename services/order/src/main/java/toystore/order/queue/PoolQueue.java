@@ -265,6 +265,11 @@ final class PoolQueue {
     return List.copyOf(wishes.values());
   }
 
+  /** Resets each {@link Wish#endsBelow}. */
+  synchronized void forgetEnds() {
+    wishes.values().forEach(wish -> wish.endsBelow = 0);
+  }
+
   synchronized boolean hasWish(List<Basket.Line> lines) {
     return wishes.containsKey(lines);
   }

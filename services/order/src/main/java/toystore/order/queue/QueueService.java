@@ -69,6 +69,10 @@ public final class QueueService implements Queues {
   private long plannedRevision = -1;
   private double againAtMs;
   private boolean contended;
+
+  /** Whether this replica has seen things as the leader that another one may have outdated. */
+  private boolean led;
+
   private Deadline sortBy = Deadline.in(FOLLOWER_SORTS_AFTER);
   private volatile Deadline nextPoll = Deadline.in(Duration.ZERO);
 
@@ -98,7 +102,7 @@ public final class QueueService implements Queues {
         this::follow);
   }
 
-  private void follow() {
+  void follow() {
     if (room.unsortedLots() == 0) {
       sortBy = Deadline.in(FOLLOWER_SORTS_AFTER);
     } else if (sortBy.passed()) {
@@ -106,7 +110,11 @@ public final class QueueService implements Queues {
     }
     if (lock.tryLock()) {
       try {
-        rows.clear();
+        if (led) {
+          rows.clear();
+          room.queues().values().forEach(PoolQueue::forgetEnds);
+          led = false;
+        }
       } finally {
         lock.unlock();
       }
@@ -150,6 +158,7 @@ public final class QueueService implements Queues {
     if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException();
     }
+    led = true;
   }
 
   /**

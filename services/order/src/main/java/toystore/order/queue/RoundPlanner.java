@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +33,10 @@ import toystore.protocol.sale.SaleAnswer;
  */
 public final class RoundPlanner {
 
-  /** Purchases wait while an entry is applied, so a round has no more turns and ends than this. */
+  /**
+   * Purchases wait while an entry is applied, so a round has no more turns than this. As many
+   * checkouts can end besides, so that a sale which has closed stops no other.
+   */
   private static final int MAX_CHANGES = 256;
 
   /** Why a checkout that entered now could not have its turn, even if it fits. */
@@ -49,7 +53,8 @@ public final class RoundPlanner {
   private final Pace pace;
   private final long nowMs;
   private final long revision;
-  private final ByteBudget budget = new ByteBudget();
+  private final Share served = new Share();
+  private final Share marked = new Share();
   private final List<Long> ends = new ArrayList<>();
   private final List<CheckoutRow> turns = new ArrayList<>();
   private final Map<String, Obstacle> obstacles = new HashMap<>();
@@ -117,15 +122,15 @@ public final class RoundPlanner {
    * @param otherBytes what the new requests need of the round's {@link ByteBudget}
    */
   public void serve(int otherBytes) {
-    var _ = budget.admits(otherBytes);
+    var _ = served.budget.admits(otherBytes);
     List<String> pools = new ArrayList<>(new TreeSet<>(room.queues().keySet()));
     // A long queue must not take every round.
-    Collections.rotate(pools, Long.hashCode(revision * 0x9e3779b97f4a7c15L));
+    Collections.rotate(pools, Long.hashCode(book.journal().count() * 0x9e3779b97f4a7c15L));
     pools.forEach(name -> serve(name, room.queue(name)));
   }
 
   private void serve(String name, PoolQueue queue) {
-    Map<Wish, Demand> candidates = new HashMap<>();
+    Set<Wish> candidates = new HashSet<>();
     boolean ending = false;
     for (Wish wish : queue.wishes()) {
       Demand demand = stock.demand(wish.lines(), true);
@@ -136,7 +141,7 @@ public final class RoundPlanner {
         // These end even if the change is undone before all have had their round.
         wish.endsBelow = revision + 1;
       } else if (time == null && stock.mayFit(demand)) {
-        candidates.put(wish, demand);
+        candidates.add(wish);
       }
       ending |= wish.endsBelow > 0;
     }
@@ -161,18 +166,18 @@ public final class RoundPlanner {
   }
 
   private void endMarked(String pool, PoolQueue queue) {
-    Iterator<PoolQueue.Waiter> marked =
+    Iterator<PoolQueue.Waiter> due =
         queue
             .entered(-1, wish -> wish.endsBelow > 0)
             .filter(waiter -> waiter.number() < waiter.wish().endsBelow)
             .iterator();
-    if (!marked.hasNext()) {
-      queue.wishes().forEach(wish -> wish.endsBelow = 0);
+    if (!due.hasNext()) {
+      queue.forgetEnds();
     }
-    while (marked.hasNext()) {
-      CheckoutRow checkout = QueueRules.waiting(book, marked.next().number());
+    while (due.hasNext()) {
+      CheckoutRow checkout = QueueRules.waiting(book, due.next().number());
       if (checkout != null) {
-        if (!hasRoomFor(checkout)) {
+        if (!marked.admits(checkout)) {
           return;
         }
         ends.add(checkout.number());
@@ -181,11 +186,11 @@ public final class RoundPlanner {
     }
   }
 
-  private void giveTurns(Article pool, PoolQueue queue, Map<Wish, Demand> candidates) {
-    Iterator<PoolQueue.Waiter> waiters = queue.inOrder(candidates::containsKey);
+  private void giveTurns(Article pool, PoolQueue queue, Set<Wish> candidates) {
+    Iterator<PoolQueue.Waiter> waiters = queue.inOrder(candidates::contains);
     while (!candidates.isEmpty() && waiters.hasNext()) {
       PoolQueue.Waiter next = waiters.next();
-      Demand demand = requireNonNull(candidates.get(next.wish()));
+      Demand demand = stock.demand(next.wish().lines(), true);
       if (!stock.mayFit(demand)) {
         candidates.remove(next.wish());
         continue;
@@ -208,7 +213,7 @@ public final class RoundPlanner {
       againAtMs = Math.min(againAtMs, pace.dueMs(pool));
       return Obstacle.OTHERS_FIRST;
     }
-    if (!hasRoomFor(checkout)) {
+    if (!served.admits(checkout)) {
       return Obstacle.OTHERS_FIRST;
     }
     if (demand.missesTotal(requireNonNull(checkout.entry()).expectedCents(), true)
@@ -224,10 +229,16 @@ public final class RoundPlanner {
     return null;
   }
 
-  private boolean hasRoomFor(CheckoutRow checkout) {
-    boolean fits = ends.size() + turns.size() < MAX_CHANGES && budget.admits(checkout.bytes());
-    againAtMs = fits ? againAtMs : nowMs;
-    return fits;
+  /** The room that one kind of change has in a round. */
+  private final class Share {
+    final ByteBudget budget = new ByteBudget();
+    int changes;
+
+    boolean admits(CheckoutRow checkout) {
+      boolean fits = changes++ < MAX_CHANGES && budget.admits(checkout.bytes());
+      againAtMs = fits ? againAtMs : nowMs;
+      return fits;
+    }
   }
 
   /** The numbers of the checkouts that expire. */

@@ -7,6 +7,7 @@ import static toystore.protocol.api.Checkout.State.RELEASED;
 import static toystore.protocol.api.Checkout.State.RESERVED;
 import static toystore.protocol.api.Checkout.State.WAITING;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -396,6 +397,90 @@ class QueueServiceTest {
   }
 
   @Test
+  @DisplayName("Turns go on while many checkouts of a closed product expire")
+  void endsDoNotStopTurns() throws Exception {
+    catalog.hall.onHand = 0;
+    enter("c", 300);
+    CheckoutRow family = done(waits("ann", "Family", 1));
+    catalog.row("Adult").closed = true;
+    catalog.hall.onHand = 4;
+    assertThat(queues.poll()).as("more rounds are needed").isTrue();
+    assertThat(states(family)).containsExactly(RESERVED);
+  }
+
+  @Test
+  @DisplayName(
+      "A replica that leads again does not end checkouts for a close that was undone meanwhile")
+  void marksEndWithTheLeadership() throws Exception {
+    catalog.hall.onHand = 0;
+    List<CheckoutRow> waiting = enter("c", 300);
+    catalog.hall.closed = true;
+    assertThat(queues.poll()).isTrue();
+    queues.follow();
+    catalog.hall.closed = false;
+    settle();
+    assertThat(states(waiting.getLast())).containsExactly(WAITING);
+  }
+
+  @Test
+  @DisplayName("A departure during the planning does not hide a checkout that the pace holds back")
+  void departureDuringThePlan() throws Exception {
+    catalog.hall.onHand = 0;
+    CheckoutRow leaving = done(waits("ann", "Family", 1));
+    done(waits("bob", "Adult", 1));
+    catalog.row("Family").closed = true;
+    catalog.hall.onHand = 1;
+    catalog.hall.pace = 1;
+    RoundPlanner plan = plan(0);
+    done(new SaleRequest.Release(leaving.id()));
+    assertThat(new Admission(plan).decide(attempt(buys("cy", "Adult", 1))))
+        .isInstanceOf(Admission.Refuse.class);
+  }
+
+  @Test
+  @DisplayName("Refusals that name many pools do not overfill the answer to a batch")
+  void refusalsAreBounded() throws Exception {
+    catalog.row("Adult").uses =
+        Stream.concat(Stream.of("Hall"), IntStream.range(0, 7).mapToObj(i -> "x".repeat(60) + i))
+            .map(name -> new PoolUse(name, 1))
+            .toList();
+    catalog
+        .row("Adult")
+        .uses
+        .forEach(
+            use -> {
+              catalog.row(use.name()).pool = true;
+              catalog.row(use.name()).onHand = 0;
+            });
+    settle();
+    List<SaleAnswer> answers =
+        decide(
+            IntStream.range(0, 500)
+                .mapToObj(i -> buys("c" + i, "Adult", 1))
+                .toArray(SaleRequest[]::new));
+    assertThat(answers.getFirst()).isInstanceOf(SaleAnswer.OutOfStock.class);
+    assertThat(answers.getLast()).isInstanceOf(SaleAnswer.NoRoom.class);
+  }
+
+  private RoundPlanner plan(long nowMs) throws IOException {
+    Function<String, @Nullable Article> rows =
+        new SharedRows(catalog)
+            .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
+    RoundPlanner plan = new RoundPlanner(room, book, rows, new Pace(book.journal()), nowMs);
+    plan.serve(0);
+    return plan;
+  }
+
+  private static SaleAttempt attempt(SaleRequest request) {
+    SaleRequest.Create create = (SaleRequest.Create) request;
+    SaleAttempt attempt = new SaleAttempt(create);
+    attempt.want(
+        new BasketHold(Uuids.fresh(), create.keyId(), create.lines(), true, null),
+        create.customer());
+    return attempt;
+  }
+
+  @Test
   @DisplayName("Nobody passes a checkout for which the holds of a dead leader would be enough")
   void openHoldsStopTheQueue() throws Exception {
     catalog.hall.onHand = 0;
@@ -522,26 +607,15 @@ class QueueServiceTest {
   void paceKeepsOthersOut() throws Exception {
     catalog.hall.pace = 1;
     catalog.hall.onHand = 10;
-    Function<String, @Nullable Article> rows =
-        new SharedRows(catalog)
-            .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
-    RoundPlanner plan = new RoundPlanner(room, book, rows, new Pace(book.journal()), 1_000_000);
-    plan.serve(0);
-    Admission admission = new Admission(plan);
-    List<Admission.Verdict> verdicts = new ArrayList<>();
-    for (SaleRequest request :
-        List.of(
-            waits("ann", "Adult", 1),
-            buys("bob", "Adult", 1),
-            waits("cy", "Adult", 1),
-            buys("di", "Adult", 1))) {
-      SaleRequest.Create create = (SaleRequest.Create) request;
-      SaleAttempt attempt = new SaleAttempt(create);
-      attempt.want(
-          new BasketHold(Uuids.fresh(), create.keyId(), create.lines(), true, null),
-          create.customer());
-      verdicts.add(admission.decide(attempt));
-    }
+    Admission admission = new Admission(plan(1_000_000));
+    List<Admission.Verdict> verdicts =
+        Stream.of(
+                waits("ann", "Adult", 1),
+                buys("bob", "Adult", 1),
+                waits("cy", "Adult", 1),
+                buys("di", "Adult", 1))
+            .map(request -> admission.decide(attempt(request)))
+            .toList();
     assertThat(verdicts)
         .hasExactlyElementsOfTypes(
             Admission.Serve.class,
