@@ -54,6 +54,8 @@ final class ProductRows {
   /** The indexes of the columns in which some row has a value. */
   private final BitSet filledColumns = new BitSet();
 
+  private boolean unreadTerms;
+
   /**
    * Finds the columns.
    *
@@ -74,12 +76,21 @@ final class ProductRows {
     if (!missing.isEmpty()) {
       throw invalid(table.line(), "no column is called " + String.join(" or ", missing) + remedy());
     }
+    // A shop's file may have a column of its own that is called Uses or Pace.
+    boolean event =
+        TermsColumns.ALL.stream().anyMatch(column -> !titles.getOrDefault(column, "").isEmpty())
+            || !table.columns(TermsColumns.IS_POOL).isEmpty()
+            || !table.columns("is pool").isEmpty();
     for (String column : ProductCsv.COLUMNS) {
       String title = titles.getOrDefault(column, column);
       List<Integer> found = title.isEmpty() ? List.of() : table.columns(title);
       if (found.isEmpty() && !titles.containsKey(column) && TermsColumns.ALL.contains(column)) {
         // Passing over a column "Opens at" would open the sale at once.
         found = table.columns(column.replace('_', ' '));
+      }
+      if (!event && TermsColumns.ALL.contains(column)) {
+        unreadTerms |= !found.isEmpty();
+        continue;
       }
       if (found.size() > 1) {
         throw invalid(
@@ -170,7 +181,14 @@ final class ProductRows {
             .filter(i -> !header.get(i).isBlank() || filledColumns.get(i))
             .mapToObj(i -> header.get(i).isBlank() ? "column " + (i + 1) : header.get(i))
             .collect(Collectors.joining(", "));
-    return unused.isEmpty() ? List.of() : List.of("these columns are not read: " + unused);
+    return unused.isEmpty()
+        ? List.of()
+        : List.of(
+            "these columns are not read: "
+                + unused
+                + (unreadTerms
+                    ? "; pools and sale times are read only if the file has a column is_pool"
+                    : ""));
   }
 
   private void add(List<String> row, int line) {

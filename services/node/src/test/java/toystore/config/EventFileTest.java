@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -152,5 +156,17 @@ class EventFileTest {
     assertThatThrownBy(() -> TimeText.parse(text, BERLIN))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(why);
+  }
+
+  @Test
+  @DisplayName("Without the column is_pool, a shop's own columns with such names are only named")
+  void ownColumnsStayUnread(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("shop.csv"),
+            "name,price,quantity,Uses,Opens at\nKite,5,3,outdoor,09:00\n");
+    ProductCsv.Content read = ProductCsv.read(file, Map.of(), ProductCsv.MAX_QUANTITY);
+    assertThat(read.items()).containsExactly(new ProductCsv.Item("Kite", new Price(500), 3));
+    assertThat(read.warnings()).singleElement().asString().contains("Uses, Opens at", "is_pool");
   }
 }

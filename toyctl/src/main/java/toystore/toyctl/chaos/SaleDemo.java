@@ -123,12 +123,12 @@ public final class SaleDemo {
           seed,
           buyers,
           places(buyers),
-          demo.openingMs,
           demo.killsMs,
           proof,
-          turns,
           demo.samples,
-          demo.timeline.events());
+          demo.timeline.events(),
+          demo.openingMs,
+          turns);
     }
   }
 

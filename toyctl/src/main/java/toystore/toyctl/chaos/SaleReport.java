@@ -26,12 +26,12 @@ public record SaleReport(
     long seed,
     int buyers,
     int tickets,
-    long openingMs,
     List<Long> killsMs,
     PromiseReport proof,
-    DrawCheck.Report draw,
     List<Sample> samples,
-    List<FaultTimeline.Event> timeline)
+    List<FaultTimeline.Event> timeline,
+    long openingMs,
+    DrawCheck.Report draw)
     implements FaultReport {
   /** The places and the length of the queue at one moment, as the feed had told them. */
   public record Sample(long ms, long reserved, long sold, long waiting) {}

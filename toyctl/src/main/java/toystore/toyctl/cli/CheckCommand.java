@@ -101,7 +101,10 @@ final class CheckCommand implements Callable<Integer> {
     List<String> withoutLimit =
         full == null
             ? products
-            : full.stream().filter(product -> product.limit() == 0).map(FullProduct::name).toList();
+            : full.stream()
+                .filter(product -> product.limit() == 0 && TermsWords.uses(product).isEmpty())
+                .map(FullProduct::name)
+                .toList();
     if (full == null) {
       context.output().warn("check: not all nodes know checkouts, so they are left out");
     }

@@ -49,7 +49,7 @@ final class ProductFileCommands {
       description = {
         "Adds the products of a file, and changes the prices and rules of products that exist.",
         "The file has the columns name, price and quantity in any order, like config/catalog.csv,"
-            + " and may have restock (auto or never) and limit, and for an event is_pool, uses,"
+            + " and may have restock (auto or never) and limit, and for an event is_pool with uses,"
             + " opens_at, closes_at, queue and pace. A retired product is sold again,"
             + " with the quantity of the file. Exports of Shopify and WooCommerce are read as they"
             + " are."
@@ -258,7 +258,7 @@ final class ProductFileCommands {
       List<FullProduct> full =
           withReserved
               ? store.sales("product export", null, context.timeout(), Sales::products)
-              : store.ifKnown(context.timeout(), Sales::products);
+              : store.fullProductsIfKnown(context.timeout());
       if (full != null) {
         export(pools(store, full), full);
         return ExitCode.OK;

@@ -86,7 +86,7 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
     List<FullProduct> full =
         hasTerms || items.stream().anyMatch(item -> item.restock() != null || item.limit() != null)
             ? store.sales("product import", null, context.timeout(), Sales::products)
-            : store.ifKnown(context.timeout(), Sales::products);
+            : store.fullProductsIfKnown(context.timeout());
     if (full == null) {
       store
           .products(context.timeout())

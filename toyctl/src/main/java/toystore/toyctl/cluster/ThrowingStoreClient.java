@@ -19,6 +19,7 @@ import toystore.client.StoreResult;
 import toystore.client.UndecidedPurchaseException;
 import toystore.config.NameAppearance;
 import toystore.protocol.api.FailureText;
+import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.Product;
@@ -369,6 +370,21 @@ public final class ThrowingStoreClient {
     } catch (StoreException _) {
       return null;
     }
+  }
+
+  /**
+   * All products in full, or null if the store is too old. A plain list has only what pools allow
+   * of a product's stock, so a passing failure must not look like an old store.
+   */
+  public @Nullable List<FullProduct> fullProductsIfKnown(Duration limit)
+      throws InterruptedException {
+    List<FullProduct> full = ifKnown(limit, Sales::products);
+    if (full != null) {
+      return full;
+    }
+    // This read waits for the catalog, or fails.
+    var _ = products(limit);
+    return ifKnown(limit, Sales::products);
   }
 
   private <T> T read(Topic topic, String what, StoreClient.Request<T> read, Duration limit)

@@ -157,7 +157,12 @@ public final class Admission {
     if (refused != null) {
       return refused;
     }
-    var entry = new QueueEntry(pool.name(), create.seconds(), create.expectedCents(), time != null);
+    var entry =
+        new QueueEntry(
+            pool.name(),
+            create.seconds(),
+            create.expectedCents(),
+            time != null && !plan.hasDrawnAhead(pool));
     if (time == null
         && !hasObstacle(pool)
         && plan.isDue(pool)

@@ -112,6 +112,12 @@ public final class RoundPlanner {
     return draws;
   }
 
+  /** Whether the next opening of a pool has had its draw, as in a catalog with older files. */
+  boolean hasDrawnAhead(Article pool) {
+    return pool.saleTerms().openings()
+        < book.journal().value(WaitingRoom.drawnOpeningsOf(pool.name()));
+  }
+
   private static boolean hasQueue(Article pool) {
     return !pool.retired() && pool.saleTerms().queue() && !pool.saleTerms().closed();
   }

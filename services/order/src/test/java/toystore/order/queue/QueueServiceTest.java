@@ -242,12 +242,15 @@ class QueueServiceTest {
 
   @Test
   @DisplayName(
-      "An opening without entries is drawn once, also if a catalog with older files opens again")
+      "An opening is drawn once, even without entries, and also if a catalog with older files opens again")
   void oneDrawForEachOpening() throws Exception {
     for (int time = 0; time < 2; time++) {
       catalog.hall.openings = 0;
       catalog.hall.opensAtMs = 5L;
       settle();
+      if (time > 0) {
+        assertThat(room.ahead(done(waits("late", "Adult", 1)))).isZero();
+      }
       catalog.open();
       settle();
     }

@@ -90,8 +90,10 @@ class CheckoutProtocolTest {
   static Stream<Arguments> faults() {
     return Stream.of(
         Arguments.of(
-            PlantedFault.in(RULES, "if (book.mayRetake(checkout))", "if (false)"), "two outcomes"),
-        Arguments.of(PlantedFault.in(RULES, "|| !book.mayRetake(checkout)", ""), "two outcomes"),
+            PlantedFault.in(RULES, "        book.mayRetake(checkout)\n", "        false\n"),
+            "two outcomes"),
+        Arguments.of(
+            PlantedFault.in(RULES, "if (!book.mayRetake(checkout))", "if (false)"), "two outcomes"),
         Arguments.of(PlantedFault.in(RULES, "repeated != null", "false"), "two checkouts"),
         Arguments.of(PlantedFault.in(RULES, "&& isVoid(held)", "&& false"), "exists twice"),
         Arguments.of(
