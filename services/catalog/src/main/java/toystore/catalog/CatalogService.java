@@ -39,9 +39,9 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.PoolChanges;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.KeyIds;
+import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SalePaths;
 import toystore.protocol.sale.StockMove;
 

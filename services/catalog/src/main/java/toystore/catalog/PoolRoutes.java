@@ -14,7 +14,7 @@ import toystore.node.replica.Replica;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SalePaths;
 import toystore.tls.PeerRole;
 

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import toystore.catalog.state.ProductRow;
 import toystore.node.replica.LeadershipListener;
 import toystore.protocol.api.Pool;
-import toystore.protocol.pool.PoolChanges;
 import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.sale.PoolChanges;
 
 /** The lengths of the queues, as the order leader has last told them. Thread-safe. */
 final class QueueLengths implements LeadershipListener {

@@ -22,7 +22,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SaleIds;
 
 /**

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.PoolChanges;
 import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.PoolChanges;
 
 /**
  * Indexes the pools and the products that have ever used one. It also numbers their changes for

@@ -23,8 +23,8 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.PoolShare;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.StockMove;
 

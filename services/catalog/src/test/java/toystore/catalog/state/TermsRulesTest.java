@@ -22,7 +22,7 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
-import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.StockMove;
 

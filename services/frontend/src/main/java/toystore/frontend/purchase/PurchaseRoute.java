@@ -54,9 +54,9 @@ public record PurchaseRoute(
     String customer = body.customer();
     return switch (customer == null ? leader.buy(purchase) : withCustomer.buy(purchase, customer)) {
       case PurchaseRequest.Placed placed -> placed;
-      case PurchaseRequest.OutOfStock(long left, SaleAnswer why) -> {
+      case PurchaseRequest.OutOfStock(long left, PurchaseRequest.Why why) -> {
         if (why != null) {
-          throw baskets.error(why);
+          throw baskets.error(SaleAnswer.of(why));
         }
         String lack = left + " of '" + name + "' left, " + body.quantity() + " wanted";
         throw new ApiException(new ApiProblem(409, "not enough stock: " + lack, name, null));

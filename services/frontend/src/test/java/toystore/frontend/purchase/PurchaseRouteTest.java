@@ -62,7 +62,7 @@ class PurchaseRouteTest {
       case "scarce" -> new PurchaseRequest.OutOfStock(1);
       case "ended" ->
           new PurchaseRequest.OutOfStock(
-              0, new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null));
+              0, new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null).toPurchase());
       case "reused" -> new PurchaseRequest.OrderIdReused(3);
       case "limited" -> new PurchaseRequest.NeedsCustomer();
       default -> new PurchaseRequest.UnknownProduct();

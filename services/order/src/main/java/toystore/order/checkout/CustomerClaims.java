@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.PoolShare;
 
 /**
  * Tells the catalog what the customers of one batch have and want. Only the catalog knows the

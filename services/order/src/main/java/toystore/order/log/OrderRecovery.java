@@ -18,7 +18,7 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.pool.PoolShare;
+import toystore.protocol.sale.PoolShare;
 import toystore.protocol.sale.StockMove;
 
 /** The part of an order replica in a recovery from the last host. */

@@ -51,8 +51,8 @@ record BasketPurchases(BatchDecider<SaleRequest, SaleAnswer> baskets) {
                   .mapToLong(line -> line.available() * purchase.quantity() / line.wanted())
                   .min()
                   .orElseThrow(),
-              answer);
-      default -> new PurchaseRequest.OutOfStock(0, answer);
+              answer.toPurchase());
+      default -> new PurchaseRequest.OutOfStock(0, answer.toPurchase());
     };
   }
 }

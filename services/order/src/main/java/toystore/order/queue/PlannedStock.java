@@ -11,7 +11,7 @@ import toystore.order.checkout.SaleBook;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.Demand;
+import toystore.protocol.sale.Demand;
 
 /** The stock and the customers' units as they will be after the part of a round that is planned. */
 final class PlannedStock {

@@ -27,7 +27,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.PoolChanges;
+import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.QueueRound;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;

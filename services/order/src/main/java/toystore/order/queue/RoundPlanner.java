@@ -20,9 +20,9 @@ import toystore.order.checkout.SaleBook;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.Demand;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.Demand;
 import toystore.protocol.sale.QueueRound;
 import toystore.protocol.sale.SaleAnswer;
 

@@ -17,8 +17,8 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Article;
-import toystore.protocol.pool.PoolChanges;
 import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SalePaths;
 
 /**

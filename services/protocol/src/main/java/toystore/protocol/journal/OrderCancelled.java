@@ -10,10 +10,10 @@ import toystore.protocol.api.FullCancellation;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.pool.PoolShare;
 import toystore.protocol.sale.BoughtOrder;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.PoolShare;
 import toystore.protocol.sale.RequestKey;
 import toystore.protocol.sale.StockMove;
 

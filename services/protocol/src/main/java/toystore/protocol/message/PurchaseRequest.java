@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
@@ -11,7 +13,6 @@ import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborValue;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RecordCodec;
-import toystore.protocol.sale.SaleAnswer;
 
 /**
  * A purchase that a front end requests from the order leader. A retry of the request has the same
@@ -92,11 +93,24 @@ public record PurchaseRequest(
    *     skip
    */
   @CborTag(1)
-  public record OutOfStock(long left, @Added @Nullable SaleAnswer why) implements Answer {
+  public record OutOfStock(long left, @Added @Nullable Why why) implements Answer {
     public OutOfStock(long left) {
       this(left, null);
     }
   }
+
+  /**
+   * Why a basket of one line was refused: for the lines that lack stock if there are any, or else
+   * for a reason, or else with a problem.
+   *
+   * @param name the product or pool that has the reason
+   */
+  public record Why(
+      List<Refusal.Line> lacking,
+      Refusal.@Nullable Reason reason,
+      @Nullable String name,
+      @Nullable Long opensAtMs,
+      @Nullable ApiProblem problem) {}
 
   /** The catalog has no such product, so nothing was bought. */
   @CborTag(2)

@@ -8,7 +8,6 @@ import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.message.Hold;
-import toystore.protocol.pool.PoolShare;
 
 /**
  * A request of the order leader to hold all lines of a basket, or none.

@@ -13,7 +13,6 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal.Reason;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
-import toystore.protocol.pool.PoolShare;
 
 /**
  * A checkout at one moment. The times are those of the order log, in milliseconds.

@@ -1,5 +1,7 @@
 package toystore.protocol.sale;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiProblem;
@@ -9,6 +11,7 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
+import toystore.protocol.message.PurchaseRequest;
 import toystore.protocol.pool.SaleTimes;
 
 /** The order leader's answer to a {@link SaleRequest}. */
@@ -100,6 +103,28 @@ public sealed interface SaleAnswer extends CborRecord {
           };
       return new ApiProblem(409, message, name, null);
     }
+  }
+
+  /** This refusal of a purchase without a customer, as the answer to that purchase has it. */
+  default PurchaseRequest.Why toPurchase() {
+    return switch (this) {
+      case OutOfStock(var lines) -> new PurchaseRequest.Why(lines, null, null, null, null);
+      case Barred(var reason, String name, Long opensAtMs) ->
+          new PurchaseRequest.Why(List.of(), reason, name, opensAtMs, null);
+      case Failed(var problem) -> new PurchaseRequest.Why(List.of(), null, null, null, problem);
+      default -> throw new IllegalStateException("no purchase without a customer gets " + this);
+    };
+  }
+
+  /** The reverse of {@link #toPurchase}. */
+  static SaleAnswer of(PurchaseRequest.Why why) {
+    Refusal.Reason reason = why.reason();
+    if (reason != null) {
+      return new Barred(reason, requireNonNull(why.name()), why.opensAtMs());
+    }
+    return why.lacking().isEmpty()
+        ? new Failed(requireNonNull(why.problem()))
+        : new OutOfStock(why.lacking());
   }
 
   /** This answer in a form that a front end from before pools can read. */

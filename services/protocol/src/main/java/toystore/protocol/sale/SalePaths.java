@@ -11,7 +11,7 @@ public final class SalePaths {
   /** Like {@link #CHANGES}, for a front end that knows pools and sale times. */
   public static final String POOL_EDITS = "/pool-edits";
 
-  /** The catalog leader returns {@link toystore.protocol.pool.PoolChanges}. */
+  /** The catalog leader returns {@link toystore.protocol.sale.PoolChanges}. */
   public static final String POOL_CHANGES = "/pool-changes";
 
   /** The order leader returns {@link StockMove}s. */

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
-import toystore.protocol.pool.PoolShare;
 
 /**
  * A request in the order log, with what the leader has found out for it.

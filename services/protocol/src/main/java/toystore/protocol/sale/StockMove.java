@@ -10,7 +10,6 @@ import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.pool.PoolShare;
 
 /**
  * What one record of the journal does to the stock.

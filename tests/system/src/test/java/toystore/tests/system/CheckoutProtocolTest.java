@@ -25,7 +25,7 @@ import toystore.tests.simulation.ReplacingLoader;
 /** Explores every state of the {@link CheckoutModel}, with and without planted faults. */
 class CheckoutProtocolTest {
   private static final String RULES = "order/checkout/SaleRules.java";
-  private static final String DEMAND = "protocol/pool/Demand.java";
+  private static final String DEMAND = "protocol/sale/Demand.java";
   private static final String STOCK = "catalog/state/BasketRules.java";
 
   @Test

@@ -406,6 +406,11 @@ class ConventionsTest {
         .ignoreDependency(
             DescribedPredicate.alwaysTrue(),
             resideInAnyPackage("toystore.order.log..", "toystore.order.journal.."))
+        // A waiting checkout is a checkout. Checkouts know the queues only as interfaces.
+        .ignoreDependency(
+            resideInAPackage("toystore.order.queue.."),
+            resideInAPackage("toystore.order.checkout..")
+                .and(DescribedPredicate.not(named("SaleRoutes", "SaleService", "CheckoutTables"))))
         .because("features share the log and the journal, and meet through their interfaces")
         .check(store);
   }
@@ -440,6 +445,13 @@ class ConventionsTest {
                 "JournalWriter",
                 "CheckoutFeature",
                 "SaleIndex",
+                "QueueFeature",
+                "QueueRules",
+                "WaitingRoom",
+                "PoolQueue",
+                "Terms",
+                "TermsRules",
+                "Demand",
                 "TokenFeature",
                 "BasketRules",
                 "HoldRules"))

@@ -1,4 +1,4 @@
-package toystore.protocol.pool;
+package toystore.protocol.sale;
 
 import static java.util.Objects.requireNonNull;
 
@@ -14,7 +14,8 @@ import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
-import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.SaleTerms;
 
 /**
  * What a basket needs of products and pools, and what stands in its way. The catalog decides holds

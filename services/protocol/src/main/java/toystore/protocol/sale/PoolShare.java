@@ -1,9 +1,8 @@
-package toystore.protocol.pool;
+package toystore.protocol.sale;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.PoolUse;
-import toystore.protocol.sale.ByteBudget;
 
 /**
  * The units that a basket takes from one pool.

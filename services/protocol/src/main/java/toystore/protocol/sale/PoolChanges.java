@@ -1,11 +1,10 @@
-package toystore.protocol.pool;
+package toystore.protocol.sale;
 
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.ByteBudget;
 
 /**
  * The messages with which the order leader keeps a copy of the <em>shared rows</em>: the pools, and
