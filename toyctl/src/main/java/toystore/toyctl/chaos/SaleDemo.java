@@ -167,9 +167,19 @@ public final class SaleDemo {
     awaitArrivals(earlyBuyers());
   }
 
-  /** Each buyer's requests have a time limit. */
-  private void awaitArrivals(int count) throws InterruptedException {
-    while (crowd.arrived() < count) {
+  /** Fails when no buyer has had an answer for a long time. */
+  private void awaitArrivals(int count) throws IOException, InterruptedException {
+    int most = -1;
+    Deadline deadline = Deadline.in(TIMEOUT);
+    for (int arrived = crowd.arrived(); arrived < count; arrived = crowd.arrived()) {
+      if (arrived > most) {
+        most = arrived;
+        deadline = Deadline.in(TIMEOUT);
+      } else if (deadline.passed()) {
+        throw new IOException(
+            "the store has answered %s of %s buyers, and no further one for %s s"
+                .formatted(arrived, count, TIMEOUT.toSeconds()));
+      }
       Thread.sleep(POLL_INTERVAL);
     }
   }

@@ -3,13 +3,14 @@ package toystore.toyctl.chaos.check;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Cancellation;
@@ -27,10 +28,17 @@ public final class SaleLedger {
   /** Two clocks that count whole milliseconds measure one deadline. */
   private static final long ROUNDING_NANOS = 5_000_000;
 
+  /** The time of an event is read a moment after the log's time, and by whoever leads. */
+  private static final long TURN_TOLERANCE_MS = 1_000;
+
   /** One basket: what was asked and told, and its state in the feed. */
   private static final class Entry {
     final Basket basket;
     long deadlineNanos;
+
+    /** The time of its turn in the full feed plus its duration. No extension shortens that. */
+    long turnEndsMs;
+
     boolean refused;
     boolean wasReserved;
     Checkout.@Nullable State told;
@@ -39,10 +47,11 @@ public final class SaleLedger {
 
     Entry(Basket basket) {
       this.basket = basket;
-      this.deadlineNanos =
-          System.nanoTime()
-              + TimeUnit.SECONDS.toNanos(
-                  requireNonNullElse(basket.expiresIn(), Basket.DEFAULT_SECONDS));
+      this.deadlineNanos = System.nanoTime() + duration().toNanos();
+    }
+
+    Duration duration() {
+      return Duration.ofSeconds(requireNonNullElse(basket.expiresIn(), Basket.DEFAULT_SECONDS));
     }
   }
 
@@ -150,8 +159,12 @@ public final class SaleLedger {
   /** Checks the next event of the feed. */
   synchronized void saw(FeedEvent event) {
     switch (event.data() instanceof FullCancellation full ? full.plain() : event.data()) {
-      case Checkout checkout when baskets.containsKey(checkout.reference()) ->
-          changed(event.type(), checkout);
+      case Checkout checkout when baskets.containsKey(checkout.reference()) -> {
+        if (event.time() != null) {
+          checkTurn(checkout, Instant.parse(event.time()).toEpochMilli());
+        }
+        changed(event.type(), checkout);
+      }
       case FullOrder order when baskets.containsKey(order.reference()) -> {
         if (!new Checkout.Line(order.name(), order.quantity(), order.unitPrice(), order.number())
             .equals(promised.remove(order.number()))) {
@@ -173,6 +186,23 @@ public final class SaleLedger {
       }
     }
     events.merge(event.type(), 1L, Long::sum);
+  }
+
+  /** The reservation of a checkout that has waited counts from its turn. */
+  private void checkTurn(Checkout now, long timeMs) {
+    Entry entry = entry(now);
+    if (now.state() == Checkout.State.RESERVED
+        && entry.inFeed != null
+        && entry.inFeed.state() == Checkout.State.WAITING) {
+      entry.turnEndsMs = timeMs + entry.duration().toMillis();
+    } else if (now.state() == Checkout.State.EXPIRED) {
+      // An entry that stalls on its way to the log is decided later than its time says.
+      long latestMs = Math.max(timeMs, System.currentTimeMillis());
+      require(
+          latestMs + TURN_TOLERANCE_MS >= entry.turnEndsMs,
+          now,
+          "has expired too soon after its turn");
+    }
   }
 
   private void changed(String type, Checkout now) {

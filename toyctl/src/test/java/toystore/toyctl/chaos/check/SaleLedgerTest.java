@@ -3,6 +3,8 @@ package toystore.toyctl.chaos.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -76,6 +78,25 @@ class SaleLedgerTest {
     ledger.finish();
 
     assertThat(violations.first().toString()).contains("although its basket was refused");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "58999, true", "59000, false", "90000, false"})
+  @DisplayName("The reservation of a checkout that has waited lasts from its turn")
+  void findsAnEarlyExpiryOfATurn(long afterMs, boolean early) {
+    Violations violations = new Violations();
+    SaleLedger ledger = new SaleLedger(violations, Map.of());
+    ledger.requested(Basket.of(new Basket.Line("Tux", 2)).withReference("cart").expiringIn(60));
+    // The request is long past, and the reader's own clock is behind all events.
+    ledger.extended(checkout("waiting"), System.nanoTime());
+    Instant turn = Instant.now().plus(Duration.ofDays(1));
+    for (String state : List.of("waiting", "reserved", "expired")) {
+      Instant time = state.equals("expired") ? turn.plusMillis(afterMs) : turn;
+      ledger.saw(new FeedEvent("", "checkout." + state, checkout(state), time.toString()));
+    }
+
+    assertThat(violations.first())
+        .isEqualTo(early ? List.of("checkout id has expired too soon after its turn") : List.of());
   }
 
   private static Checkout checkout(String state) {
