@@ -92,6 +92,10 @@ public final class DrawCheck {
     final SortedMap<String, Integer> basket;
     long rank;
     long doubtfulFromMs = Long.MAX_VALUE;
+
+    /** From this time on, the store may have been ending it together with a long queue. */
+    long inRunFromMs = Long.MAX_VALUE;
+
     @Nullable Integer draw;
     String outcome = "waiting";
 
@@ -128,11 +132,19 @@ public final class DrawCheck {
   /** What the events do to the queue. It runs later, when the end of each checkout is known. */
   private final List<Runnable> steps = new ArrayList<>();
 
+  /** The feed is read at least up to this time. */
+  private final long readAtMs = System.currentTimeMillis();
+
+  /** The latest run of expiries without a turn, with {@link #ENDING} before and after it. */
+  private long runFromMs = Long.MAX_VALUE;
+
+  private long runUntilMs = Long.MIN_VALUE;
   private long nextRank;
   private int turns;
   private int skipped;
   private boolean feedIsCut;
   private @Nullable String gap;
+  private @Nullable String doubt;
 
   /**
    * Begins with an empty queue.
@@ -208,14 +220,34 @@ public final class DrawCheck {
         Entry entry = waiting.remove(id);
         if (entry != null) {
           entry.outcome = event.type().substring("checkout.".length());
+          long timeMs = timeMs(event);
           if (entry.outcome.equals("expired")) {
-            entry.doubtfulFromMs = timeMs(event) - ENDING.toMillis();
+            entry.doubtfulFromMs = timeMs - ENDING.toMillis();
+            runFromMs = Math.min(runAround(timeMs), entry.doubtfulFromMs);
+            runUntilMs = timeMs + ENDING.toMillis();
           }
+          entry.inRunFromMs = runAround(timeMs);
           steps.add(() -> leave(entry));
         }
       }
       default -> {}
     }
+  }
+
+  /** The beginning of the latest run if it lasts until this time, or else the largest value. */
+  private long runAround(long timeMs) {
+    return timeMs <= runUntilMs ? runFromMs : Long.MAX_VALUE;
+  }
+
+  /**
+   * Whether the store may have been ending this checkout. When a queue is switched off or a close
+   * is undone, it serves newcomers while it ends the queue over many rounds.
+   */
+  private boolean mayBeEnding(Entry entry, long timeMs) {
+    return timeMs
+        >= (waiting.containsKey(entry.id)
+            ? Math.min(runAround(readAtMs), readAtMs - ENDING.toMillis())
+            : entry.inRunFromMs);
   }
 
   private static long timeMs(FeedEvent event) {
@@ -315,7 +347,11 @@ public final class DrawCheck {
         if (timeMs >= head.doubtfulFromMs) {
           leaveBasket(head);
         } else if (head.fitsInto(basket)) {
-          return head;
+          if (!mayBeEnding(head, timeMs)) {
+            return head;
+          }
+          doubt = "checkout " + head.id + " was passed over, but the store may have been ending it";
+          leaveBasket(head);
         }
       }
     }
@@ -363,7 +399,7 @@ public final class DrawCheck {
     String unknown =
         gap == null && feedIsCut && draws.isEmpty()
             ? "archiving has cut off the beginning of the feed, and the rest has no draw"
-            : gap;
+            : gap == null ? doubt : gap;
     return new Report(
         pool,
         !violations.isEmpty()

@@ -144,6 +144,39 @@ class DrawCheckTest {
   }
 
   @Test
+  @DisplayName("A newcomer who is served while a long queue ends gets no verdict")
+  void endingQueueIsDoubtful() {
+    adults("waiting", "a", "b", "c", "d");
+    adults("expired", "a");
+    adults("reserved", "newcomer");
+    for (String id : List.of("b", "c", "d")) {
+      now = now.plusSeconds(20);
+      adults(id.equals("d") ? "released" : "expired", id);
+    }
+    assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  @DisplayName("A run of expiries does not excuse passing a checkout that outlasts it")
+  void endedRunExcusesNothing() {
+    adults("waiting", "a", "b");
+    adults("expired", "a");
+    adults("reserved", "newcomer");
+    now = now.plusSeconds(31);
+    adults("expired", "b");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
+  @DisplayName("A checkout that was passed over just now may still end")
+  void recentPassIsDoubtful() {
+    now = Instant.now();
+    adults("waiting", "a");
+    adults("reserved", "newcomer");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
   @DisplayName("A second draw must not change a place")
   void secondDrawIsFound() {
     drawFour();
