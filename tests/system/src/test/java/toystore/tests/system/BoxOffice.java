@@ -8,9 +8,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiPaths;
 
@@ -65,15 +67,21 @@ final class BoxOffice implements AutoCloseable {
     return fields(data(get(path)), names);
   }
 
-  void await(String path, String names, String expected) {
-    Awaitility.await()
+  private static ConditionFactory patiently() {
+    return Awaitility.await()
         .atMost(Duration.ofSeconds(90))
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(25))
-        .untilAsserted(() -> assertThat(show(path, names)).as(path).isEqualTo(expected));
+        .pollInterval(Duration.ofMillis(25));
   }
 
-  /** Sends one request. Each change is an action, a name, and perhaps further fields. */
+  void await(String path, String names, String expected) {
+    patiently().untilAsserted(() -> assertThat(show(path, names)).as(path).isEqualTo(expected));
+  }
+
+  /**
+   * Sends one request, and repeats it after status 503, which a new store answers until it has its
+   * feature level. Each change is an action, a name, and perhaps further fields.
+   */
   TestStore.Answer tryChange(String... changes) {
     List<String> objects = new ArrayList<>();
     List<String> adding = new ArrayList<>();
@@ -86,7 +94,14 @@ final class BoxOffice implements AutoCloseable {
         adding.add(parts[1]);
       }
     }
-    TestStore.Answer answer = post("/product-changes", "{'user':'ada','changes':" + objects + "}");
+    String body = "{'user':'ada','changes':" + objects + "}";
+    String key = UUID.randomUUID().toString();
+    TestStore.Answer answer =
+        patiently()
+            .pollInSameThread()
+            .until(
+                () -> post("/product-changes", body, "Idempotency-Key", key),
+                a -> a.status() != 503);
     if (answer.status() == 200) {
       adding.forEach(added::push);
     }

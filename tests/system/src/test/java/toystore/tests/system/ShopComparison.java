@@ -81,7 +81,11 @@ final class ShopComparison {
     }
     Request request = request(cart.purchase ? "/orders" : "/checkouts", body.toString());
     creations.put(cart, request);
-    List<Expected> wanted = model.create(cart);
+    List<Expected> wanted = new ArrayList<>(model.create(cart));
+    if (cart.shortLived && cart.state.equals("reserved")) {
+      // After a stall, the answer to a repeated request can come after the expiry.
+      wanted.add(model.view(cart).and("state", "expired", "expires_in", null));
+    }
     JsonNode answer = send(request);
     cart.id = answer.path("id").asText();
     compare(answer, wanted);
