@@ -7,6 +7,7 @@ import {cost, countdown, listed, price, quantity, sentence} from './format.js';
 import {offerOf} from './offers.js';
 import {Place} from './place.js';
 import {mustWait} from './queue.js';
+import {isOnlyInMemory} from './saved.js';
 import {whyNone} from './stock.js';
 
 /**
@@ -15,8 +16,9 @@ import {whyNone} from './stock.js';
  */
 
 const PROGRESS = {reserve: 'Reserving…', confirm: 'Paying…', release: 'Releasing…'};
-const WAITING = 'You are in the queue. At your turn, this is reserved for ten minutes. '
-  + 'Your place survives a reload, but only this page tells you of your turn.';
+const waiting = () => 'You are in the queue. At your turn, this is reserved for ten minutes. '
+  + (isOnlyInMemory('basket') ? 'Do not reload or close this page: your browser cannot save your place.'
+    : 'Your place survives a reload, but only this page tells you of your turn.');
 
 /**
  * @param {Line} line
@@ -66,7 +68,7 @@ export function Basket({products, loaded}) {
       others.length > 0 && h('p', {class: 'note later'}, `Not part of this queue, and kept in your basket for afterwards: ${named(others)}.`),
     ],
     h('p', {key: 'status', role: 'status', class: problem ? 'problem' : open ? '' : 'note'},
-      problem ? sentence(problem) : step ? PROGRESS[step] : place ? WAITING : reservation ? advice(seconds) : notice)));
+      problem ? sentence(problem) : step ? PROGRESS[step] : place ? waiting() : reservation ? advice(seconds) : notice)));
 }
 
 /** @param {string} name */

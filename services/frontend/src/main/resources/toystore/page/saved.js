@@ -37,6 +37,9 @@ export function save(name, value) {
 }
 
 /** @param {string} name */
+export const isOnlyInMemory = (name) => unsaved.has(name);
+
+/** @param {string} name */
 export function forget(name) {
   unsaved.delete(name);
   try {

@@ -158,7 +158,11 @@ function join(product, wanted) {
     return;
   }
   state.news.delete(name);
-  addToBasket(name, Math.max(0, wanted - (basket().lines.find((line) => line.name === name)?.quantity ?? 0)));
+  const missing = wanted - (basket().lines.find((line) => line.name === name)?.quantity ?? 0);
+  // Adding makes a new key, and after a lost answer the same basket needs its old one.
+  if (missing > 0) {
+    addToBasket(name, missing);
+  }
   const lines = basket().lines.filter((line) => queueOf(line.name) === queueOf(name));
   reserve(basket().key, totalOf(lines, state.products), lines);
   document.querySelector('.basket').focus();
