@@ -46,6 +46,8 @@ function totalOf(event: components['schemas']['FeedEvent']): number {
       return event.data.quantity * (event.data.unit_price ?? 0);
     case 'order.cancelled':
       return -event.data.remaining;
+    case 'pool.drawn':
+      return 0;
     default:
       return event.data.total;
   }
