@@ -87,9 +87,14 @@ public final class ProductCsv {
    * @param lines maps the name of each product to the number of its line
    * @param columns those of {@link #COLUMNS} that the file has
    * @param warnings what was passed over, or not read as it stands
+   * @param unreadTerms whether a column such as uses was passed over, because is_pool is missing
    */
   public record Content(
-      List<Item> items, Map<String, Integer> lines, Set<String> columns, List<String> warnings) {
+      List<Item> items,
+      Map<String, Integer> lines,
+      Set<String> columns,
+      List<String> warnings,
+      boolean unreadTerms) {
     /**
      * The pools and then the products of a new store, checked as a whole. It needs at least one.
      */

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import toystore.protocol.api.InputLimits;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.Spelling;
 import toystore.protocol.pool.TermsChange;
 
 /** Turns the rows of one file into products, and refuses those that might be misread. */
@@ -103,6 +105,28 @@ final class ProductRows {
         columns.put(column, found.getFirst());
       }
     }
+    if (event) {
+      refuseMistypedColumns(titles.keySet());
+    }
+  }
+
+  /** Passing over a mistyped column would open a sale at once, or sell beyond a pool. */
+  private void refuseMistypedColumns(Set<String> named) {
+    List<String> lacking =
+        ProductCsv.COLUMNS.stream()
+            .filter(column -> !columns.containsKey(column) && !named.contains(column))
+            .toList();
+    for (int i = 0; i < table.header().size(); i++) {
+      String title = table.header().get(i).strip();
+      String meant =
+          columns.containsValue(i) ? null : Spelling.nearest(title.replace(' ', '_'), lacking);
+      if (meant != null) {
+        throw invalid(
+            table.line(),
+            "the column %s looks like a mistyped %s; rename it, or pass over it with --columns %s="
+                .formatted(title, meant, meant));
+      }
+    }
   }
 
   /** The titles of the columns that a file must have. */
@@ -147,7 +171,8 @@ final class ProductRows {
         items,
         lines,
         columns.keySet(),
-        Stream.concat(warnings().stream(), terms.warnings.lines().stream()).toList());
+        Stream.concat(warnings().stream(), terms.warnings.lines().stream()).toList(),
+        unreadTerms);
   }
 
   private void learn(List<String> row) {

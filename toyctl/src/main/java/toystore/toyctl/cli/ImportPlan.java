@@ -90,6 +90,12 @@ final class ImportPlan {
    */
   ImportPlan(String file, ProductCsv.Content content, Map<String, StoredProduct> store, Mode mode) {
     this.mode = mode;
+    if (content.unreadTerms()
+        && store.values().stream().anyMatch(known -> known.product().pool())) {
+      throw new ConfigException(
+          file
+              + " has a column for pools or sale times, but none called is_pool, so its products would be sold outside the store's pools; add that column, which may be empty, or pass over the other one, as with --columns uses=");
+    }
     Map<String, StoredProduct> unlisted = new LinkedHashMap<>(store);
     ProductCsv.Content resolved = ImportedNames.resolve(file, content, store.keySet(), warnings);
     Map<String, Item> stored = new LinkedHashMap<>();
@@ -164,6 +170,27 @@ final class ImportPlan {
     return ItemTerms.changed(ItemTerms.after(now), ItemTerms.after(now, item));
   }
 
+  /**
+   * The file of an event still has the planned opening after a person has opened the sale early.
+   */
+  private TermsChange keepingOpen(Item item, TermsChange terms, Item now) {
+    Long opens = terms.opensAtMs();
+    long opened = requireNonNull(ItemTerms.after(now).opensAtMs());
+    long nowMs = System.currentTimeMillis();
+    if (opens == null || opens <= nowMs || opened > nowMs) {
+      return terms;
+    }
+    if (opened == TermsChange.NO_TIME) {
+      warnings.add("the file stops a sale", item.name(), "until " + TermsWords.local(opens));
+      return terms;
+    }
+    warnings.add(
+        "an import does not undo an opening that has passed; pool set and product set do, with --opens-at",
+        item.name(),
+        "does not wait until " + TermsWords.local(opens));
+    return new TermsChange(terms.uses(), null, terms.closesAtMs(), terms.queue(), terms.pace());
+  }
+
   /** A retired product has kept its stock, and the action add adds to that. */
   private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
     long wanted = wantedOnHand(item, retired);
@@ -195,7 +222,7 @@ final class ImportPlan {
       differ(item, Kind.PRICE, now.price(), item.price());
       needed.add(change(PRICE, item, PRICE, item.price().amount()));
     }
-    TermsChange terms = newTerms(item, now);
+    TermsChange terms = keepingOpen(item, newTerms(item, now), now);
     if (!terms.equals(TermsChange.NONE)
         || (item.restock() != null && item.restock() != now.restock())
         || (item.limit() != null && !item.limit().equals(now.limit()))) {
@@ -289,14 +316,6 @@ final class ImportPlan {
             item.name(),
             "keeps " + words);
       }
-    }
-    Long opens = newTerms(item, now).opensAtMs();
-    long nowMs = System.currentTimeMillis();
-    if (opens != null
-        && opens > nowMs
-        && requireNonNull(ItemTerms.after(now).opensAtMs()) <= nowMs) {
-      warnings.add(
-          "the file stops a sale that has opened", item.name(), "until " + TermsWords.local(opens));
     }
   }
 

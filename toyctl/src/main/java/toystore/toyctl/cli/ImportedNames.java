@@ -92,7 +92,8 @@ final class ImportedNames {
                     known.contains(name)
                         ? name
                         : spellings.getOrDefault(NameAppearance.of(name), name)));
-    return new ProductCsv.Content(items, lineOfName, content.columns(), content.warnings());
+    return new ProductCsv.Content(
+        items, lineOfName, content.columns(), content.warnings(), content.unreadTerms());
   }
 
   private static Item withPools(Item item, UnaryOperator<String> spelling) {

@@ -74,7 +74,8 @@ class EventImportTest {
     assertThat(plan(EVENT.replace("2020", "9020")).warnings())
         .singleElement()
         .asString()
-        .contains("stops a sale", "'Hall' until 9020");
+        .contains("does not undo an opening", "'Hall' does not wait until 9020");
+    assertThat(sent(EVENT.replace("2020", "9020"))).isEmpty();
     assertThat(plan(EVENT.replace("Hall + Bar", "")).warnings())
         .singleElement()
         .asString()
@@ -109,5 +110,17 @@ class EventImportTest {
     assertThatThrownBy(() -> plan(HEADER + row))
         .hasMessageStartingWith("f:2: ")
         .hasMessageContaining(why);
+  }
+
+  @Test
+  @DisplayName(
+      "A column that would be passed over is refused if the sale would go wrong without it")
+  void passedOverColumnsAreRefused() throws IOException {
+    String vip = "name,price,quantity,uses\nVIP,80,20,Hall\n";
+    assertThat(sent(vip)).as("a store without pools").hasSize(1);
+    has(EVENT);
+    assertThatThrownBy(() -> plan(vip)).hasMessageContaining("none called is_pool");
+    assertThatThrownBy(() -> content(EVENT.replace("opens_at", "open_at")))
+        .hasMessageContaining("open_at looks like a mistyped opens_at");
   }
 }

@@ -89,7 +89,7 @@ final class TermsRules {
               + SaleTimes.format(opens)
               + " and close at "
               + SaleTimes.format(closes)
-              + "; closes_at must be after opens_at");
+              + "; closes_at must be after opens_at, so change the other time too, or remove it with none");
     }
     if (change.restock() == RestockPolicy.AUTO && !terms.uses().isEmpty()) {
       return invalid(

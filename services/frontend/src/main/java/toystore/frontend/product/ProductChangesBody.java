@@ -107,7 +107,7 @@ final class ProductChangesBody {
     TermsChange terms = TermsFields.read(change);
     if (action == Action.SET && terms == null && !change.has("restock") && !change.has("limit")) {
       throw ApiException.badRequest(
-          "a change with the action set needs restock, limit, uses, opens_at, closes_at, queue or pace");
+          "a change with the action set needs restock, limit, uses, opens_at, closes_at, queue or pace; null changes nothing, and \"none\" removes a time");
     }
     String name = change.text("name");
     long least =
