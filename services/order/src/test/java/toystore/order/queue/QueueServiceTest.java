@@ -59,7 +59,9 @@ import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.QueueEntry;
 import toystore.protocol.sale.QueueRound;
+import toystore.protocol.sale.RequestKey;
 import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.SaleStep;
 
@@ -463,6 +465,64 @@ class QueueServiceTest {
                 .toArray(SaleRequest[]::new));
     assertThat(answers.getFirst()).isInstanceOf(SaleAnswer.OutOfStock.class);
     assertThat(answers.getLast()).isInstanceOf(SaleAnswer.NoRoom.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"checkouts", "queues", "baskets"})
+  @DisplayName(
+      "The last place within each bound is given, and the next one is refused as queue_full")
+  void boundsOfTheQueues(String bound) throws Exception {
+    catalog.hall.opensAtMs = 5L;
+    long places =
+        switch (bound) {
+          case "checkouts" -> Admission.MAX_WAITING;
+          case "queues" -> Admission.MAX_QUEUES;
+          default -> Admission.MAX_WEIGHT / Wish.weight(List.of(new Basket.Line("Adult", 1)));
+        };
+    WaitingRoom full = new WaitingRoom();
+    UUID random = Uuids.fresh();
+    for (int i = 1; i < places; i++) {
+      var line = new CheckoutRow.Line("Adult", bound.equals("baskets") ? i + 1 : 2, 100, 0);
+      var entry = new QueueEntry(bound.equals("queues") ? "other " + i : "Hall", 60, null, true);
+      var checkout =
+          new CheckoutRow(
+              SaleIds.checkout(random, i),
+              CheckoutRow.NO_HOLD,
+              WAITING,
+              false,
+              "c",
+              null,
+              0,
+              0,
+              -1,
+              List.of(line),
+              null,
+              entry,
+              null);
+      full.add(
+          new JournalRecord(
+              i,
+              new JournalRecord.Stamp(1, 1, 1),
+              0,
+              new CheckoutEntry.Waiting(new RequestKey(random, random), checkout),
+              ""));
+    }
+    PlayedCatalog.Row club = catalog.row("Club");
+    club.pool = true;
+    club.queue = true;
+    club.opensAtMs = 5L;
+    catalog.row("Guest").uses = List.of(new PoolUse("Club", 1));
+    var rows =
+        new SharedRows(catalog)
+            .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
+    Admission admission =
+        new Admission(new RoundPlanner(full, book, rows, new Pace(book.journal()), 0));
+
+    assertThat(admission.decide(attempt(waits("ann", "Adult", 1))))
+        .isInstanceOf(Admission.Wait.class);
+    assertThat(admission.decide(attempt(waits("bob", "Guest", 1))))
+        .isEqualTo(
+            new Admission.Refuse(new SaleAnswer.Barred(Refusal.Reason.QUEUE_FULL, "Club", null)));
   }
 
   private RoundPlanner plan(long nowMs) throws IOException {
