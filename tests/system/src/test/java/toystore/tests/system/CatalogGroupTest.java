@@ -10,7 +10,9 @@ import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -24,11 +26,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.api.Draw;
 
 /**
  * Uses three catalog nodes and two front ends. If a catalog node is killed or loses all its data,
@@ -106,6 +112,46 @@ class CatalogGroupTest {
     } finally {
       stop.set(true);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @DisplayName("An opening, its draw and the turns outlast the loss of both leaders")
+  void queueOutlastsItsLeaders(String engine) throws Exception {
+    try (TestStore store =
+        TestStore.startWithSettings(SETTINGS + "replication:\n  engine: " + engine + "\n", "Tux")) {
+      BoxOffice shop = new BoxOffice(store);
+      shop.change(
+          "add-pool Hall 'quantity':2,'queue':true,'opens_at':'2999-01-01T00:00:00Z'",
+          BoxOffice.product("Adult", 100, "Hall 1"));
+      List<String> waiting =
+          IntStream.range(0, 8).mapToObj(i -> shop.enter("Adult 1", "c" + i)).toList();
+      String first = catalogLeader(store);
+      shop.change("set Hall 'opens_at':'" + Instant.now().plusSeconds(1) + "'");
+      store.kill(first);
+      shop.await("/pools/Hall", "state quantity reserved waiting", "open 0 2 6");
+
+      Draw draw = new Draw("Hall", seeds(shop).getFirst(), waiting.size());
+      List<String> order =
+          waiting.stream()
+              .sorted(
+                  Comparator.comparing(
+                      path -> draw.lot(path.substring(path.lastIndexOf('/') + 1)),
+                      Arrays::compareUnsigned))
+              .toList();
+      store.kill(store.status().get("leader").asText());
+      shop.release(order.getFirst());
+      shop.await(order.get(2), "state", "reserved");
+      assertThat(order.subList(3, 8))
+          .map(path -> store.get(store.frontEnd(2) + path).json().at("/data/ahead").asInt(-1))
+          .containsExactly(0, 1, 2, 3, 4);
+      BoxOffice.refused(shop.order("Adult", 1, null), "others_waiting");
+      assertThat(seeds(shop)).containsExactly(draw.seed());
+    }
+  }
+
+  private static List<String> seeds(BoxOffice shop) {
+    return shop.get("/events?view=full&limit=1000").json().findValuesAsText("seed");
   }
 
   /** Buys at one front end and reads at the other front end, which must not return older data. */
