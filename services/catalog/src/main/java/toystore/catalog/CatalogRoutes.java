@@ -1,6 +1,5 @@
 package toystore.catalog;
 
-
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;

@@ -129,13 +129,15 @@ final class ProductChangeCommands {
       // Only a new one has the first version.
       if (requireNonNullElse(added.ownVersion(), added.version()) > 1) {
         return List.of(
-            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; 'toyctl %s adjust --help' says how to correct the stock"
+            "'%s' was retired: %s units were added to its old stock of %s, besides any reserved units; '%s' says how to correct the stock"
                 .formatted(
                     added.name(),
                     quantity,
                     Math.max(
                         0, requireNonNullElse(added.ownQuantity(), added.quantity()) - quantity),
-                    added.pool() == null ? "product" : "pool"));
+                    added.pool() == null
+                        ? "toyctl product adjust --help"
+                        : "toyctl pool adjust --help"));
       }
       if (added.ownQuantity() != null && quantity == 0) {
         return List.of(

@@ -179,7 +179,7 @@ class PoolCommandsTest {
             "e" + feed.size(),
             "checkout." + type,
             new Checkout(id, Checkout.State.WAITING, id, null, null, PRICE.amount(), lines),
-            NINE));
+            "2020-01-31T09:00:00Z"));
   }
 
   @Test
