@@ -10,6 +10,9 @@ The script measures in phases, and ends with a table of all figures that have a 
   status  the time of `toyctl status`, on an idle machine and while all cores are busy
   growth  a store with ten times as many orders: its rate, size, memory, `verify` and start
   kills   the longest time without an answered purchase when the leader is killed
+  opening new stores that have been idle, and then reservations of one product on new connections:
+          10 s with 500 and with 5,000 connections, the same in a warm store, refused checkouts, and
+          500 TLS connections with one request each to a deployed Ratis store and to nginx
 
 docs/performance.md describes the workloads and the method. Compare ratios within one run rather
 than numbers of different runs. The column "steal %" shows how much CPU time the host of a virtual
@@ -38,6 +41,7 @@ import time
 
 import phases
 from growth import measure_growth
+from opening import allow_connections, measure_openings
 from peers import Etcd, Nginx
 from postgres import Postgres
 from processes import CompareError, interrupt_once, started
@@ -47,7 +51,7 @@ from valkey import Valkey
 
 PEERS = {"etcd": Etcd, "deployed-builtin": DeployedBuiltinStore, "deployed-ratis": DeployedRatisStore,
          "postgres": Postgres, "valkey": Valkey, "nginx": Nginx, "standard": StandardProfileStore}
-PHASES = ("cold", "warm", "open", "cores", "status", "growth", "kills")
+PHASES = ("cold", "warm", "open", "cores", "status", "growth", "kills", "opening")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -68,12 +72,16 @@ class Plan:
     cold_seconds: int = 5
     open_seconds: int = 30
     repeats: int = 10
+    openings: int = 1
+    idle: int = 60
+    opening_warm_up: int = 45
     # No phase begins later than this many seconds after the start.
     time_limit: float = float("inf")
 
 
 SHORT = Plan(only=("cold", "warm", "open", "cores", "status", "kills"), peers=("etcd", "nginx"), starts=1, rounds=1,
-             seconds=1, warm_up=1, kills=1, orders=0, cold_seconds=1, open_seconds=2, repeats=2, time_limit=35)
+             seconds=1, warm_up=1, kills=1, orders=0, cold_seconds=1, open_seconds=2, repeats=2, time_limit=35,
+             skip=("store:checkout-one",), idle=2, opening_warm_up=1)
 
 
 def parse_arguments():
@@ -109,6 +117,12 @@ def parse_arguments():
                         help="connections of the warm measurements; default 64")
     parser.add_argument("--kills", type=positive, help="kills of the order leader; default 10; the targets are for 300")
     parser.add_argument("--orders", type=positive, help="orders before the warm measurements; default 1000000")
+    parser.add_argument("--openings", type=positive,
+                        help="rounds of the opening, of about six minutes each; default 1; the targets are for 5")
+    parser.add_argument("--idle", type=positive, metavar="SECONDS",
+                        help="time between the start of a store and its opening; default 60")
+    parser.add_argument("--opening-warm-up", type=positive, metavar="SECONDS",
+                        help="length of the load between an opening and the warm reservations; default 45")
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="also write all results to this file as JSON")
     given = {name: value for name, value in vars(parser.parse_args()).items() if value is not None}
     short, file = given.pop("short"), given.pop("json", None)
@@ -133,6 +147,8 @@ def measure(plan, kinds, work, results):
             return False
         return phase in plan.only
 
+    if "opening" in plan.only:
+        allow_connections()  # first, so that a low limit does not fail the run after an hour
     if is_due("cold"):
         phases.measure_cold(plan, work, [Store, *(kind for kind in kinds if kind is Etcd)], results)
     if {"warm", "open", "cores", "status"} & set(plan.only):
@@ -150,12 +166,15 @@ def measure(plan, kinds, work, results):
         measure_growth(work, plan.orders, plan.rounds, plan.seconds, results)
     if is_due("kills"):
         phases.measure_kills(plan, results)
+    if is_due("opening"):
+        measure_openings(plan, work, results)
 
 
 def main():
     plan, short, file = parse_arguments()
     kinds = [PEERS[name] for name in plan.peers] if {"cold", "warm"} & set(plan.only) else []
-    missing = missing_programs([Store, *kinds])
+    needed = [Store, Nginx] if "opening" in plan.only else [Store]
+    missing = missing_programs(dict.fromkeys([*needed, *kinds]))
     if "cores" in plan.only and not shutil.which("taskset"):
         phases.progress("cores: skipped, because the program taskset is not installed")
         plan = dataclasses.replace(plan, only=tuple(phase for phase in plan.only if phase != "cores"))
@@ -164,7 +183,7 @@ def main():
               "postgresql nginx, put Valkey on the path, or name fewer --peers", file=sys.stderr)
         if not short:
             return 2
-        if missing_programs([Store]):
+        if missing_programs(needed):
             print("compare: nothing was measured", file=sys.stderr)
             return 0
         kinds = [kind for kind in kinds if not missing_programs([kind])]

@@ -7,6 +7,7 @@ import re
 import statistics
 import urllib.error
 import urllib.request
+from typing import Any
 
 import usage
 from processes import CompareError, System, run
@@ -37,6 +38,28 @@ class Measurement:
     cpu_us: float | None = None
 
 
+@dataclasses.dataclass(frozen=True)
+class Burst:
+    """What clients got that all began at one moment. Times are seconds since then."""
+
+    # The times of the first and the last success, or the end of the burst if there was none.
+    first: float
+    last: float
+    each_second: tuple[int, ...]
+    # Answers with the status 503.
+    refused: int
+    # Other unexpected answers, socket errors and timeouts.
+    failed: int
+
+    @property
+    def done(self) -> int:
+        return sum(self.each_second)
+
+    def __str__(self) -> str:
+        return (f"{self.done:,} successes from {self.first:.2f} to {self.last:.2f} s; in each second: "
+                f"{' '.join(map(str, self.each_second))}; 503: {self.refused:,}; errors: {self.failed:,}")
+
+
 def with_usage(system: System, workload: str, connections: int, seconds: int) -> Measurement:
     """Measures a system, and lets the disk come to rest. The CPU time includes this rest."""
     pids = system.pids()
@@ -61,23 +84,46 @@ def answers(url, body=None, headers=None):
         return False
 
 
+def wrk_command(connections: int, headers: tuple[str, ...]) -> list[str]:
+    return ["wrk", "-t1", f"-c{connections}", "--timeout", "10s", "--latency",
+            *(f"--header={header}" for header in headers)]
+
+
 def wrk(url: str, connections: int, seconds: int, requests: tuple[str, ...] = (),
         headers: tuple[str, ...] = ()) -> Measurement:
     """Runs wrk with the arguments of requests.lua. Without any, it repeats one GET, which costs wrk less."""
-    command = ["wrk", "-t1", f"-c{connections}", "--timeout", "10s", "--latency",
-               *(f"--header={header}" for header in headers)]
+    command = wrk_command(connections, headers)
     if requests:
         return parse_script(run([*command, f"-d{seconds + CONNECT_SECONDS}s", "-s", str(REQUESTS),
                                  url, "--", str(CONNECT_SECONDS), *requests]))
     return parse_wrk(run([*command, f"-d{seconds}s", url]))
 
 
-def parse_script(text: str) -> Measurement:
+def wrk_burst(url: str, connections: int, seconds: int, requests: tuple[str, ...],
+              headers: tuple[str, ...]) -> Burst:
+    """Runs wrk without time for connecting."""
+    return parse_burst(run([*wrk_command(connections, headers), f"-d{seconds}s", "-s", str(REQUESTS),
+                            url, "--", "0", *requests]), seconds)
+
+
+def parse_burst(text: str, seconds: int) -> Burst:
+    """wrk stops a little late; successes after the given seconds do not count."""
+    found = last_line(text)
+    each_second = tuple((found["each_second"] + [0] * seconds)[:seconds])
+    first, last = (min(found[name] / 1000, seconds) if found["done"] else seconds for name in ("first_ms", "last_ms"))
+    return Burst(first, last, each_second, found["refused"], found["failed"] - found["refused"])
+
+
+def last_line(text: str) -> Any:
     """Parses the last line of the output, which requests.lua has printed."""
     try:
-        found = json.loads(text.strip().rpartition("\n")[2])
+        return json.loads(text.strip().rpartition("\n")[2])
     except ValueError:
         raise CompareError(f"wrk printed no result:\n{text}") from None
+
+
+def parse_script(text: str) -> Measurement:
+    found = last_line(text)
     return Measurement(found["done"], 1e6 * found["done"] / found["us"], found["p50_us"] / 1000,
                        found["p99_us"] / 1000, found["failed"])
 

@@ -70,25 +70,29 @@ class Etcd(System):
 
 
 class Nginx(System):
-    """An nginx with one worker that answers with a constant."""
+    """An nginx with one worker that answers with a constant. With a certificate, it has a TLS port too."""
 
     name = "nginx"
     workloads = ("read",)
     programs = ("nginx",)
 
-    def __init__(self, work):
+    def __init__(self, work, certificate=None):
         self.work = work
-        self.port = None
+        self.certificate = certificate
+        self.port = self.tls_port = 0
         self.processes = []
 
     def start(self):
-        [self.port] = free_ports(1)
+        self.port, self.tls_port = free_ports(2)
+        tls = (f"    listen 127.0.0.1:{self.tls_port} ssl;\n    ssl_protocols TLSv1.3;\n"
+               f"    ssl_certificate {self.certificate};\n    ssl_certificate_key {self.certificate};\n"
+               if self.certificate else "")
         config = self.work / "nginx.conf"
         config.write_text(
             f"daemon off;\nworker_processes 1;\npid {self.work}/nginx.pid;\nerror_log {self.work}/nginx.log;\n"
             "events { worker_connections 2048; }\n"
             "http {\n  access_log off;\n  keepalive_requests 1000000000;\n"
-            f"  server {{\n    listen 127.0.0.1:{self.port};\n    default_type application/json;\n"
+            f"  server {{\n    listen 127.0.0.1:{self.port};\n{tls}    default_type application/json;\n"
             "    location / { return 200 "
             "'{\"data\":{\"name\":\"Tux\",\"price\":15.99,\"quantity\":1000000000}}'; }\n  }\n}\n",
             encoding="utf-8")

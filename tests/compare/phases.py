@@ -50,7 +50,7 @@ def turns(systems: list[System], round_number: int) -> list[tuple[System, str]]:
     Equal workloads are next to each other, so that a slow minute of the machine affects both sides of a
     ratio. Every second round reverses the order, because a measurement may slow down the next one.
     """
-    order = ("keyless", "purchase", "put", "refusal", "browse", "checkout", "read")
+    order = ("keyless", "purchase", "put", "refusal", "browse", "checkout", "checkout-one", "read")
     found = [(system, workload) for workload in order for system in systems if workload in system.workloads]
     return found if round_number % 2 == 0 else found[::-1]
 

@@ -36,6 +36,12 @@ BEGIN
 END $$;
 """
 
+CONFIRM = """WITH paid AS (UPDATE checkout SET state = 'confirmed'
+  WHERE key = :key AND state = 'reserved' AND expires > now() RETURNING products)
+INSERT INTO orders (product, quantity, price)
+  SELECT id, 1, price FROM paid JOIN product ON id = ANY (products) RETURNING number;
+"""
+
 TRANSACTIONS = {
     "purchase": """\\set a random(0, 9)
 WITH sold AS (UPDATE product SET quantity = quantity - 1, version = version + 1
@@ -47,11 +53,8 @@ INSERT INTO orders (product, quantity, price, key)
 \\set b (:a + random(1, 4)) % 10
 \\set c (:a + random(5, 9)) % 10
 SELECT reserve(ARRAY[:a, :b, :c]::int[]) AS key \\gset
-WITH paid AS (UPDATE checkout SET state = 'confirmed'
-  WHERE key = :key AND state = 'reserved' AND expires > now() RETURNING products)
-INSERT INTO orders (product, quantity, price)
-  SELECT id, 1, price FROM paid JOIN product ON id = ANY (products) RETURNING number;
-""",
+""" + CONFIRM,
+    "checkout-one": "SELECT reserve(ARRAY[0]) AS key \\gset\n" + CONFIRM,
 }
 
 

@@ -23,7 +23,8 @@ class Ratio:
 class Target:
     """What a figure must reach (the floor), and what it should reach (the goal).
 
-    The source is the name of a figure, or a ratio.
+    The source is the name of a figure, or a ratio. The median of the rounds must reach the floor,
+    or else every round.
     """
 
     text: str
@@ -32,6 +33,7 @@ class Target:
     goal: float | None = None
     at_most: bool = False
     unit: str = ""
+    every_round: bool = False
 
     def is_met(self, value):
         return value <= self.floor if self.at_most else value >= self.floor
@@ -41,15 +43,20 @@ def at_most(text, source, floor, goal=None, unit=""):
     return Target(text, source, floor, goal, True, unit)
 
 
+def never(text: str, source: str) -> Target:
+    return Target(text, source, 0, 0, at_most=True, every_round=True)
+
+
 TARGETS = (
     Target("purchases / etcd", Ratio((STORE, "purchase"), ETCD), 1.5, 2.5),
     Target("purchases / purchases without a key", Ratio((STORE, "purchase"), (STORE, "keyless")), 0.85, 1),
     at_most("bytes for each order in one H2 file, under load", f"bytes, {STORE}", 300, 150),
     Target("deployed, built-in engine / etcd", Ratio((BUILTIN, "purchase"), ETCD), 1, 1.5),
-    Target("deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD), 0.6, 1),
+    Target("deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD), 0.7, 1),
     at_most("p99, deployed, built-in engine / etcd", Ratio((BUILTIN, "purchase"), ETCD, "p99"), 2.5, 1.2),
     at_most("p99, deployed, Ratis / etcd", Ratio((RATIS, "purchase"), ETCD, "p99"), 2.5, 1.2),
     Target("checkouts / PostgreSQL", Ratio((STORE, "checkout"), ("postgres", "checkout")), 2, 5),
+    Target("checkouts of one product / PostgreSQL", Ratio((STORE, "checkout-one"), ("postgres", "checkout-one")), 2, 5),
     Target("refusals / etcd", Ratio((STORE, "refusal"), ETCD), 3, 6),
     Target("purchases, large store / small store",
            Ratio(("large", "purchase"), (STORE, "purchase"), when=GROWN), 0.8, 1),
@@ -63,6 +70,16 @@ TARGETS = (
     at_most("`toyctl status` while all cores are busy", "busy status", 1, unit="s"),
     at_most("time without a purchase at a kill of the leader, median of 300", "gap p50", 150, unit="ms"),
     at_most("time without a purchase at a kill of the leader, p99 of 300", "gap p99", 500, unit="ms"),
+    Target("reservations in the first 10 s, 5,000 connections / 500", "opening, many / few", 0.8, 1),
+    Target("warm reservations, 5,000 connections / 500", "warm, many / few", 0.8, 1),
+    Target("reservations in the first 10 s / warm, 500 connections", "opening / warm", 0.3, 0.8),
+    at_most("TLS burst: first answer / nginx's last", "TLS, first", 2, 0.5),
+    at_most("TLS burst: last answer / nginx's last", "TLS, last", 5, 2),
+    never('"not ready" in the bursts of a round', "not ready"),
+    never("failed health checks in the bursts of a round", "failed health checks"),
+    never("elections in the bursts of a round", "elections"),
+    Target("refused checkouts / reservations", "refusals / reservations", 1.5, 3),
+    at_most("idle deployed store", "idle cores", 0.15, 0.05, unit="cores"),
 )
 
 
@@ -90,8 +107,13 @@ class Results:
 
     def set_figure(self, name, value, remark=None):
         """Sets a figure that has a target. With a remark, the target does not apply to the figure."""
-        self.figures[name] = value
+        self.figures[name] = [value]
         self.remarks[name] = remark
+
+    def add_round(self, name: str, value: float | None) -> None:
+        """Adds one round's value of a figure that has a target, unless the round has none."""
+        if value is not None:
+            self.figures.setdefault(name, []).append(value)
 
     def table(self):
         """Returns the medians over all runs, the lowest and highest throughput, and each single run."""
@@ -110,23 +132,27 @@ class Results:
             for key, runs in self.runs.items()
         }
 
-    def ratio(self, ratio: Ratio) -> float | None:
-        """Returns the median of the ratios within each round, which a slow minute disturbs least."""
+    def ratios(self, ratio: Ratio) -> list[float]:
+        """Returns the ratios within each round, which a slow minute disturbs least."""
         ours, theirs = ([getattr(run, ratio.column) for run in self.runs.get((*name, ratio.when, ratio.connections), ())]
                         for name in (ratio.ours, ratio.theirs))
-        return middle([one / other for one, other in zip(ours, theirs) if one is not None and other])
+        return [one / other for one, other in zip(ours, theirs) if one is not None and other]
 
     def targets(self):
-        """Returns a row for each target: its text, floor, goal, the measured figure, and the result."""
+        """Returns a row for each target: its text, floor, goal, the median and the worst round, and the result."""
         rows = []
         for target in TARGETS:
-            value = self.ratio(target.source) if isinstance(target.source, Ratio) else self.figures.get(target.source)
+            source = target.source
+            rounds = self.ratios(source) if isinstance(source, Ratio) else self.figures.get(source, [])
+            value, worst = middle(rounds), (max if target.at_most else min)(rounds, default=None)
             if value is None:
                 result = "not measured"
             else:
-                result = self.remarks.get(target.source) or ("met" if target.is_met(value) else "missed")
+                is_met = target.is_met(worst if target.every_round else value)
+                result = self.remarks.get(source) or ("met" if is_met else "missed")
             rows.append({"figure": target.text, "at_most": target.at_most, "floor": target.floor,
-                         "goal": target.goal, "unit": target.unit, "measured": value, "result": result})
+                         "goal": target.goal, "unit": target.unit, "measured": value, "result": result,
+                         "worst": worst if len(rounds) > 1 else None, "rounds": rounds})
         return rows
 
     def as_json(self):
@@ -160,11 +186,11 @@ class Results:
             text = "" if value is None else f"{value:,.2f}".rstrip("0").rstrip(".")
             return f"{text} {unit}".strip() if text else ""
 
-        lines = ["| figure | floor | goal | measured | |", "|---|---|---|---|---|"]
+        lines = ["| figure | floor | goal | measured | worst round | |", "|---|---|---|---|---|---|"]
         for row in self.targets():
             limit = "at most" if row["at_most"] else "at least"
             lines.append(
                 f"| {row['figure']} | {limit} {with_unit(row['floor'], row['unit'])} "
                 f"| {with_unit(row['goal'], row['unit'])} | {with_unit(row['measured'], row['unit'])} "
-                f"| {row['result']} |")
+                f"| {with_unit(row['worst'], row['unit'])} | {row['result']} |")
         return lines

@@ -3,7 +3,9 @@
 local workload, products, run
 local sent, reserved = 0, {}
 -- Global, so that done() can read them.
-completed, failed, connect_ms = 0, 0, 0
+completed, failed, refused, connect_ms = 0, 0, 0, 0
+-- The times of the first and the last expected answer, and the number of them in each second.
+first_ms, last_ms, each_second = 0, 0, {}
 
 local begin_ms
 local ffi = require("ffi")
@@ -34,18 +36,29 @@ local function line(product) return '{"name":"' .. product .. '","quantity":1}' 
 local function purchase() return post("/orders", line(any_product()), new_key()) end
 
 local function basket()
-  for i = 1, 3 do
+  local lines = {}
+  for i = 1, math.min(3, #products) do
     local other = math.random(i, #products)
     products[i], products[other] = products[other], products[i]
+    lines[i] = line(products[i])
   end
   local key = new_key()
-  return post("/checkouts", string.format('{"lines":[%s,%s,%s],"customer":"%s","reference":"%s"}',
-    line(products[1]), line(products[2]), line(products[3]), key, key), key)
+  return post("/checkouts", string.format('{"lines":[%s],"customer":"%s","reference":"%s"}',
+    table.concat(lines, ","), key, key), key)
+end
+
+-- No reservation expires during a measurement.
+local function reserve()
+  local key = new_key()
+  return post("/checkouts", string.format(
+    '{"lines":[{"name":"%s","quantity":2}],"customer":"%s","expires_in":86400}', products[1], key), key)
 end
 
 local requests = {
   purchase = purchase,
   refusal = purchase,
+  reserve = reserve,
+  ["sold-out"] = reserve,
   keyless = function() return post("/orders", line(any_product())) end,
   browse = function()
     return sent % 5 == 0 and purchase() or wrk.format("GET", "/products/" .. any_product())
@@ -68,6 +81,8 @@ function init(args)
   connect_ms, workload, products = 1000 * args[1], args[2], { unpack(args, 3) }
   run = io.open("/proc/sys/kernel/random/uuid"):read():sub(1, 18)
   begin_ms = now_ms() + connect_ms
+  -- With this function, wrk sets a timer for each request, which is slow with many connections.
+  if connect_ms == 0 then delay = nil end
   math.randomseed(tonumber(run:sub(1, 8), 16))
 end
 
@@ -76,13 +91,22 @@ function request()
   return requests[workload]()
 end
 
+local function count_success()
+  completed, last_ms = completed + 1, now_ms() - begin_ms
+  if completed == 1 then first_ms = last_ms end
+  local second = math.floor(math.max(0, last_ms) / 1000) + 1
+  for i = #each_second + 1, second do each_second[i] = 0 end
+  each_second[second] = each_second[second] + 1
+end
+
 function response(status, _, body)
   if workload == "checkout" and status < 300 and body:find('"state":"reserved"', 1, true) then
     table.insert(reserved, body:match('"id":"([^"]+)"'))
-  elseif status == (workload == "refusal" and 409 or 200) then
-    completed = completed + 1
+  elseif status == ((workload == "refusal" or workload == "sold-out") and 409 or 200) then
+    count_success()
   else
     failed = failed + 1
+    if status == 503 then refused = refused + 1 end
   end
 end
 
@@ -92,8 +116,11 @@ function setup(thread) only_thread = thread end
 
 function done(summary, latency)
   local lost = summary.errors.connect + summary.errors.read + summary.errors.write + summary.errors.timeout
-  print(string.format('{"done":%d,"failed":%d,"us":%d,"p50_us":%d,"p99_us":%d}',
+  print(string.format('{"done":%d,"failed":%d,"us":%d,"p50_us":%d,"p99_us":%d,'
+    .. '"refused":%d,"first_ms":%d,"last_ms":%d,"each_second":[%s]}',
     only_thread:get("completed"), only_thread:get("failed") + lost,
     summary.duration - 1000 * only_thread:get("connect_ms"),
-    latency:percentile(50), latency:percentile(99)))
+    latency:percentile(50), latency:percentile(99),
+    only_thread:get("refused"), only_thread:get("first_ms"), only_thread:get("last_ms"),
+    table.concat(only_thread:get("each_second"), ",")))
 end

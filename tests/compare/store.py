@@ -6,6 +6,7 @@ import os
 import pathlib
 import time
 import uuid
+from typing import Any
 
 from load import Measurement, answers, wrk
 from processes import CompareError, System, free_port_range, progress, run
@@ -25,7 +26,7 @@ class Store(System):
     """A store with the default settings."""
 
     name = "store"
-    workloads = ("purchase", "keyless", "browse", "checkout", "refusal", "read")
+    workloads = ("purchase", "keyless", "browse", "checkout", "checkout-one", "refusal", "read")
     programs = ("wrk",)
     launcher = TOYCTL
     scheme = "http"
@@ -67,13 +68,18 @@ class Store(System):
             self.toyctl("down", "--wipe", "--yes")
 
     @property
+    def port(self) -> int:
+        return self.base + 3
+
+    @property
     def front_end(self):
-        return f"{self.scheme}://127.0.0.1:{self.base + 3}"
+        return f"{self.scheme}://127.0.0.1:{self.port}"
 
     def measure(self, workload: str, connections: int, seconds: int) -> Measurement:
         if workload == "read":
             return wrk(f"{self.front_end}/products/{PRODUCTS[0]}", connections, seconds, headers=self.headers)
-        products = (SOLD_OUT,) if workload == "refusal" else PRODUCTS
+        products = {"refusal": (SOLD_OUT,), "checkout-one": PRODUCTS[:1]}.get(workload, PRODUCTS)
+        workload = workload.removesuffix("-one")
         measured = wrk(self.front_end, connections, seconds, (workload, *products), self.headers)
         # wrk times single requests, but a checkout has two.
         return dataclasses.replace(measured, p50=None, p99=None) if workload == "checkout" else measured
@@ -119,9 +125,12 @@ class Store(System):
                 if attempt == STATUS_ATTEMPTS:
                     raise
 
+    def status(self) -> Any:
+        return json.loads(self.toyctl("-o", "json", "status", accepted=(0, *UNHEALTHY)))
+
     def is_settled(self) -> bool:
         """Returns whether all nodes are ready, and no leader is about to change."""
-        status = json.loads(self.toyctl("-o", "json", "status", accepted=(0, *UNHEALTHY)))
+        status = self.status()
         return status["health"] == "healthy" and all(
             group["leader"] == group["preferred"] for group in status["cluster"]["groups"])
 
@@ -136,13 +145,21 @@ class Store(System):
 class DeployedStore(Store):
     """A store with the settings of `config init --hosts`, whose three hosts are loopback addresses."""
 
-    workloads = ("purchase", "browse", "checkout", "refusal")
+    workloads = ("purchase", "browse", "checkout", "checkout-one", "refusal")
     scheme = "https"
     engine = ""
 
+    @property
+    def settings(self) -> pathlib.Path:
+        return self.data.with_name(f"{self.name}-settings") / "store.yaml"
+
+    def certificate(self, owner: str) -> pathlib.Path:
+        """Returns the file with a key and its certificate."""
+        return self.settings.with_name("certificates") / f"{owner}.pem"
+
     def start(self) -> None:
         self.base = free_port_range(300)
-        settings = self.data.with_name(f"{self.name}-settings") / "store.yaml"
+        settings = self.settings
         settings.parent.mkdir()
         self.toyctl("config", "init", settings, "--hosts=127.0.0.1,127.0.0.2,127.0.0.3", "--restock=never",
                     f"--engine={self.engine}")

@@ -1,23 +1,32 @@
 """Tests the arithmetic of the comparison."""
 
 import contextlib
+import http.server
 import io
 import os
+import resource
+import shutil
 import signal
+import socket
+import ssl
 import subprocess
 import sys
+import tempfile
 import threading
 import unittest
 from unittest import mock
 
+import buyers
 import compare
 import growth
 import load
+import opening
 import phases
 import usage
-from load import Measurement
+from load import Burst, Measurement
 from processes import CompareError, System, paused
 from report import ETCD, STORE, WARM, Ratio, Results
+from watch import Symptoms
 
 WRK = """Running 2s test @ http://127.0.0.1:1/
   Latency Distribution
@@ -82,6 +91,101 @@ class LoadTest(unittest.TestCase):
         self.assertEqual((measured.cpu_us, measured.steal), (100, 5))
 
 
+class BuyersTest(unittest.TestCase):
+    def test_client_has_a_key_only_for_x25519(self):
+        context = buyers.client_context()
+        self.assertEqual(buyers.key_shares(context), [29])
+        context.set_ecdh_curve("prime256v1")
+        self.assertEqual(buyers.key_shares(context), [23])
+
+    def test_response_is_complete_with_its_body(self):
+        data = b"HTTP/1.1 503 Busy\r\nRetry-After: 3\r\nContent-Length: 2\r\n\r\n{}"
+        for length in range(len(data)):
+            self.assertIsNone(buyers.parse_response(data[:length]))
+        self.assertEqual(buyers.parse_response(data), buyers.Response(503, 3, True))
+        closing = data.replace(b"Retry-After: 3", b"Connection: close")
+        self.assertEqual(buyers.parse_response(closing), buyers.Response(503, 1, False))
+
+    @unittest.skipUnless(shutil.which("openssl"), "needs openssl to make a certificate")
+    def test_buyer_repeats_a_request_with_its_key_until_it_succeeds(self):
+        # None stands for a connection that ends without an answer.
+        answers = [(503, "keep-alive"), (503, "close"), None, (500, "close"), (200, "close")]
+        seen = []
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            protocol_version = "HTTP/1.1"
+
+            def do_POST(self):
+                self.rfile.read(int(self.headers["Content-Length"]))
+                seen.append((self.headers["Idempotency-Key"], self.connection))
+                self.close_connection = True
+                if answer := answers.pop(0):
+                    self.send_response_only(answer[0])
+                    for header in (("Connection", answer[1]), ("Retry-After", 0),
+                                   ("Content-Length", 0)):
+                        self.send_header(*header)
+                    self.end_headers()
+
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        with tempfile.TemporaryDirectory() as directory:
+            subprocess.run("openssl req -x509 -newkey ed25519 -nodes -subj /CN=a -keyout k -out c"
+                           .split(), cwd=directory, check=True, capture_output=True)
+            context.load_cert_chain(f"{directory}/c", f"{directory}/k")
+        with (http.server.HTTPServer(("127.0.0.1", 0), Handler) as server,
+              mock.patch.object(buyers, "PAUSE_S", 0)):
+            server.socket = context.wrap_socket(server.socket, server_side=True)
+            threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+            burst = opening.tls_burst(server.server_port, (), 1)
+            server.shutdown()
+        self.assertEqual((burst.done, burst.refused, burst.failed), (1, 2, 2))
+        self.assertEqual([len(set(column)) for column in zip(*seen)], [1, 4])
+
+    def test_buyer_without_an_answer_makes_the_limit_the_last_time(self):
+        with socket.create_server(("127.0.0.1", 0)) as silent:
+            burst = buyers.Buyers(silent.getsockname()[1]).send([b"GET"], limit=0.05)
+        self.assertEqual(burst, Burst(0.05, 0.05, (0,), 0, 0))
+
+
+class OpeningTest(unittest.TestCase):
+    def test_only_successes_within_the_time_count(self):
+        line = ('{"done":%d,"failed":9,"refused":7,"first_ms":%d,"last_ms":%d,"each_second":[%s]}')
+        for values, expected in (((9, 1500, 3050, "0,5,3,1"), Burst(1.5, 3, (0, 5, 3), 7, 2)),
+                                 ((4, 250, 500, "4"), Burst(0.25, 0.5, (4, 0, 0), 7, 2)),
+                                 ((0, 0, 0, ""), Burst(3, 3, (0, 0, 0), 7, 2))):
+            self.assertEqual(load.parse_burst(WRK + line % values, 3), expected)
+
+    def test_figures_of_a_round(self):
+        bursts = {case: Burst(0, 10, (done, done), 0, 0) for case, done in (
+            ("new, 500", 10), ("new, 5000", 4), ("warm, 500", 100), ("warm, 5000", 50))}
+        bursts.update(TLS=Burst(3, 7, (500,), 0, 0), nginx=Burst(0.1, 0.5, (500,), 0, 0))
+        symptoms = [Symptoms(1, 0, [200, 503, None]), Symptoms(2, 1, [200])]
+        self.assertEqual(opening.figures(bursts, symptoms), {
+            "opening, many / few": 0.4, "warm, many / few": 0.5, "opening / warm": 0.1,
+            "TLS, first": 6, "TLS, last": 14, "not ready": 3, "failed health checks": 2,
+            "elections": 1})
+        results = Results()
+        for name, value in opening.figures(bursts, symptoms).items():
+            results.add_round(name, value)
+        self.assertEqual(sum(row["result"] == "missed" for row in results.targets()), 8)
+
+    def test_median_decides_unless_a_thing_must_never_happen(self):
+        results = Results()
+        for cores, not_ready in ((0.1, 0), (0.5, 1), (0.12, 0)):
+            results.add_round("idle cores", cores)
+            results.add_round("not ready", not_ready)
+        self.assertIn("| at most 0.15 cores | 0.05 cores | 0.12 cores | 0.5 cores | met |",
+                      results.as_markdown())
+        self.assertEqual(result_of(results, '"not ready"'), "missed")
+
+    def test_low_limit_of_open_files_is_raised_or_explained(self):
+        with mock.patch.object(resource, "setrlimit") as setrlimit:
+            with mock.patch.object(resource, "getrlimit", return_value=(1024, 4096)):
+                self.assertRaisesRegex(CompareError, "ulimit", opening.allow_connections)
+            with mock.patch.object(resource, "getrlimit", return_value=(1024, 9000)):
+                opening.allow_connections()
+        setrlimit.assert_called_once_with(resource.RLIMIT_NOFILE, (6000, 9000))
+
+
 class UsageTest(unittest.TestCase):
     def test_name_of_a_program_may_look_like_fields(self):
         self.assertEqual(
@@ -130,10 +234,13 @@ class GrowthTest(unittest.TestCase):
 
 
 class ReportTest(unittest.TestCase):
-    def test_ratio_is_the_median_of_pairs(self):
+    def test_ratios_are_those_of_pairs(self):
         results = results_of([10, 40, 90], [10, 80, 30])
-        self.assertEqual(results.ratio(Ratio((STORE, "purchase"), ETCD)), 1)
-        self.assertEqual(results_of([10], [40]).ratio(Ratio((STORE, "purchase"), ETCD, "p99")), 4)
+        self.assertEqual(results.ratios(Ratio((STORE, "purchase"), ETCD)), [1, 0.5, 3])
+        row = results.targets()[0]
+        self.assertEqual((row["measured"], row["worst"]), (1, 0.5))
+        self.assertEqual(results_of([10], [40]).ratios(Ratio((STORE, "purchase"), ETCD, "p99")),
+                         [4])
 
     def test_floor_counts_as_met(self):
         self.assertEqual(result_of(results_of([150], [100]), "purchases / etcd"), "met")
