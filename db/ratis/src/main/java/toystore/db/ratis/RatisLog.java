@@ -52,7 +52,7 @@ final class RatisLog implements ReplicatedLog {
   private final HungDiskDetector hungDiskDetector;
   private final SilentLeaderTimer timer;
   private final ClientId client = ClientId.randomId();
-  private final SharedRounds ownRounds = new SharedRounds(this::commitAsLeader);
+  private final SharedRounds ownRounds = new SharedRounds(this::confirmAsLeader);
   private final SharedRounds leaderRounds;
 
   private RatisLog(
@@ -197,15 +197,20 @@ final class RatisLog implements ReplicatedLog {
     return submit(new byte[0]);
   }
 
-  private CompletableFuture<Long> commitAsLeader() {
-    return commitNoOp().thenApply(Applied::index);
+  /** If heartbeats decide nothing, an entry does. Ratis may hold its locks when a round fails. */
+  private CompletableFuture<Long> confirmAsLeader() {
+    try {
+      return HeartbeatRound.readIndex(division())
+          .exceptionallyComposeAsync(_ -> commitNoOp().thenApply(Applied::index));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   /**
    * {@inheritDoc}
    *
-   * <p>Each round of barriers commits an entry. Ratis 3.3.0 can confirm a linearizable read of a
-   * leader without asking the other members, although another member may lead already.
+   * <p>The barriers of a leader share a {@link HeartbeatRound}, and those of a follower an entry.
    */
   @Override
   public CompletableFuture<Void> barrier() {

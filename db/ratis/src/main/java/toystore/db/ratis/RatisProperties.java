@@ -92,6 +92,8 @@ final class RatisProperties {
     // flight, these duplicates are rejected in turn, and under load the follower never catches up.
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, 1);
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "10ms,20,250ms,2000000000");
+    // One request in flight already collects the entries that arrive meanwhile.
+    RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
     // The leader only notifies a member that is behind the log. That member fetches the state.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, false);
   }

@@ -2,6 +2,8 @@ package toystore.db.ratis;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -139,6 +141,13 @@ final class RatisTransport extends GrpcFactory {
     appenders.removeIf(EntryAppender::isStopped);
     appenders.add(appender);
     return appender;
+  }
+
+  /** The appenders of this member, which has none unless it leads. */
+  List<EntryAppender> appenders() {
+    List<EntryAppender> running = new ArrayList<>(appenders);
+    running.removeIf(EntryAppender::isStopped);
+    return running;
   }
 
   /**

@@ -31,7 +31,7 @@ final class RatisWrites implements HungDiskDetector.LogWrites {
     if (ended.isDone()) {
       CompletableFuture<Void> next = new CompletableFuture<>();
       // Each of these steps can block forever, so they need a thread that nobody waits for.
-      Thread.ofPlatform().daemon().name("ratis-disk-probe").start(() -> awaitEnd(next));
+      Thread.ofVirtual().name("ratis-disk-probe").start(() -> awaitEnd(next));
       ended = next;
     }
     try {

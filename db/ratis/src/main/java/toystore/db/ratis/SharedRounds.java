@@ -5,22 +5,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets concurrent barriers share one entry. A barrier that begins while an entry is being committed
- * waits for the next entry, because the first one may have been proposed before the barrier began.
+ * Lets concurrent barriers share one round among the members. A barrier that begins during a round
+ * waits for the next one, because the first one may have missed later commits.
  */
 final class SharedRounds {
-  private final Supplier<CompletableFuture<Long>> commitEntry;
+  private final Supplier<CompletableFuture<Long>> runRound;
   private @Nullable CompletableFuture<Long> next;
   private boolean running;
 
   /**
-   * @param commitEntry commits an entry that changes nothing, and returns its index
+   * @param runRound runs a round, and returns an index that covers all commits before the round
    */
-  SharedRounds(Supplier<CompletableFuture<Long>> commitEntry) {
-    this.commitEntry = commitEntry;
+  SharedRounds(Supplier<CompletableFuture<Long>> runRound) {
+    this.runRound = runRound;
   }
 
-  /** Returns the index of an entry that was proposed after this call. */
+  /** Returns the index of a round that began after this call. */
   synchronized CompletableFuture<Long> join() {
     CompletableFuture<Long> mine = next == null ? new CompletableFuture<>() : next;
     next = mine;
@@ -35,7 +35,7 @@ final class SharedRounds {
     }
     next = null;
     running = true;
-    commitEntry
+    runRound
         .get()
         .whenComplete(
             (index, e) -> {
