@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import toystore.client.Deadline;
 import toystore.node.rpc.LeaderClient;
@@ -44,7 +45,19 @@ public final class LeaseRenewer implements AutoCloseable {
     this.third = lease.dividedBy(3);
     this.timer =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("lease").factory());
-    timer.scheduleWithFixedDelay(this::renew, 0, third.toMillis(), TimeUnit.MILLISECONDS);
+    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    timer.execute(this::renewAndRepeat);
+  }
+
+  /** The time counts from the request, as the lease does. A slow answer leaves no gap then. */
+  private void renewAndRepeat() {
+    long dueNanos = System.nanoTime() + third.toNanos();
+    try {
+      renew();
+    } finally {
+      timer.schedule(this::renewAndRepeat, dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
   }
 
   private void renew() {
