@@ -100,11 +100,7 @@ public final class CatalogMain {
             node.metrics()));
     node.onStop(
         "reachability",
-        new ReachabilityMonitor(
-            node,
-            replica.log(),
-            caller,
-            new ReachabilityMonitor.Service("the order replicas", orders::findLeader)));
+        ReachabilityMonitor.start(node, replica, caller, "the order replicas", orders));
     bindMetrics(node.metrics(), replica, sessions);
     replica.onceCaughtUp(() -> {});
     ProductViews views = new ProductViews(replica.state(), publisher);

@@ -42,7 +42,7 @@ public final class Node {
   /** The maximum time for reporting why the node halts. */
   private static final Duration MAX_REPORT_TIME = Duration.ofSeconds(2);
 
-  private static final Duration LISTENER_CHECK_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration LISTENER_CHECK_INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofMinutes(1);
 

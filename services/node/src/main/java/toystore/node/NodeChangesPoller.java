@@ -5,9 +5,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -22,7 +24,8 @@ import toystore.protocol.message.NodeReply;
 
 /**
  * Asks the replicas of other hosts for their {@link NodeChanges}. In this way a host learns of
- * changes that happened while it was down or cut off, including its own replacement.
+ * changes that happened while it was down or cut off, including its own replacement. While the
+ * answers arrive, each round asks only one replica.
  */
 final class NodeChangesPoller implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(NodeChangesPoller.class.getName());
@@ -33,6 +36,7 @@ final class NodeChangesPoller implements AutoCloseable {
   private final Supplier<StoreConfig> settings;
   private final NodeListMonitor list;
   private final Thread thread;
+  private final Set<String> silent = ConcurrentHashMap.newKeySet();
   private final Map<String, String> refusals = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
@@ -69,10 +73,11 @@ final class NodeChangesPoller implements AutoCloseable {
         Thread.sleep(INTERVAL);
       }
       try (SocketNodeCaller caller = new SocketNodeCaller(TIMEOUT)) {
+        askAll(caller, sources());
+        firstRound.complete(null);
         while (true) {
-          askAll(caller);
-          firstRound.complete(null);
           Thread.sleep(INTERVAL);
+          askAll(caller, nextSources());
         }
       }
     } catch (InterruptedException _) {
@@ -82,10 +87,18 @@ final class NodeChangesPoller implements AutoCloseable {
     }
   }
 
+  private List<String> nextSources() {
+    List<String> all = sources();
+    silent.retainAll(all);
+    return all.isEmpty() || !silent.isEmpty()
+        ? all
+        : List.of(all.get(ThreadLocalRandom.current().nextInt(all.size())));
+  }
+
   /** Asks at the same time, so that a silent host does not delay the answer of another one. */
-  private void askAll(NodeCaller caller) throws InterruptedException {
+  private void askAll(NodeCaller caller, List<String> urls) throws InterruptedException {
     List<Thread> calls =
-        sources().stream()
+        urls.stream()
             .map(url -> Thread.ofVirtual().name("node-changes").start(() -> ask(caller, url)))
             .toList();
     for (Thread call : calls) {
@@ -100,11 +113,12 @@ final class NodeChangesPoller implements AutoCloseable {
           caller
               .call(url + ApiPaths.NODES, null, TIMEOUT)
               .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      silent.remove(url);
       if (reply.ok()) {
         list.learn(NodeChanges.parse(reply.body()));
       }
     } catch (ExecutionException | TimeoutException _) {
-      // The next round asks again.
+      silent.add(url);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException | ConfigException e) {

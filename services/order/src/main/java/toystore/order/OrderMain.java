@@ -118,12 +118,7 @@ public final class OrderMain {
         "pruning",
         new TombstonePruning(replica.log(), log, proposer, config.catalog().retention()));
     node.onStop(
-        "reachability",
-        new ReachabilityMonitor(
-            node,
-            replica.log(),
-            caller,
-            new ReachabilityMonitor.Service("the catalog", catalog::findLeader)));
+        "reachability", ReachabilityMonitor.start(node, replica, caller, "the catalog", catalog));
     AtomicReference<String> catchUpReport = new AtomicReference<>();
     replica.onceCaughtUp(
         new CatchUpReport(log, replica.logEnd(), replica::otherLeader, catchUpReport::set));

@@ -27,6 +27,9 @@ public final class PortMonitor implements AutoCloseable {
    */
   private static final int MIN_REFUSALS = 2;
 
+  /** After a refusal, the next check comes sooner by this factor. */
+  private static final int SOONER = 5;
+
   private final Map<InetSocketAddress, Integer> refusals = new HashMap<>();
   private final Duration interval;
   private final Consumer<InetSocketAddress> onClosed;
@@ -56,7 +59,8 @@ public final class PortMonitor implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        Thread.sleep(interval);
+        boolean suspicious = refusals.values().stream().anyMatch(count -> count > 0);
+        Thread.sleep(suspicious ? interval.dividedBy(SOONER) : interval);
         check();
       }
     } catch (InterruptedException _) {

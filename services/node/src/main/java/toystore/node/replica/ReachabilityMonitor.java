@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.http.NodeCaller;
 import toystore.config.Role;
-import toystore.db.log.ReplicatedLog;
 import toystore.node.Node;
+import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
 
 /**
@@ -20,10 +20,17 @@ import toystore.protocol.api.ApiPaths;
  * reports the result to the log. If the network separates a leader from these services but not from
  * the other members, the log can then choose another leader.
  */
-public final class ReachabilityMonitor implements AutoCloseable {
+public final class ReachabilityMonitor implements AutoCloseable, LeadershipListener {
   private static final System.Logger LOG = System.getLogger(ReachabilityMonitor.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofMillis(250);
+
+  /**
+   * A follower that reaches everything checks only once in this number of intervals. A leader
+   * reports a failure only after as many checks, so the followers notice first if it affects all
+   * members.
+   */
+  static final int PATIENCE = 3;
 
   /** Finds out whether a service answers. */
   @FunctionalInterface
@@ -38,16 +45,24 @@ public final class ReachabilityMonitor implements AutoCloseable {
   private final List<Service> needed;
   private final Duration interval;
   private final Thread thread;
+  private final Runnable findOtherLeader;
+  private volatile boolean leads;
 
   /** Starts to check the other group and the front ends. */
-  public ReachabilityMonitor(Node node, ReplicatedLog log, NodeCaller caller, Service otherGroup) {
-    this(
-        log::setAbleToServe,
-        List.of(
-            unlessAlone(node, () -> otherGroup),
-            unlessAlone(
-                node, () -> anyNode("the front ends", caller, node.config().urls(Role.FRONTEND)))),
-        INTERVAL);
+  public static ReachabilityMonitor start(
+      Node node, Replica<?> replica, NodeCaller caller, String otherName, LeaderClient other) {
+    ReachabilityMonitor monitor =
+        new ReachabilityMonitor(
+            replica.log()::setAbleToServe,
+            List.of(
+                unlessAlone(node, () -> new Service(otherName, other::leaderAnswers)),
+                unlessAlone(
+                    node,
+                    () -> anyNode("the front ends", caller, node.config().urls(Role.FRONTEND)))),
+            INTERVAL,
+            other::findLeaderLater);
+    replica.onLeadership(monitor);
+    return monitor;
   }
 
   /** The only member of a group checks nothing, because no other member could lead. */
@@ -58,7 +73,9 @@ public final class ReachabilityMonitor implements AutoCloseable {
             node.config().nodes(node.self().role()).size() == 1 || present.get().probe().answers());
   }
 
-  ReachabilityMonitor(Consumer<Boolean> report, List<Service> needed, Duration interval) {
+  ReachabilityMonitor(
+      Consumer<Boolean> report, List<Service> needed, Duration interval, Runnable findOtherLeader) {
+    this.findOtherLeader = findOtherLeader;
     this.report = report;
     this.needed = List.copyOf(needed);
     this.interval = interval;
@@ -91,14 +108,32 @@ public final class ReachabilityMonitor implements AutoCloseable {
     }
   }
 
+  /** The other group may have lost its leader with the same host. */
+  @Override
+  public void leadershipStarted(long term) {
+    leads = true;
+    findOtherLeader.run();
+  }
+
+  @Override
+  public void leadershipEnded() {
+    leads = false;
+  }
+
   private void run() {
     String missingBefore = "";
+    int failures = 0;
     try {
       while (true) {
         // The first check waits too, so that it does not slow down the start of the node.
-        Thread.sleep(interval);
+        Thread.sleep(leads || failures > 0 ? interval : interval.multipliedBy(PATIENCE));
         String missing = findMissing();
-        if (missing != null) {
+        if (missing == null) {
+          continue;
+        }
+        failures = missing.isEmpty() ? 0 : Math.min(failures + 1, PATIENCE);
+        boolean reportsFailure = !leads || failures == PATIENCE || !missingBefore.isEmpty();
+        if (missing.isEmpty() || reportsFailure) {
           if (!missing.equals(missingBefore)) {
             LOG.log(
                 Level.INFO,

@@ -275,6 +275,31 @@ public final class LeaderClient {
     return target != null;
   }
 
+  /** Like {@link #findLeader}, but asks the others only if the known leader does not confirm. */
+  public boolean leaderAnswers() throws InterruptedException {
+    GroupTarget known = leader;
+    if (searchFailed
+        || known == null
+        || new LeaderProbe(caller, List.of(known)).find(null) == null) {
+      return findLeader();
+    }
+    return true;
+  }
+
+  /** Runs {@link #findLeader} in the background. */
+  public void findLeaderLater() {
+    Thread.ofVirtual()
+        .name("leader-search")
+        .start(
+            () -> {
+              try {
+                var _ = findLeader();
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              }
+            });
+  }
+
   private void forget(GroupTarget target) {
     if (target.equals(leader)) {
       leader = null;

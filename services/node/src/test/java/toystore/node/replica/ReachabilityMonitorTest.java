@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,7 @@ class ReachabilityMonitorTest {
             new ReachabilityMonitor.Service("the catalog", catalog::get),
             new ReachabilityMonitor.Service("a front end", frontEnd::get));
     try (ReachabilityMonitor monitor =
-        new ReachabilityMonitor(reported::set, needed, Duration.ofMillis(1))) {
+        new ReachabilityMonitor(reported::set, needed, Duration.ofMillis(1), () -> {})) {
       assertThat(monitor).isNotNull();
       awaitReport(true);
       catalog.set(false);
@@ -65,5 +67,30 @@ class ReachabilityMonitorTest {
     assertThat(
             ReachabilityMonitor.anyNode("a node", caller, List.of("http://down")).probe().answers())
         .isFalse();
+  }
+
+  @Test
+  @DisplayName("A leader looks for the other leader at once, and reports no failure that soon ends")
+  void leaderIgnoresShortFailures() {
+    AtomicBoolean leads = new AtomicBoolean();
+    AtomicInteger checks = new AtomicInteger();
+    AtomicBoolean down = new AtomicBoolean();
+    List<Boolean> reports = new CopyOnWriteArrayList<>();
+    ReachabilityMonitor.Probe busy =
+        () ->
+            !down.get()
+                && (!leads.get() || checks.incrementAndGet() % ReachabilityMonitor.PATIENCE == 0);
+    try (ReachabilityMonitor monitor =
+        new ReachabilityMonitor(
+            reports::add,
+            List.of(new ReachabilityMonitor.Service("a front end", busy)),
+            Duration.ofMillis(1),
+            () -> leads.set(true))) {
+      monitor.leadershipStarted(1);
+      await().until(() -> checks.get() > 20);
+      assertThat(reports).containsOnly(true);
+      down.set(true);
+      await().until(() -> reports.contains(false));
+    }
   }
 }
