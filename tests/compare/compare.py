@@ -118,7 +118,7 @@ def parse_arguments():
     parser.add_argument("--kills", type=positive, help="kills of the order leader; default 10; the targets are for 300")
     parser.add_argument("--orders", type=positive, help="orders before the warm measurements; default 1000000")
     parser.add_argument("--openings", type=positive,
-                        help="rounds of the opening, of about six minutes each; default 1; the targets are for 5")
+                        help="rounds of the opening, of about seven minutes each; default 1; the targets are for 5")
     parser.add_argument("--idle", type=positive, metavar="SECONDS",
                         help="time between the start of a store and its opening; default 60")
     parser.add_argument("--opening-warm-up", type=positive, metavar="SECONDS",
