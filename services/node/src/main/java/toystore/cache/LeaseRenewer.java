@@ -25,7 +25,7 @@ public final class LeaseRenewer implements AutoCloseable {
   private final ProductCache cache;
   private final LeaderClient catalog;
   private final String url;
-  private final Duration third;
+  private final Duration lease;
   private final ScheduledThreadPoolExecutor timer;
 
   /**
@@ -42,7 +42,7 @@ public final class LeaseRenewer implements AutoCloseable {
     this.cache = cache;
     this.catalog = catalog;
     this.url = url;
-    this.third = lease.dividedBy(3);
+    this.lease = lease;
     this.timer =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("lease").factory());
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -52,7 +52,7 @@ public final class LeaseRenewer implements AutoCloseable {
 
   /** The time counts from the request, as the lease does. A slow answer leaves no gap then. */
   private void renewAndRepeat() {
-    long dueNanos = System.nanoTime() + third.toNanos();
+    long dueNanos = System.nanoTime() + lease.toNanos() / 3;
     try {
       renew();
     } finally {
@@ -65,10 +65,10 @@ public final class LeaseRenewer implements AutoCloseable {
       // The cache reads the clock before the first attempt. If the call is repeated, the lease ends
       // earlier here than necessary, but never too late.
       ProductCache.PendingRenewal renewal = cache.beginRenewal(url);
-      // The call ends after a third of the lease. Then the next renewal is due, which can obtain a
-      // lease that ends later.
+      // A call that ends without an answer also ends its connection. During a rush, the next call would
+// then spend its time on a handshake. So the call waits as long as the answer can be of use.
       NodeReply reply =
-          catalog.call(ApiPaths.LEASE, MessageCodec.toCbor(renewal.message()), Deadline.in(third));
+          catalog.call(ApiPaths.LEASE, MessageCodec.toCbor(renewal.message()), Deadline.in(lease));
       if (reply.ok()) {
         boolean continues =
             cache.processGrant(

@@ -1,5 +1,7 @@
 package toystore.cache;
 
+import java.util.concurrent.TimeUnit;
+import java.net.URL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -48,7 +50,8 @@ class LeaseRenewerTest {
       new CacheLeaseMessages.Grant(LEASE.toMillis(), true, CATALOG);
 
   private final CompletableFuture<byte[]> returned = new CompletableFuture<>();
-  private @Nullable LeaseRenewer renewer;
+  private volatile long answerMs;
+private @Nullable LeaseRenewer renewer;
 
   private CompletableFuture<NodeReply> catalog(
       String url, byte @Nullable [] body, Duration timeout) {
@@ -69,7 +72,7 @@ class LeaseRenewerTest {
     CacheLeaseMessages.Grant given = grant;
     return given == null
         ? CompletableFuture.failedFuture(new IOException("reset"))
-        : CompletableFuture.completedFuture(new NodeReply(200, MessageCodec.toCbor(given), null));
+        : new CompletableFuture<NodeReply>().completeOnTimeout(new NodeReply(200, MessageCodec.toCbor(given), null), answerMs, TimeUnit.MILLISECONDS);
   }
 
   @BeforeEach
@@ -162,7 +165,15 @@ class LeaseRenewerTest {
   }
 
   @Test
-  @DisplayName("A renewal is retried until the catalog answers")
+@DisplayName("A busy catalog whose answers take half of a lease still renews it")
+void slowAnswersRenewTheLease() {
+answerMs = LEASE.toMillis() / 2;
+awaitRenewals(2);
+clock.pass(LEASE);
+await().until(cache::leaseValid);
+}
+
+@Test @DisplayName("A renewal is retried until the catalog answers")
   void aRenewalIsRetriedUntilTheCatalogAnswers() {
     grant = null;
     awaitRenewals(5);
