@@ -1,18 +1,18 @@
 package toystore.cache;
 
-import java.util.concurrent.TimeUnit;
-import java.net.URL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.net.URL;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +51,7 @@ class LeaseRenewerTest {
 
   private final CompletableFuture<byte[]> returned = new CompletableFuture<>();
   private volatile long answerMs;
-private @Nullable LeaseRenewer renewer;
+  private @Nullable LeaseRenewer renewer;
 
   private CompletableFuture<NodeReply> catalog(
       String url, byte @Nullable [] body, Duration timeout) {
@@ -72,7 +72,11 @@ private @Nullable LeaseRenewer renewer;
     CacheLeaseMessages.Grant given = grant;
     return given == null
         ? CompletableFuture.failedFuture(new IOException("reset"))
-        : new CompletableFuture<NodeReply>().completeOnTimeout(new NodeReply(200, MessageCodec.toCbor(given), null), answerMs, TimeUnit.MILLISECONDS);
+        : new CompletableFuture<NodeReply>()
+            .completeOnTimeout(
+                new NodeReply(200, MessageCodec.toCbor(given), null),
+                answerMs,
+                TimeUnit.MILLISECONDS);
   }
 
   @BeforeEach
@@ -165,15 +169,16 @@ private @Nullable LeaseRenewer renewer;
   }
 
   @Test
-@DisplayName("A busy catalog whose answers take half of a lease still renews it")
-void slowAnswersRenewTheLease() {
-answerMs = LEASE.toMillis() / 2;
-awaitRenewals(2);
-clock.pass(LEASE);
-await().until(cache::leaseValid);
-}
+  @DisplayName("A busy catalog whose answers take half of a lease still renews it")
+  void slowAnswersRenewTheLease() {
+    answerMs = LEASE.toMillis() / 2;
+    awaitRenewals(2);
+    clock.pass(LEASE);
+    await().until(cache::leaseValid);
+  }
 
-@Test @DisplayName("A renewal is retried until the catalog answers")
+  @Test
+  @DisplayName("A renewal is retried until the catalog answers")
   void aRenewalIsRetriedUntilTheCatalogAnswers() {
     grant = null;
     awaitRenewals(5);

@@ -1,7 +1,9 @@
 package toystore.node.limit;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -21,19 +23,27 @@ public final class HeapGrowthLimit implements AutoCloseable {
   /** Only the serial garbage collector has a memory pool with this name. */
   private static final String OLD_GENERATION = "Tenured Gen";
 
+  /** A process counts as busy for this number of checks after the JVM has collected garbage. */
+  static final int BUSY_CHECKS = 5;
+
   private final LongSupplier used;
+  private final LongSupplier collections;
   private final Runnable collect;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("heap-limit").factory());
   private long usedAfterCollection;
+  private long seenCollections;
+  private int busyChecks;
 
   /**
    * Creates a limit that only {@link #enforce} checks.
    *
    * @param used returns the number of bytes in the old generation
+   * @param collections returns a number that grows while the process should not be stopped
    * @param collect removes all garbage from the heap
    */
-  HeapGrowthLimit(LongSupplier used, Runnable collect) {
+  HeapGrowthLimit(LongSupplier used, LongSupplier collections, Runnable collect) {
+    this.collections = collections;
     this.used = used;
     this.collect = collect;
   }
@@ -43,7 +53,22 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * collector than the serial one, the check does nothing.
    */
   public static HeapGrowthLimit start() {
-    HeapGrowthLimit limit = new HeapGrowthLimit(HeapGrowthLimit::oldGenerationBytes, System::gc);
+    return start(() -> 0);
+  }
+
+  /**
+   * Like {@link #start()}, but the heap may grow twice as large while the process is busy. On
+   * saturated cores, a full collection can stop a replica for as long as an election timeout.
+   */
+  public static HeapGrowthLimit startForReplica() {
+    List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
+    return start(
+        () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum());
+  }
+
+  private static HeapGrowthLimit start(LongSupplier collections) {
+    HeapGrowthLimit limit =
+        new HeapGrowthLimit(HeapGrowthLimit::oldGenerationBytes, collections, System::gc);
     limit.timer.scheduleWithFixedDelay(
         limit::enforce, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     return limit;
@@ -64,7 +89,10 @@ public final class HeapGrowthLimit implements AutoCloseable {
     long now = used.getAsLong();
     // A smaller number shows that the JVM has collected garbage by itself.
     usedAfterCollection = Math.min(usedAfterCollection, now);
-    if (now > Math.max(SMALL, 2 * usedAfterCollection)) {
+    long collected = collections.getAsLong();
+    busyChecks = collected != seenCollections ? BUSY_CHECKS : Math.max(0, busyChecks - 1);
+    seenCollections = collected;
+    if (now > (busyChecks > 0 ? 2 : 1) * Math.max(SMALL, 2 * usedAfterCollection)) {
       collect.run();
       usedAfterCollection = used.getAsLong();
     }

@@ -27,6 +27,7 @@ class HeapGrowthLimitTest {
     HeapGrowthLimit limit =
         new HeapGrowthLimit(
             used::get,
+            () -> 0,
             () -> {
               collections.incrementAndGet();
               used.set(live.get());
@@ -41,6 +42,27 @@ class HeapGrowthLimitTest {
     assertThat(collectionsAt(limit, 161)).isEqualTo(3);
     assertThat(collectionsAt(limit, 8)).as("after a collection by the JVM").isEqualTo(3);
     assertThat(collectionsAt(limit, 21)).isEqualTo(4);
+  }
+
+  @Test
+  @DisplayName("A busy replica collects when it has come to rest, or at twice the usual size")
+  void busyReplicaCollectsLater() {
+    AtomicLong young = new AtomicLong(1);
+    HeapGrowthLimit limit =
+        new HeapGrowthLimit(
+            used::get,
+            young::get,
+            () -> {
+              collections.incrementAndGet();
+              used.set(0);
+            });
+    for (int i = 0; i < HeapGrowthLimit.BUSY_CHECKS; i++) {
+      assertThat(collectionsAt(limit, 39)).isZero();
+    }
+    assertThat(collectionsAt(limit, 39)).isEqualTo(1);
+    young.incrementAndGet();
+    assertThat(collectionsAt(limit, 39)).isEqualTo(1);
+    assertThat(collectionsAt(limit, 41)).isEqualTo(2);
   }
 
   @Test
