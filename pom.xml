@@ -37,6 +37,7 @@
     <hikari.version>7.1.0</hikari.version>
     <jackson.version>2.21.8</jackson.version>
     <caffeine.version>3.2.4</caffeine.version>
+    <conscrypt.version>2.9.0</conscrypt.version>
     <micrometer.version>1.18.0</micrometer.version>
     <!-- The version on which this version of Micrometer depends. -->
     <prometheus-client.version>1.10.0</prometheus-client.version>
@@ -111,6 +112,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikari.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
+      <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>${conscrypt.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>

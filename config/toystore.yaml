@@ -108,6 +108,10 @@ catalog:
   # catalog. Each of these products adds four time series to Prometheus. The largest allowed value
   # is 10000.
   product-metrics: 100
+  # Within this time before an opens_at, an idle store rehearses the sale for up to 90 s, so that its
+  # code is compiled when the buyers come. It does so once after each start of a front end, on a
+  # throwaway store inside its processes. The value 0s turns rehearsals off.
+  rehearse-before: 10m
 
 storage:
   # A replica first applies the entries of the Raft log to its state in memory. The replica then

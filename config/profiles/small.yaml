@@ -23,4 +23,4 @@ order: -Xms44m -Xmx128m -Xmn24m -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
 # A front end needs more than 30 MB only while thousands of connections are busy. Large survivor
 # spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill
 # with old garbage under load. After a rush, the heap shrinks at once.
-frontend: -Xms32m -Xmx272m -XX:SurvivorRatio=4 -XX:-ShrinkHeapInSteps
+frontend: -Xms32m -Xmx544m -XX:SurvivorRatio=4 -XX:-ShrinkHeapInSteps

@@ -7,6 +7,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.Provider;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The certificate with which this process identifies itself, and the authorities that it trusts.
@@ -42,7 +44,7 @@ public final class ProcessCertificate {
    * How long the two sides of a connection may skip the exchange of certificates when they connect
    * again. A peer whose certificate has expired could otherwise connect for a day.
    */
-  private static final int SESSION_SECONDS = 600;
+  public static final int SESSION_SECONDS = 600;
 
   /**
    * One state of the files.
@@ -228,8 +230,16 @@ public final class ProcessCertificate {
 
   /** Creates a context for connections to and from the owners that the predicate accepts. */
   public SSLContext context(Predicate<PeerIdentity> accepted) {
+    return context(accepted, null);
+  }
+
+  /** Like the other method, with this implementation of TLS; null stands for that of the JDK. */
+  public SSLContext context(Predicate<PeerIdentity> accepted, @Nullable Provider provider) {
     try {
-      SSLContext context = SSLContext.getInstance(PROTOCOL);
+      SSLContext context =
+          provider == null
+              ? SSLContext.getInstance(PROTOCOL)
+              : SSLContext.getInstance(PROTOCOL, provider);
       context.init(
           new KeyManager[] {keyManager()}, new TrustManager[] {trustManager(accepted)}, null);
       context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);

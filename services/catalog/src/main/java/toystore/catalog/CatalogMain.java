@@ -80,8 +80,7 @@ public final class CatalogMain {
     OrderComparison comparison =
         new OrderComparison(service, opening, replica.state(), accounted, orders);
     service.onUnknownHold(comparison::start);
-    PoolRoutes pools =
-        new PoolRoutes(replica, service, opening, clock, config.http().requestDeadline());
+    PoolRoutes pools = new PoolRoutes(replica, service, opening, clock, config);
     replica.onLeadership(opening);
     replica.onLeadership(comparison);
     replica.onLeadership(new TransferPreparation(opening, sessions, replica.state(), proposer));
@@ -96,6 +95,7 @@ public final class CatalogMain {
             orders,
             stock,
             clock,
+            publisher,
             config.catalog(),
             node.metrics()));
     node.onStop(

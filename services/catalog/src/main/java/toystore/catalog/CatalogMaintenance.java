@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogState;
 import toystore.client.Deadline;
 import toystore.config.CatalogSettings;
@@ -32,6 +33,7 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final Duration RESOLVE_INTERVAL = Duration.ofMillis(100);
   private static final Duration CLOCK_INTERVAL = Duration.ofMillis(100);
   private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration CONNECTIONS_INTERVAL = Duration.ofSeconds(10);
 
   /** The order leader normally reports the outcome of a hold within 100 ms. */
   private static final Duration RESTOCK_PATIENCE = Duration.ofMillis(500);
@@ -76,6 +78,7 @@ final class CatalogMaintenance implements AutoCloseable {
       LeaderClient orders,
       StockMetrics stock,
       SaleClock clock,
+      ChangePublisher publisher,
       CatalogSettings settings,
       MeterRegistry metrics) {
     this.service = service;
@@ -101,6 +104,7 @@ final class CatalogMaintenance implements AutoCloseable {
         "resolving doubtful holds",
         this::resolve);
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
+    every(CONNECTIONS_INTERVAL, "keeping connections", publisher::keepConnections);
     every(settings.doubtAfter(), "accounting for orders", comparison::closeGaps);
     every(settings.retention().dividedBy(PRUNES_PER_RETENTION), "pruning", this::prune);
   }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import toystore.catalog.state.CatalogState;
+import toystore.config.StoreConfig;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
@@ -14,6 +15,7 @@ import toystore.node.replica.Replica;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.RehearsalCue;
 import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SalePaths;
 import toystore.tls.PeerRole;
@@ -28,6 +30,7 @@ final class PoolRoutes {
   private final CatalogOpening opening;
   private final SaleClock clock;
   private final Duration timeout;
+  private final Duration rehearseBefore;
   private final LeaderReadCheck readCheck;
   private final QueueLengths lengths = new QueueLengths(LENGTHS_PATIENCE);
 
@@ -36,12 +39,13 @@ final class PoolRoutes {
       CatalogService service,
       CatalogOpening opening,
       SaleClock clock,
-      Duration timeout) {
+      StoreConfig config) {
     this.replica = replica;
     this.service = service;
     this.opening = opening;
     this.clock = clock;
-    this.timeout = timeout;
+    this.timeout = config.http().requestDeadline();
+    this.rehearseBefore = config.catalog().rehearseBefore();
     this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
     replica.onLeadership(lengths);
   }
@@ -53,6 +57,7 @@ final class PoolRoutes {
             PoolChanges.Since.class,
             Set.of(PeerRole.ORDER),
             replica.readGuard().leaderOnly(this::changes))
+        .get(RehearsalCue.NEXT_OPENING, replica.readGuard().leaderOnly(this::nextOpening))
         .get(ApiPaths.POOLS + "/{name}", replica.readGuard().leaderOnly(this::pool))
         .get(ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools));
   }
@@ -64,6 +69,12 @@ final class PoolRoutes {
     }
     opening.awaitOpen(timeout);
     return service.poolChanges(since);
+  }
+
+  private void nextOpening(ServerRequest request, ServerResponse response) {
+    long now = clock.nowMs();
+    long next = replica.state().nextOpening(now + rehearseBefore.toMillis()).orElse(now);
+    ApiResponses.sendJson(request, response, Math.max(0, next - now));
   }
 
   private void pool(ServerRequest request, ServerResponse response) throws Exception {

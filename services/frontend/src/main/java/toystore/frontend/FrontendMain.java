@@ -3,6 +3,7 @@ package toystore.frontend;
 import com.github.benmanes.caffeine.cache.Ticker;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.LeaseRenewer;
 import toystore.cache.ProductCache;
@@ -40,13 +41,16 @@ import toystore.frontend.purchase.RestoreReader;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.token.TokenPoller;
 import toystore.node.Node;
+import toystore.node.Understudy;
 import toystore.node.access.TokenRegistry;
 import toystore.node.http.ConnectionLimit;
 import toystore.node.http.NodeRoutes;
+import toystore.node.limit.Entrance;
 import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
+import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
@@ -59,6 +63,8 @@ import toystore.tls.TokenFile;
  */
 public final class FrontendMain {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(300);
+
+  private static final int MIN_PLACES = 256;
 
   private FrontendMain() {}
 
@@ -83,7 +89,7 @@ public final class FrontendMain {
     ProductReader products =
         new ProductReader(
             cache, lastKnownProducts(node, cache), catalogReader, config, Ticker.systemTicker());
-    TokenRegistry tokens = tokens(config.security());
+    TokenRegistry tokens = tokens(node);
     PurchaseSender purchases =
         node.onStop(
             "purchases",
@@ -131,6 +137,8 @@ public final class FrontendMain {
                 streams,
                 cache)
             .routes(new ReadMetrics(node.metrics()), steps);
+    Entrance entrance = entrance(config);
+    all.enterBy(entrance);
     if (!config.http().corsOrigins().isEmpty()) {
       all.filterFirst(new CrossOriginReads(config.http().corsOrigins()));
     }
@@ -149,6 +157,10 @@ public final class FrontendMain {
     node.serve(all, () -> status(node, readiness, orders, cache, requests));
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", streams);
+    Understudy understudy = node.understudy();
+    if (understudy != null && config.catalog().rehearseBefore().isPositive()) {
+      node.onStop("rehearsal", new Rehearsal(node, understudy, caller, entrance));
+    }
     if (cache != null) {
       // The lease must exist only while the server accepts invalidations.
       node.onStop(
@@ -157,12 +169,25 @@ public final class FrontendMain {
     }
   }
 
-  private static @Nullable TokenRegistry tokens(SecuritySettings security) {
-    return security.encrypted()
-        ? new TokenRegistry(
-            new TokenFile(new CertificateFiles(security.certificateDirectory()).tokens()),
-            Ticker.systemTicker())
-        : null;
+  /** The places let one batch fill while another is decided. */
+  private static Entrance entrance(StoreConfig config) {
+    return new Entrance(
+        Set.of(ApiPaths.ORDERS, ApiPaths.CHECKOUTS),
+        Math.max(MIN_PLACES, 2 * config.batch().maxSize()),
+        config.http().requestDeadline().dividedBy(2),
+        System::nanoTime);
+  }
+
+  private static @Nullable TokenRegistry tokens(Node node) {
+    SecuritySettings security = node.config().security();
+    if (!security.encrypted()) {
+      return null;
+    }
+    TokenFile file =
+        Understudy.isPlaying()
+            ? Rehearsal.tokensIn(node.directory())
+            : new TokenFile(new CertificateFiles(security.certificateDirectory()).tokens());
+    return new TokenRegistry(file, Ticker.systemTicker());
   }
 
   private static @Nullable LastKnownProducts lastKnownProducts(

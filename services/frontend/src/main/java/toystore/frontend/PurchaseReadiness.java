@@ -34,7 +34,10 @@ final class PurchaseReadiness implements AutoCloseable {
   private void check() {
     boolean found = false;
     try {
-      found = catalog.findLeader() && orders.findLeader();
+      found =
+          ready
+              ? catalog.stillReachesLeader() && orders.stillReachesLeader()
+              : catalog.findLeader() && orders.findLeader();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return;

@@ -175,6 +175,14 @@ public class CacheSessions {
     return recipients;
   }
 
+  /** The sessions whose leases have not expired. */
+  synchronized List<Recipient> recipients() {
+    removeExpired(ticker.read());
+    List<Recipient> recipients = new ArrayList<>();
+    sessions.forEach((id, session) -> recipients.add(new Recipient(id, session.url)));
+    return recipients;
+  }
+
   /** Records that a session has removed the invalidated products. */
   synchronized void acknowledged(UUID id) {
     GrantedSession session = sessions.get(id);

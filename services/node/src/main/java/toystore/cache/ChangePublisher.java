@@ -162,6 +162,14 @@ public final class ChangePublisher implements AutoCloseable {
     published.publish(products);
   }
 
+  /**
+   * Keeps a connection to each cache open; call this every few seconds. At an opening, a new one
+   * would wait behind the buyers, for longer than the lease.
+   */
+  public void keepConnections() {
+    sender.keepConnections();
+  }
+
   public Product.@Nullable Versioned product(String name) {
     return published.product(name);
   }

@@ -65,6 +65,13 @@ final class InvalidationSender {
     round.complete();
   }
 
+  /** Sends each session an invalidation of nothing, whose answer does not matter. */
+  void keepConnections() {
+    for (CacheSessions.Recipient recipient : sessions.recipients()) {
+      var _ = send(recipient, List.of());
+    }
+  }
+
   private static boolean isComplete(InvalidationRound round) {
     Collection<CacheSessions.Recipient> awaited = round.awaited();
     boolean complete = round.isComplete();

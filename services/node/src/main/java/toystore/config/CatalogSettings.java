@@ -14,7 +14,8 @@ public record CatalogSettings(
     int restockTo,
     Duration doubtAfter,
     Duration retention,
-    int productMetrics) {
+    int productMetrics,
+    Duration rehearseBefore) {
   /**
    * The largest allowed value of {@code productMetrics}. With metrics for this number of products,
    * Prometheus needs a few tenths of a second to read the metrics.
@@ -39,6 +40,6 @@ public record CatalogSettings(
 
   CatalogSettings withReplicas(int count) {
     return new CatalogSettings(
-        count, restockInterval, restockTo, doubtAfter, retention, productMetrics);
+        count, restockInterval, restockTo, doubtAfter, retention, productMetrics, rehearseBefore);
   }
 }

@@ -152,6 +152,40 @@ public record StoreConfig(
     return with(topology, frontends, security.withoutCertificates(), catalog, replication);
   }
 
+  /**
+   * The settings of a throwaway store that has a front end and the replicas of its host. It tells
+   * nobody of its requests, and needs no libraries of another engine.
+   *
+   * @throws ConfigException if that host lacks a catalog or an order replica
+   */
+  public StoreConfig forRehearsal(String frontEnd, int portBase) {
+    Topology.Node director = node(frontEnd);
+    List<Topology.Node> cast =
+        nodes().stream()
+            .filter(
+                node ->
+                    node.role() == Role.FRONTEND
+                        ? node.equals(director)
+                        : node.host().equals(director.host()))
+            .toList();
+    return new StoreConfig(
+        cluster,
+        new Topology(portBase, cast, NodeChanges.NONE),
+        1,
+        new SecuritySettings(security.certificates(), SecuritySettings.Anonymous.NONE, 0, 0),
+        http,
+        batch,
+        cache,
+        catalog,
+        storage,
+        new ReplicationSettings(ReplicationSettings.Engine.BUILTIN),
+        raft,
+        logs,
+        new TracingSettings("", 0),
+        jvm,
+        List.of());
+  }
+
   private Topology completed(CatalogSettings catalog, int frontends) {
     NodeChanges changes = topology.changes();
     return new Topology(

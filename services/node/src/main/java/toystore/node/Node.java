@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.node.http.PortMonitor;
 import toystore.protocol.message.NodeStatus;
+import toystore.protocol.message.RehearsalCue;
+import toystore.tls.PeerRole;
 import toystore.tls.ProcessCertificate;
 
 /**
@@ -58,6 +61,11 @@ public final class Node {
   private final PrometheusMeterRegistry metrics;
   private final long startedNanos = System.nanoTime();
   private final ShutdownSequence shutdown = new ShutdownSequence();
+  private final Assembly assembly;
+  private @Nullable Understudy understudy;
+
+  /** What a copy for a rehearsal does instead of halting; null in the real node. */
+  private @Nullable Runnable endCopy;
 
   /** Creates the parts of a node and connects them. */
   @FunctionalInterface
@@ -66,12 +74,14 @@ public final class Node {
   }
 
   private Node(
+      Assembly assembly,
       NodeArguments arguments,
       StoreConfig config,
       Topology.Node self,
       Path directory,
       @Nullable ProcessCertificate certificate,
       @Nullable FileTime lastChange) {
+    this.assembly = assembly;
     this.arguments = arguments;
     this.config = config;
     this.self = self;
@@ -91,9 +101,9 @@ public final class Node {
   public static void run(String[] args, Role role, Assembly assembly) {
     Node node = null;
     try {
-      node = create(NodeArguments.parse(args), role);
+      node = create(NodeArguments.parse(args), role, assembly);
       Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(node::stop));
-      assembly.assemble(node);
+      node.assemble();
       ProcessMetrics.bindTo(node.metrics);
       ProcessMetrics.bindCertificate(node.metrics, node.certificate);
       LOG.log(
@@ -122,7 +132,8 @@ public final class Node {
     }
   }
 
-  private static Node create(NodeArguments arguments, Role role) throws IOException {
+  private static Node create(NodeArguments arguments, Role role, Assembly assembly)
+      throws IOException {
     FileTime lastChange = NodeListMonitor.lastChange(arguments.data());
     RecordedSettings recorded = RecordedSettings.read(arguments.data());
     StoreConfig given = RememberedSettings.load(arguments.data(), arguments.config(), recorded);
@@ -147,20 +158,53 @@ public final class Node {
     if (certificate != null) {
       certificate.watch(CERTIFICATE_CHECK_INTERVAL);
     }
-    Node node = new Node(arguments, config, self, directory, certificate, lastChange);
+    Node node = new Node(assembly, arguments, config, self, directory, certificate, lastChange);
     node.changedMembers = recorded != null && recorded.changedMembers();
     node.onStop("node list", node.nodeList);
     node.onStop("node changes", node.poller.start());
     if (role != Role.FRONTEND) {
-      // Other users of this computer must not read the orders.
-      Files.createDirectories(
-          directory,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      var _ = createPrivate(directory);
       // The directory is registered first and therefore released last, when no part uses its files
       // any more.
       node.onStop("directory", NodeDirectory.claim(directory, config.cluster(), self.name()));
     }
+    node.understudy = node.onStop("understudy", new Understudy(node));
     return node;
+  }
+
+  /** Other users of this computer must not read the orders. */
+  static Path createPrivate(Path directory) throws IOException {
+    return Files.createDirectories(
+        directory,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+  }
+
+  /** A node for the {@link Understudy}, without its parts. */
+  Node copy(StoreConfig settings, Path data, Runnable end) {
+    NodeArguments own =
+        NodeArguments.parse(new String[] {"--node", name(), "--data", data.toString()});
+    Node copy =
+        new Node(
+            assembly,
+            own,
+            settings,
+            settings.node(name()),
+            data.resolve(name()),
+            certificate,
+            null);
+    copy.endCopy = end;
+    copy.onStop("node list", copy.nodeList);
+    copy.onStop("node changes", copy.poller.start());
+    return copy;
+  }
+
+  void assemble() throws Exception {
+    assembly.assemble(this);
+  }
+
+  /** Runs this node a second time for a rehearsal. It is null in that copy. */
+  public @Nullable Understudy understudy() {
+    return understudy;
   }
 
   /**
@@ -266,6 +310,9 @@ public final class Node {
     if (self.role() == Role.FRONTEND) {
       // Hosts that a recovery has left behind must not sell, not even for a moment.
       poller.awaitFirstRound();
+    } else if (understudy != null) {
+      routes.message(
+          RehearsalCue.PATH, RehearsalCue.class, Set.of(PeerRole.FRONTEND), understudy::follow);
     }
     NodeServer server = NodeServer.start(config, self, routes, metrics, status);
     onStop("server", server);
@@ -286,7 +333,7 @@ public final class Node {
     return new IllegalStateException("the process has ended");
   }
 
-  private void stop() {
+  void stop() {
     if (shutdown.begin()) {
       LOG.log(Level.INFO, "{0} stops", self.name());
       shutdown.closeAll();
@@ -303,6 +350,10 @@ public final class Node {
    */
   public void halt(String what, @Nullable Throwable cause) {
     if (shutdown.hasBegun()) {
+      return;
+    }
+    if (endCopy != null) {
+      endCopy.run();
       return;
     }
     // The node must also halt if its disk hangs, and the log of this node may be on the same disk.

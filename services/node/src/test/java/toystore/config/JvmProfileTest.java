@@ -46,8 +46,8 @@ class JvmProfileTest {
     assertThat(profile.options(Role.ORDER))
         .containsSubsequence("-Xss512k", "-Xss1m")
         .containsSubsequence("-Xmx128m", "-Xmx100m", "-Da=b")
-        .doesNotContain("-Xmx272m");
-    assertThat(profile.options(Role.FRONTEND)).contains("-Xmx272m").doesNotContain("-Da=b");
+        .doesNotContain("-Xmx544m");
+    assertThat(profile.options(Role.FRONTEND)).contains("-Xmx544m").doesNotContain("-Da=b");
   }
 
   @Test

@@ -1,10 +1,13 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -306,6 +309,14 @@ public final class CatalogState implements ReplicatedState {
   /** Whether {@link CatalogCommand.Advance} would open or close anything at this time. */
   public synchronized boolean isDue(long wallMs) {
     return state.products().schedule().isDue(wallMs);
+  }
+
+  /** The time of the next opening, if that is not after {@code wallMs}. */
+  public synchronized OptionalLong nextOpening(long wallMs) {
+    ProductTable products = state.products();
+    return products
+        .schedule()
+        .first(wallMs, name -> !requireNonNull(products.get(name)).saleTerms().opened());
   }
 
   /** The products after a position in listing order, at most {@code limit}. */

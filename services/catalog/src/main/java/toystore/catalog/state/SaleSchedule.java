@@ -4,7 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The openings and closes that the log has not passed yet, earliest first. */
@@ -27,6 +29,15 @@ final class SaleSchedule {
     if (next != null) {
       due.add(new Due(next, row.name()));
     }
+  }
+
+  /** The first time up to {@code wallMs} at which one of the accepted rows is due. */
+  OptionalLong first(long wallMs, Predicate<String> accepted) {
+    return due.stream()
+        .takeWhile(next -> next.timeMs() <= wallMs)
+        .filter(next -> accepted.test(next.name()))
+        .mapToLong(Due::timeMs)
+        .findFirst();
   }
 
   boolean isDue(long wallMs) {

@@ -18,6 +18,7 @@ import toystore.node.failure.OverloadedException;
 import toystore.node.limit.Cost;
 import toystore.node.limit.KnownSizes;
 import toystore.node.limit.MemoryBudget;
+import toystore.node.limit.Visit;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
@@ -71,7 +72,7 @@ public final class SaleSender implements AutoCloseable {
       throw new OverloadedException("too many large baskets wait");
     }
     try {
-      Deadline deadline = Deadline.in(timeout);
+      Deadline deadline = Visit.current().deadline(timeout);
       SaleAnswer answer = forward(request, deadline);
       return answer instanceof SaleAnswer.Lapsed && request instanceof SaleRequest.Confirm confirm
           ? forward(new SaleRequest.Retake(confirm.checkout()), deadline)

@@ -12,6 +12,7 @@ import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
+import toystore.node.limit.Visit;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.metrics.PurchaseStages;
 import toystore.node.rpc.Batcher;
@@ -53,7 +54,7 @@ public final class PurchaseSender implements AutoCloseable {
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
   PurchaseRequest.Answer buy(PurchaseRequest purchase) throws InterruptedException {
-    return forwarder.decide(purchase, true, Deadline.in(timeout));
+    return forwarder.decide(purchase, true, Visit.current().deadline(timeout));
   }
 
   private PurchaseRequest readable(DeadlineItem<PurchaseRequest> waiting) {

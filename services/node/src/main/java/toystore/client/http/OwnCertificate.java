@@ -1,5 +1,7 @@
 package toystore.client.http;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,14 @@ import toystore.tls.ProcessCertificate;
 
 /** Gives this process its certificate. */
 public final class OwnCertificate {
+  private static volatile @Nullable ProcessCertificate current;
+
   private OwnCertificate() {}
+
+  /** The certificate that {@link #use} has read. */
+  public static ProcessCertificate get() {
+    return requireNonNull(current, "this process has no certificate");
+  }
 
   /**
    * Reads the certificate of this process if the store encrypts its connections, and makes it the
@@ -53,6 +62,7 @@ public final class OwnCertificate {
               + "'");
     }
     SSLContext.setDefault(certificate.context(peer -> true));
+    current = certificate;
     return certificate;
   }
 }

@@ -5,6 +5,7 @@ import io.helidon.common.tls.TlsClientAuth;
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
 import javax.net.ssl.SSLContext;
+import toystore.client.http.OwnCertificate;
 import toystore.config.ConfigException;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
@@ -43,7 +44,11 @@ public final class ListenerEncryption {
       return Tls.builder().enabled(false).build();
     }
     return Tls.builder()
-        .sslContext(context())
+        .sslContext(
+            openToClients
+                ? new PublicTls(OwnCertificate.get(), PublicTls.nativeProvider(), System::nanoTime)
+                    .context()
+                : context())
         .addEnabledProtocol(ProcessCertificate.PROTOCOL)
         .clientAuth(openToClients ? TlsClientAuth.OPTIONAL : TlsClientAuth.REQUIRED)
         .build();

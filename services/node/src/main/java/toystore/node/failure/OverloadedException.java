@@ -1,5 +1,7 @@
 package toystore.node.failure;
 
+import java.util.concurrent.ThreadLocalRandom;
+
 /**
  * Thrown when a request exceeds a limit of this node. The request had no effect, and the client may
  * send it again later.
@@ -7,7 +9,26 @@ package toystore.node.failure;
 public final class OverloadedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private static final int MAX_RETRY_SECONDS = 5;
+
+  private final int retryAfterSeconds;
+
   public OverloadedException(String message) {
+    this(message, 1);
+  }
+
+  private OverloadedException(String message, int retryAfterSeconds) {
     super(message, null, false, false);
+    this.retryAfterSeconds = retryAfterSeconds;
+  }
+
+  /** Tells each client of a crowd another time, so that they do not all return at once. */
+  public static OverloadedException byCrowd(String message) {
+    return new OverloadedException(
+        message, 1 + ThreadLocalRandom.current().nextInt(MAX_RETRY_SECONDS));
+  }
+
+  public int retryAfterSeconds() {
+    return retryAfterSeconds;
   }
 }

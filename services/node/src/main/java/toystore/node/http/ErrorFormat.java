@@ -59,7 +59,7 @@ final class ErrorFormat {
     String id = id(request, response);
     response.set(BY_ACCEPT);
     if (problem.code() == 503 || problem.code() == 429) {
-      response.set(RETRY_SOON);
+      response.setIfAbsent(RETRY_SOON);
     }
     if (ListField.names(request, HeaderNames.ACCEPT, PROBLEM_JSON)) {
       response.set(PROBLEM);

@@ -12,6 +12,7 @@ import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,9 @@ import toystore.node.access.AccessControl;
 import toystore.node.access.TokenRegistry;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
+import toystore.node.failure.OverloadedException;
+import toystore.node.limit.Entrance;
+import toystore.node.limit.Visit;
 import toystore.node.rpc.CallAdmission;
 import toystore.node.rpc.MessageDispatcher;
 import toystore.node.rpc.MessageHandler;
@@ -51,6 +55,7 @@ public final class NodeRoutes {
   private ErrorAnswer errorAnswer = (_, _, _) -> false;
   private @Nullable Filter first;
   private @Nullable TokenRegistry tokens;
+  private Entrance entrance = Entrance.NONE;
 
   /** Observes the requests of all routes, after the client has shown its permission. */
   @FunctionalInterface
@@ -83,6 +88,16 @@ public final class NodeRoutes {
   public NodeRoutes filterFirst(Filter filter) {
     first = filter;
     return this;
+  }
+
+  /** Lets new sales wait at this entrance. */
+  public NodeRoutes enterBy(Entrance sales) {
+    entrance = sales;
+    return this;
+  }
+
+  Entrance entrance() {
+    return entrance;
   }
 
   @Nullable Filter firstFilter() {
@@ -247,11 +262,17 @@ public final class NodeRoutes {
     ApiProblem problem = ErrorResponses.problem(error, () -> describe(request, id));
     response.headers().clear();
     response.header(ErrorFormat.ID, id);
+    if (error instanceof OverloadedException || problem.code() == 429) {
+      holdBack(Visit.current().refuse());
+    }
     if (errorAnswer.send(request, response, problem)) {
       return;
     }
     if (error instanceof MisdirectedException e && e.leader() != null) {
       response.header(LEADER, e.leader());
+    }
+    if (error instanceof OverloadedException e) {
+      response.header(HeaderNames.RETRY_AFTER, Integer.toString(e.retryAfterSeconds()));
     }
     if (problem.code() == 401) {
       // Each value is a line of its own. Chromium ignores a line with two challenges.
@@ -261,6 +282,14 @@ public final class NodeRoutes {
       response.header(HeaderNames.ACCEPT_ENCODING, "identity");
     }
     ApiResponses.sendProblem(request, response, problem, error);
+  }
+
+  private static void holdBack(Duration pause) {
+    try {
+      Thread.sleep(pause);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** The encoded path contains no control characters, so it cannot begin a new line in the log. */

@@ -26,6 +26,7 @@ import toystore.node.access.ListenerEncryption;
 import toystore.node.failure.StartRefusedException;
 import toystore.node.http.request.CheckedHttpSelector;
 import toystore.node.limit.ClientConnections;
+import toystore.node.limit.Entrance;
 import toystore.node.limit.LimitedConnections;
 import toystore.node.rpc.MessageConnectionSelector;
 import toystore.protocol.api.ApiPaths;
@@ -48,6 +49,14 @@ public final class NodeServer implements AutoCloseable {
    * connections earlier, after one minute.
    */
   private static final Duration MAX_IDLE = Duration.ofMinutes(2);
+
+  /** How long a client may be silent before its connection is closed for another one. */
+  private static final Duration PATIENCE_WHEN_FULL = Duration.ofSeconds(1);
+
+  /**
+   * Beyond the backlog, a client tries again after seconds. Linux caps it at net.core.somaxconn.
+   */
+  private static final int BACKLOG = 1 << 15;
 
   private final WebServer server;
 
@@ -98,12 +107,14 @@ public final class NodeServer implements AutoCloseable {
             .addConnectionSelector(
                 new LimitedConnections(
                     maxConnections,
+                    openToClients ? PATIENCE_WHEN_FULL : Duration.ZERO,
+                    routes.entrance(),
                     new MessageConnectionSelector(
                         new CheckedHttpSelector(
                             new ClientConnections(
                                 openToClients ? security.connectionsPerClient() : 0)),
                         routes.messages())))
-            .backlog(1024)
+            .backlog(BACKLOG)
             .maxTcpConnections(maxConnections + LimitedConnections.MARGIN)
             .idleConnectionTimeout(maxIdle)
             .idleConnectionPeriod(maxIdle.dividedBy(4))
@@ -169,7 +180,10 @@ public final class NodeServer implements AutoCloseable {
   /** Serves HTTP at a listener that has few clients. Idle connections make room for new ones. */
   private static LimitedConnections fewConnections() {
     return new LimitedConnections(
-        ConnectionLimit.OF_OBSERVE_LISTENER, new CheckedHttpSelector(new ClientConnections(0)));
+        ConnectionLimit.OF_OBSERVE_LISTENER,
+        Duration.ZERO,
+        Entrance.NONE,
+        new CheckedHttpSelector(new ClientConnections(0)));
   }
 
   /** Begins to build a server with the API listener of a node. */

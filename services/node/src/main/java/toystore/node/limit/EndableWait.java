@@ -4,4 +4,9 @@ package toystore.node.limit;
 public interface EndableWait {
   /** Ends the connection if it waits for its client, now or later. Returns at once. */
   void endWait();
+
+  /** Whether another node sends its messages on this connection. */
+  default boolean carriesMessages() {
+    return false;
+  }
 }

@@ -9,6 +9,7 @@ import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Limits the number of connections of a listener. When the limit is exceeded, the listener closes
@@ -22,16 +23,28 @@ public final class LimitedConnections implements ServerConnectionSelector {
    */
   public static final int MARGIN = 32;
 
+  private static final Duration PAUSE = Duration.ofMillis(50);
+
+  /** A node that had to connect again would wait behind the crowd, so it may stay idle longer. */
+  private static final int PATIENCE_WITH_NODES = 30;
+
   private final int limit;
+  private final long patienceNanos;
+  private final Entrance entrance;
+  private final AtomicInteger newcomers = new AtomicInteger();
   private final ServerConnectionSelector selector;
   private final Set<LimitedConnection> open = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates a limit for one listener.
    *
+   * @param patience a connection is not closed for a shorter wait, such as that in a handshake
    * @param selector handles the connections, which must be instances of {@link EndableWait}
    */
-  public LimitedConnections(int limit, ServerConnectionSelector selector) {
+  public LimitedConnections(
+      int limit, Duration patience, Entrance entrance, ServerConnectionSelector selector) {
+    this.patienceNanos = patience.toNanos();
+    this.entrance = entrance;
     this.limit = limit;
     this.selector = selector;
   }
@@ -57,29 +70,33 @@ public final class LimitedConnections implements ServerConnectionSelector {
   }
 
   /**
-   * Closes connections until a new one has room. Two new connections can choose the same victim, so
-   * one attempt is not enough: the surplus would grow to {@link #MARGIN}, and Helidon would then
-   * accept no further connection.
+   * Closes connections until a new one has room, and waits while all are busy. Two new connections
+   * can choose the same victim, so one attempt is not enough.
    */
-  private void makeRoom() {
-    boolean found = true;
-    while (found && open.size() >= limit) {
-      found = closeLongestWait();
+  private void makeRoom() throws InterruptedException {
+    while (open.size() >= limit) {
+      if (!closeLongestWait()) {
+        newcomers.incrementAndGet();
+        try {
+          Thread.sleep(PAUSE);
+        } finally {
+          newcomers.decrementAndGet();
+        }
+      }
     }
   }
 
-  /** Returns false if no connection waits for its client. */
+  /** Returns false if no connection has waited for its client for longer than it may. */
   private boolean closeLongestWait() {
     LimitedConnection longest = null;
-    Duration wait = Duration.ZERO;
+    long most = 0;
     for (LimitedConnection connection : open) {
-      Duration current = connection.idleTime();
-      if (current.compareTo(wait) > 0) {
+      long overdue = connection.overdueNanos();
+      if (overdue > most) {
         longest = connection;
-        wait = current;
+        most = overdue;
       }
     }
-    // If no connection waits for its client, the listener is busy, and new clients have to wait.
     if (longest != null
         && open.remove(longest)
         && longest.connection instanceof EndableWait slowest) {
@@ -91,8 +108,16 @@ public final class LimitedConnections implements ServerConnectionSelector {
   private final class LimitedConnection implements ServerConnection, InterruptableTask<Void> {
     private final ServerConnection connection;
 
+    private final Visit visit = new Visit(entrance, () -> newcomers.get() > 0);
+
     LimitedConnection(ServerConnection connection) {
       this.connection = connection;
+    }
+
+    long overdueNanos() {
+      boolean ofNode = connection instanceof EndableWait wait && wait.carriesMessages();
+      return visit.clientsPart(idleTime().toNanos())
+          - (ofNode ? PATIENCE_WITH_NODES : 1) * patienceNanos;
     }
 
     @Override
@@ -100,7 +125,13 @@ public final class LimitedConnections implements ServerConnectionSelector {
       makeRoom();
       open.add(this);
       try {
-        connection.handle(requests);
+        var _ =
+            ScopedValue.where(Visit.CURRENT, visit)
+                .call(
+                    () -> {
+                      connection.handle(requests);
+                      return visit;
+                    });
       } finally {
         open.remove(this);
       }

@@ -155,7 +155,7 @@ public final class Batcher<I, O> implements AutoCloseable {
         if (closed) {
           answer.completeExceptionally(new OverloadedException(name + " is closed"));
         } else if (!queue.offer(new PendingItem<>(item, answer, now), send.cost(item))) {
-          answer.completeExceptionally(new OverloadedException("too many requests wait"));
+          answer.completeExceptionally(OverloadedException.byCrowd("too many requests wait"));
         }
       }
       wakeLane();

@@ -36,6 +36,8 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
   /** Whether the first byte has shown that the connection carries HTTP. */
   private boolean carriesHttp;
 
+  private volatile boolean carriesMessages;
+
   /** The role of the node that sends messages; null if the connection is not encrypted. */
   private @Nullable PeerRole sender;
 
@@ -73,6 +75,7 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
     } else {
       // Before the connection occupies one of the few platform threads.
       sender = requireNode();
+      carriesMessages = true;
       threads.run(this::serve);
     }
   }
@@ -209,6 +212,11 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
     } else {
       sending.endIfTooLong();
     }
+  }
+
+  @Override
+  public boolean carriesMessages() {
+    return carriesMessages;
   }
 
   @Override

@@ -30,6 +30,14 @@ import toystore.protocol.message.NodeReply;
 public final class LeaderClient {
   private static final Duration SILENCE_BEFORE_PROBE = Duration.ofMillis(250);
 
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(250);
+
+  /** A leader that is silent for a shorter time may only be busy, or this node may be. */
+  private static final Duration BUSY_SILENCE = Duration.ofSeconds(3);
+
+  /** An answer that is no older saves a probe. */
+  private static final Duration FRESH_ANSWER = Duration.ofMillis(500);
+
   /** The time between two probes, which all waiting calls share. */
   private static final Duration PROBE_PAUSE = Duration.ofMillis(40);
 
@@ -48,6 +56,7 @@ public final class LeaderClient {
   private final LeaderObserver observer;
   private final AtomicBoolean probing = new AtomicBoolean();
   private volatile @Nullable Sighting sighting;
+  private volatile Deadline answered = Deadline.in(Duration.ZERO);
   private volatile GroupTargets group;
   private volatile @Nullable GroupTarget leader;
 
@@ -153,6 +162,9 @@ public final class LeaderClient {
           last = new IOException(target.name() + " is not available");
         } else {
           reached(target, begunNanos);
+          if (reply.ok()) {
+            answered = Deadline.in(FRESH_ANSWER);
+          }
           return reply;
         }
       } catch (IOException e) {
@@ -216,7 +228,7 @@ public final class LeaderClient {
 
   private void probeOthers(GroupTarget silent) {
     try {
-      var _ = search(silent);
+      var _ = search(silent, PROBE_TIMEOUT);
       Thread.sleep(PROBE_PAUSE);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -226,9 +238,10 @@ public final class LeaderClient {
   }
 
   /** See {@link LeaderProbe#find}. The result becomes the known leader. */
-  private @Nullable GroupTarget search(@Nullable GroupTarget except) throws InterruptedException {
+  private @Nullable GroupTarget search(@Nullable GroupTarget except, Duration timeout)
+      throws InterruptedException {
     long askedNanos = System.nanoTime();
-    GroupTarget found = new LeaderProbe(caller, group().all()).find(except);
+    GroupTarget found = new LeaderProbe(caller, group().all()).find(except, timeout);
     if (found != null) {
       leader = found;
       sighting = new Sighting(found, askedNanos);
@@ -267,7 +280,24 @@ public final class LeaderClient {
    * @return whether a node reports that it leads and is ready
    */
   public boolean findLeader() throws InterruptedException {
-    GroupTarget target = search(null);
+    return findLeader(PROBE_TIMEOUT);
+  }
+
+  /**
+   * Whether the leader still serves this node. Unlike {@link #findLeader}, this waits for a leader
+   * that is merely slow. One whose process has ended is noticed at once.
+   */
+  public boolean stillReachesLeader() throws InterruptedException {
+    // During the long wait for a silent node, another one may have been elected.
+    return !answered.passed()
+        || leaderAnswers()
+        || findLeader(BUSY_SILENCE)
+        || !answered.passed()
+        || findLeader(PROBE_TIMEOUT);
+  }
+
+  private boolean findLeader(Duration timeout) throws InterruptedException {
+    GroupTarget target = search(null, timeout);
     searchFailed = target == null;
     if (target != null) {
       found(target);
@@ -280,7 +310,7 @@ public final class LeaderClient {
     GroupTarget known = leader;
     if (searchFailed
         || known == null
-        || new LeaderProbe(caller, List.of(known)).find(null) == null) {
+        || new LeaderProbe(caller, List.of(known)).find(null, PROBE_TIMEOUT) == null) {
       return findLeader();
     }
     return true;

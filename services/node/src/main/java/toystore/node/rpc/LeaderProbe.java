@@ -17,7 +17,6 @@ import toystore.protocol.message.NodeStatus;
 /** Finds the leader of a group by requesting the status of the group's nodes. */
 final class LeaderProbe {
   private static final System.Logger LOG = System.getLogger(LeaderProbe.class.getName());
-  private static final Duration TIMEOUT = Duration.ofMillis(250);
 
   private final NodeCaller caller;
   private final List<GroupTarget> targets;
@@ -31,19 +30,21 @@ final class LeaderProbe {
    * Requests the status of all nodes at the same time.
    *
    * @param except a node whose status is not requested, or null
+   * @param timeout how long to wait for a silent node
    * @return a node that reports that it leads and is ready, or null if no node reports this
    */
-  @Nullable GroupTarget find(@Nullable GroupTarget except) throws InterruptedException {
+  @Nullable GroupTarget find(@Nullable GroupTarget except, Duration timeout)
+      throws InterruptedException {
     List<GroupTarget> asked = targets.stream().filter(target -> !target.equals(except)).toList();
     BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
     for (GroupTarget target : asked) {
       caller
-          .call(target.url() + ApiPaths.STATUS, null, TIMEOUT)
+          .call(target.url() + ApiPaths.STATUS, null, timeout)
           .whenComplete((reply, _) -> answers.add(new Answer(target, reply)));
     }
     // Takes the answers as they arrive, so that a silent node does not delay the result.
     for (int i = 0; i < asked.size(); i++) {
-      Answer answer = answers.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      Answer answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (answer == null) {
         break;
       }

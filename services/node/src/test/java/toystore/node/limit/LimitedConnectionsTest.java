@@ -1,5 +1,6 @@
 package toystore.node.limit;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -35,7 +38,10 @@ class LimitedConnectionsTest {
               });
 
   private final List<WaitingConnection> handled = new CopyOnWriteArrayList<>();
-  private final LimitedConnections listener = new LimitedConnections(LIMIT, new Selector());
+  private final AtomicLong nanos = new AtomicLong();
+  private final Entrance entrance = new Entrance(Set.of("/orders"), 1, Duration.ZERO, nanos::get);
+  private final LimitedConnections listener =
+      new LimitedConnections(LIMIT, Duration.ofSeconds(1), entrance, new Selector());
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   @AfterEach
@@ -46,36 +52,79 @@ class LimitedConnectionsTest {
 
   private void connect() {
     int before = handled.size();
+    arrive();
+    await().until(() -> handled.size() > before);
+  }
+
+  private void arrive() {
     ServerConnection connection = listener.connection(CONTEXT);
     threads.submit(
         () -> {
           connection.handle(FixedLimit.create());
           return true;
         });
-    await().until(() -> handled.size() > before);
+  }
+
+  private void fill() {
+    for (int i = 0; i < LIMIT; i++) {
+      connect();
+      nanos.addAndGet(Duration.ofSeconds(100).toNanos());
+    }
   }
 
   @Test
-  @DisplayName("A new connection closes all waiting connections above the limit, the oldest first")
-  void surplusOfConnectionsDoesNotStay() {
-    for (int i = 0; i < LIMIT + 3; i++) {
-      connect();
-    }
-    assertThat(handled).as("busy connections stay open").noneMatch(WaitingConnection::hasEnded);
-    for (int i = 0; i < handled.size(); i++) {
+  @DisplayName("Each new connection closes one that waits for its client, the oldest first")
+  void longestWaitsEnd() {
+    fill();
+    for (int i = 0; i < LIMIT; i++) {
       handled.get(i).waited = Duration.ofSeconds(100 - i);
     }
 
     connect();
+    connect();
 
     assertThat(handled)
         .map(WaitingConnection::hasEnded)
-        .containsExactly(true, true, true, true, false, false, false, false);
+        .containsExactly(true, true, false, false, false, false);
+  }
+
+  @Test
+  @DisplayName("A new connection waits while the others are busy, in a handshake, or of a node")
+  void begunWorkStays() {
+    fill();
+    handled.get(0).waited = Duration.ofMillis(900);
+    handled.get(1).waited = Duration.ofSeconds(20);
+    handled.get(1).ofNode = true;
+    Visit buyer = requireNonNull(handled.get(2).visit);
+    buyer.begin("/orders");
+    assertThat(buyer.shouldMakeRoom()).isFalse();
+
+    arrive();
+
+    await().until(buyer::shouldMakeRoom);
+    buyer.begin("/checkouts/1/confirm");
+    assertThat(buyer.shouldMakeRoom()).as("a connection that confirms stays").isFalse();
+    assertThat(handled).hasSize(LIMIT).noneMatch(WaitingConnection::hasEnded);
+
+    handled.get(0).waited = Duration.ofSeconds(2);
+
+    await().until(() -> handled.size() > LIMIT);
+    assertThat(handled)
+        .map(WaitingConnection::hasEnded)
+        .containsExactly(true, false, false, false, false);
   }
 
   private final class WaitingConnection implements ServerConnection, EndableWait {
     private final CountDownLatch end = new CountDownLatch(1);
     volatile Duration waited = Duration.ZERO;
+
+    volatile boolean ofNode;
+    volatile @Nullable Visit visit;
+
+    @Override
+    public boolean carriesMessages() {
+      return ofNode;
+    }
 
     boolean hasEnded() {
       return end.getCount() == 0;
@@ -83,6 +132,7 @@ class LimitedConnectionsTest {
 
     @Override
     public void handle(Limit requests) throws InterruptedException {
+      visit = Visit.current();
       handled.add(this);
       end.await();
     }

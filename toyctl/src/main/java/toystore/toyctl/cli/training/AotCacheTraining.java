@@ -93,7 +93,7 @@ public final class AotCacheTraining {
 
   /**
    * Ratis is the default engine for several hosts. Such a store has certificates and three catalog
-   * replicas, so the caches of Ratis need the classes for both.
+   * replicas, so the caches of Ratis need the classes for both, also that of the front end.
    */
   private static String engineSettings(Engine engine, Path certificates) {
     String choice = "replication: {engine: " + EngineChange.name(engine) + "}\n";
@@ -139,10 +139,7 @@ public final class AotCacheTraining {
     String stamp = caches.stamp();
     List<String> names = new ArrayList<>();
     for (Role role : Role.values()) {
-      // The front end and toyctl do not contain an engine, so they have only one cache.
-      if (role != Role.FRONTEND || commandsMain != null) {
-        names.add(NodeLauncher.roleName(role));
-      }
+      names.add(NodeLauncher.roleName(role));
     }
     if (commandsMain != null) {
       names.add(AotCaches.TOYCTL);
@@ -177,7 +174,8 @@ public final class AotCacheTraining {
     List<NodeProcess> started = new ArrayList<>();
     try {
       for (Node node : early) {
-        boolean writesCache = commandsMain != null && node.role() != Role.ORDER;
+        boolean writesCache =
+            node.role() == Role.FRONTEND || (commandsMain != null && node.role() == Role.CATALOG);
         started.addAll((writesCache ? training : plain).launch(List.of(node), products, deadline));
       }
       Node frontEnd = config.nodes(Role.FRONTEND).getFirst();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import toystore.client.Deadline;
+import toystore.client.rehearsal.Crowd;
 import toystore.toyctl.chaos.load.BenchRequest;
 import toystore.toyctl.chaos.load.BenchRun;
 import toystore.toyctl.chaos.load.LoadRun;
@@ -32,6 +33,9 @@ final class TrainingLoad {
 
   /** The number of clients that only buy. */
   private static final int BUYERS = 24;
+
+  /** The number of clients that behave like the buyers at an opening. */
+  private static final int CROWD = 200;
 
   /** The number of clients that only read products. */
   private static final int READERS = 4;
@@ -80,6 +84,7 @@ final class TrainingLoad {
     threads.add(
         startBench(
             new BenchRun(frontEnds, NAMES, BenchRequest.CHECKOUT, CLIENTS, null, timeout), ending));
+    threads.add(Thread.ofPlatform().start(() -> runOpening(new Crowd(frontEnd, null), ending)));
     try {
       work.run();
       Deadline end = Deadline.in(TIME_AFTER_WORK);
@@ -106,6 +111,16 @@ final class TrainingLoad {
                 Thread.currentThread().interrupt();
               }
             });
+  }
+
+  private static void runOpening(Crowd crowd, AtomicBoolean ending) {
+    try {
+      if (crowd.addProducts(() -> !ending.get())) {
+        var _ = crowd.buy(CROWD, Duration.ZERO, () -> !ending.get());
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static void runMixed(LoadRun load, AtomicBoolean ending) {

@@ -16,17 +16,19 @@ import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
 import toystore.config.logs.RotatedLog;
 import toystore.db.log.files.DurableFiles;
+import toystore.protocol.message.RehearsalCue;
 
 /** Deletes the files that a store has created in its data directory, and no others. */
 public final class DataWipe {
   /**
    * Matches the files of a node: the database, the list of its unsynced writes, records of its
-   * damage and of its opening, the Raft log, incomplete and quarantined copies of these files, and
-   * the file {@code owner}.
+   * damage and of its opening, the Raft log, incomplete and quarantined copies of these files, the
+   * file {@code owner}, and what a crash has left of a rehearsal.
    */
   private static final Pattern MADE_BY_NODES =
       Pattern.compile(
-          "(orders|catalog)\\.((mv|trace)\\.db|unsynced|damaged|opening).*|raft(\\.converted|\\.previous)?(\\.new|\\.quarantine-.*)?|owner");
+          "(orders|catalog)\\.((mv|trace)\\.db|unsynced|damaged|opening).*|raft(\\.converted|\\.previous)?(\\.new|\\.quarantine-.*)?|owner|"
+              + RehearsalCue.DIRECTORY);
 
   private static final Pattern MADE_BY_MONITORING =
       Pattern.compile("prometheus|prometheus\\.yml|targets\\.json.*|grafana|provisioning");

@@ -25,7 +25,7 @@ final class ProcessCommands {
   private final AotCaches caches;
   private final JvmProfile profile;
 
-  /** The AOT caches of replicas, which contain the classes of their engine. */
+  /** The AOT caches with the classes of the engine, and those of TLS for a front end. */
   private final AotCaches replicaCaches;
 
   ProcessCommands(
@@ -90,7 +90,9 @@ final class ProcessCommands {
 
   private List<String> cacheOptions(Role role) {
     List<String> options =
-        role == Role.FRONTEND ? List.of() : replicaCaches.options(roleName(role));
+        role == Role.FRONTEND && !config.security().encrypted()
+            ? List.of()
+            : replicaCaches.options(roleName(role));
     return options.isEmpty() ? caches.options(roleName(role)) : options;
   }
 

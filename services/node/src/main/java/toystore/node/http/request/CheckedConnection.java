@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import toystore.node.limit.ClientConnections;
 import toystore.node.limit.EndableWait;
 import toystore.node.limit.SlowClientTimeout;
+import toystore.node.limit.Visit;
 
 /** A connection whose requests are checked before Helidon parses and answers them. */
 final class CheckedConnection implements ServerConnection, InterruptableTask<Void>, EndableWait {
@@ -47,6 +48,7 @@ final class CheckedConnection implements ServerConnection, InterruptableTask<Voi
     try {
       helidon.handle(limit);
     } finally {
+      Visit.current().leave();
       clients.closed(client);
       end();
     }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param bodyLength the length of the body in bytes, or {@link #CHUNKED}
  * @param replacement the head that Helidon receives if it does not understand the original head;
  *     otherwise null
+ * @param postedTo the path of a POST without its query, or null for another method
  */
-record RequestHead(long bodyLength, byte @Nullable [] replacement) {
+record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable String postedTo) {
   /** The value of {@link #bodyLength} if the body is sent in chunks. */
   static final long CHUNKED = -1;
 
@@ -60,8 +61,11 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement) {
       at = next + 2;
     }
     long bodyLength = fields.bodyLength(http10);
+    int query = target.indexOf('?');
+    String path = query < 0 ? target : target.substring(0, query);
+    String postedTo = method.equals("POST") ? path : null;
     if (version.equals(VERSION) && target.equals(sent)) {
-      return new RequestHead(bodyLength, null);
+      return new RequestHead(bodyLength, null, postedTo);
     }
     StringBuilder head = new StringBuilder(length + 32);
     head.append(method).append(' ').append(target).append(' ').append(VERSION).append("\r\n");
@@ -75,7 +79,8 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement) {
     } else {
       head.append(others);
     }
-    return new RequestHead(bodyLength, head.append("\r\n").toString().getBytes(ISO_8859_1));
+    return new RequestHead(
+        bodyLength, head.append("\r\n").toString().getBytes(ISO_8859_1), postedTo);
   }
 
   private static int endOfLine(byte[] bytes, int from) {

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.node.limit.SlowClientTimeout;
+import toystore.node.limit.Visit;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.RequestIds;
@@ -42,6 +43,10 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private long leftOfBody;
 
   private @Nullable ChunkedBody chunks;
+
+  /** The length of the body, as far as it is known. */
+  private long bodyBytes;
+
   private boolean refused;
   private int sincePause;
 
@@ -68,11 +73,15 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     if (refused) {
       return null;
     }
-    if (leftOfBody == 0 && chunks == null) {
-      return nextHead();
-    }
     try {
-      return nextOfBody();
+      byte[] part = isComplete() ? nextHead() : nextOfBody();
+      if (part != null && isComplete()) {
+        Visit.current().arrived(bodyBytes);
+      }
+      return part;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CloseConnectionException("the server is stopping", e);
     } catch (InvalidRequestException e) {
       refused = true;
       throw RequestException.builder()
@@ -83,6 +92,10 @@ final class RequestSource implements Supplier<byte @Nullable []> {
           .setKeepAlive(false)
           .build();
     }
+  }
+
+  private boolean isComplete() {
+    return leftOfBody == 0 && chunks == null;
   }
 
   /**
@@ -102,6 +115,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private byte[] receivePart() throws InvalidRequestException {
     if (chunks != null) {
       byte[] chunk = chunks.next();
+      bodyBytes += chunk.length;
       if (chunks.ended()) {
         chunks = null;
       }
@@ -124,6 +138,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       }
       RequestHead head = RequestHead.parse(received.array(), received.from(), length, secure);
       responses.beginResponse(isHeadRequest());
+      Visit.current().begin(head.postedTo());
+      bodyBytes = Math.max(0, head.bodyLength());
       queries = head.bodyLength() == 0 ? queries + 1 : 0;
       if (head.bodyLength() == RequestHead.CHUNKED) {
         chunks = new ChunkedBody(received);
@@ -229,7 +245,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
    */
   void discardRest() {
     try {
-      while (!refused && (leftOfBody > 0 || chunks != null)) {
+      while (!refused && !isComplete()) {
         nextOfBody();
       }
     } catch (InvalidRequestException e) {

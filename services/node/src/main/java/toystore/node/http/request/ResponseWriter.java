@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 import toystore.node.limit.SlowClientTimeout;
+import toystore.node.limit.Visit;
 
 /**
  * Writes responses to a client. Writes a long response in parts, so that the {@link
@@ -76,6 +77,7 @@ final class ResponseWriter implements DataWriter {
       return response;
     }
     begins = false;
+    Visit.current().leave();
     if (!toHeadRequest && !status.equals("304")) {
       return response;
     }

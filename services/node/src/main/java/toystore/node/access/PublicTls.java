@@ -1,0 +1,116 @@
+package toystore.node.access;
+
+import java.lang.System.Logger.Level;
+import java.security.Provider;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLContextSpi;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLServerSocketFactory;
+import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import org.conscrypt.Conscrypt;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.FailureText;
+import toystore.tls.ProcessCertificate;
+
+/**
+ * The TLS of a listener to which thousands of clients connect at once. A handshake in Conscrypt
+ * needs a sixth of the time that the JDK needs before its code is compiled. Only servers can use
+ * it.
+ */
+final class PublicTls extends SSLContextSpi {
+  private static final System.Logger LOG = System.getLogger(PublicTls.class.getName());
+  private static final long SESSION_NANOS =
+      TimeUnit.SECONDS.toNanos(ProcessCertificate.SESSION_SECONDS);
+
+  private final ProcessCertificate certificate;
+  private final @Nullable Provider provider;
+  private final LongSupplier clock;
+  private SSLContext current;
+  private long createdNanos;
+
+  /**
+   * @param provider null for the JDK's TLS
+   * @param clock a monotonic clock in nanoseconds
+   */
+  PublicTls(ProcessCertificate certificate, @Nullable Provider provider, LongSupplier clock) {
+    this.certificate = certificate;
+    this.provider = provider;
+    this.clock = clock;
+    this.current = certificate.context(_ -> true, provider);
+    this.createdNanos = clock.getAsLong();
+  }
+
+  /** Returns null if the native library cannot be loaded. */
+  static @Nullable Provider nativeProvider() {
+    try {
+      return Conscrypt.newProvider();
+    } catch (UnsatisfiedLinkError e) {
+      LOG.log(
+          Level.WARNING,
+          "new connections cost several times as much, because Conscrypt cannot be loaded ({0}). It needs glibc or macOS, and a java.io.tmpdir that may hold programs",
+          FailureText.reason(e));
+      return null;
+    }
+  }
+
+  SSLContext context() {
+    return new SSLContext(this, current().getProvider(), ProcessCertificate.PROTOCOL) {};
+  }
+
+  /**
+   * Conscrypt accepts a ticket for days, also from a client whose certificate has expired. Another
+   * context has other keys for its tickets.
+   */
+  private synchronized SSLContext current() {
+    if (clock.getAsLong() - createdNanos >= SESSION_NANOS) {
+      current = certificate.context(_ -> true, provider);
+      createdNanos = clock.getAsLong();
+    }
+    return current;
+  }
+
+  @Override
+  protected SSLEngine engineCreateSSLEngine() {
+    SSLEngine engine = current().createSSLEngine();
+    if (provider != null) {
+      Conscrypt.setUseSessionTickets(engine, true);
+    }
+    return new PacedEngine(engine, PacedEngine.HANDSHAKES);
+  }
+
+  @Override
+  protected SSLEngine engineCreateSSLEngine(String host, int port) {
+    return engineCreateSSLEngine();
+  }
+
+  @Override
+  protected void engineInit(KeyManager[] keys, TrustManager[] trusted, SecureRandom random) {
+    throw new UnsupportedOperationException("the certificate of the process is used");
+  }
+
+  @Override
+  protected SSLSocketFactory engineGetSocketFactory() {
+    return current().getSocketFactory();
+  }
+
+  @Override
+  protected SSLServerSocketFactory engineGetServerSocketFactory() {
+    return current().getServerSocketFactory();
+  }
+
+  @Override
+  protected SSLSessionContext engineGetServerSessionContext() {
+    return current().getServerSessionContext();
+  }
+
+  @Override
+  protected SSLSessionContext engineGetClientSessionContext() {
+    return current().getClientSessionContext();
+  }
+}

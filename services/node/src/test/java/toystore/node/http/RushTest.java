@@ -1,0 +1,127 @@
+package toystore.node.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.config.StoreConfig;
+import toystore.node.limit.Entrance;
+import toystore.node.limit.Visit;
+import toystore.tests.ports.TestPorts;
+
+/** A listener whose entrance has one place, which a sale keeps until the test lets it end. */
+class RushTest {
+  private static final String SALE = "POST /sales HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n";
+
+  private final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
+  private final AtomicLong nanos = new AtomicLong();
+  private final Entrance entrance =
+      new Entrance(Set.of("/sales"), 1, Duration.ofMinutes(1), nanos::get);
+  private final Semaphore decisions = new Semaphore(0);
+  private final List<Socket> clients = new ArrayList<>();
+  private final NodeServer server =
+      NodeServer.start(
+          config,
+          config.node("frontend"),
+          new NodeRoutes()
+              .enterBy(entrance)
+              .post(
+                  "/sales",
+                  (request, response) -> {
+                    byte[] body = request.content().inputStream().readAllBytes();
+                    var _ = Visit.current().deadline(Duration.ofSeconds(10));
+                    if (body.length == 2) {
+                      decisions.acquire();
+                    }
+                    response.send();
+                  })
+              .post("/sales/1/confirm", (_, response) -> response.send()),
+          new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+          () -> NodeServerTest.status("ready"));
+
+  @AfterEach
+  void stop() throws IOException {
+    decisions.release(100);
+    for (Socket client : clients) {
+      client.close();
+    }
+    server.close();
+  }
+
+  private Socket send(String text) throws IOException {
+    Socket client = NodeServerTest.connect(config.httpPort(config.node("frontend")));
+    clients.add(client);
+    client.setSoTimeout(30_000);
+    client.getOutputStream().write(text.getBytes(ISO_8859_1));
+    return client;
+  }
+
+  private static String status(Socket client) throws IOException {
+    return new String(client.getInputStream().readNBytes(12), ISO_8859_1).substring(9);
+  }
+
+  @Test
+  @DisplayName("Confirms, reads and long sales pass the sales that wait, however those were sent")
+  void othersPass() throws IOException {
+    Socket first = send(SALE + "{}");
+    await().until(decisions::hasQueuedThreads);
+    Socket inParts = send(SALE.replace("/sales", "/sales?a=b"));
+    Socket inChunks =
+        send(
+            SALE.replace("Content-Length: 2", "Transfer-Encoding: chunked")
+                + "2\r\n{}\r\n0\r\n\r\n");
+    await().until(() -> entrance.waiting() == 1);
+    inParts.getOutputStream().write("{}".getBytes(ISO_8859_1));
+    await().until(() -> entrance.arrivals() == 3);
+
+    assertThat(status(send(SALE.replace("/sales", "/sales/1/confirm") + "{}"))).isEqualTo("200");
+    assertThat(status(send("GET /status HTTP/1.1\r\nHost: x\r\n\r\n"))).isEqualTo("200");
+    assertThat(status(send(SALE.replace(": 2", ": 2000") + " ".repeat(2_000)))).isEqualTo("200");
+
+    decisions.release(2);
+    assertThat(status(first)).isEqualTo("200");
+    assertThat(status(inChunks)).isEqualTo("200");
+    decisions.release();
+    assertThat(status(inParts)).isEqualTo("200");
+  }
+
+  @Test
+  @DisplayName("A client that sends no body, or leaves after its request, keeps no place")
+  void slowClientHasNoPlace() throws IOException {
+    var _ = send(SALE);
+    send(SALE + "{}").close();
+    await().until(decisions::hasQueuedThreads);
+    decisions.release(2);
+
+    assertThat(status(send(SALE + "{}"))).isEqualTo("200");
+  }
+
+  @Test
+  @DisplayName("A sale that cannot be served in time gets 503 with Retry-After")
+  void refusalTellsWhenToReturn() throws IOException {
+    var _ = send(SALE + "{}");
+    await().until(decisions::hasQueuedThreads);
+    var _ = send(SALE + "{}");
+    await().until(() -> entrance.waiting() == 1);
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    Socket late = send(SALE.replace("Host", "Connection: close\r\nHost") + "{}");
+
+    assertThat(new String(late.getInputStream().readAllBytes(), ISO_8859_1))
+        .startsWith("HTTP/1.1 503")
+        .containsPattern("Retry-After: [1-5]\r\n")
+        .contains("too many buyers wait");
+  }
+}
