@@ -111,6 +111,11 @@ public final class PurchaseSender implements AutoCloseable {
     public long waitNanosAfter(long batchNanos) {
       return batchNanos / 2;
     }
+
+    @Override
+    public boolean hasHighFixedCostIfSlow() {
+      return true;
+    }
   }
 
   @Override

@@ -29,6 +29,9 @@ final class BatchQueue<I, O> {
   /** The largest factor by which slow batches lengthen the maximum delay. */
   private static final int MAX_STRETCH = 6;
 
+  /** The factor by which both waits are longer after {@link #bePatientIfSlow}. */
+  private static final int PATIENCE = 3;
+
   private final int maxBatch;
   private final int lanes;
   private final long baseDelayNanos;
@@ -38,6 +41,7 @@ final class BatchQueue<I, O> {
   private int batchesInFlight;
   private int itemsInFlight;
   private long usualBatchNanos;
+  private boolean patient;
 
   /** The size for which the next batch waits, and the time at which this wait ends. */
   private int expectedItems;
@@ -95,8 +99,10 @@ final class BatchQueue<I, O> {
    * answered and the waiting items, but at most for {@code waitNanos} and for the maximum delay.
    */
   void expectMore(int answered, long nowNanos, long waitNanos) {
-    expectedItems = answered >= BUSY_BATCH ? (answered + queue.size()) * 3 / 4 : 0;
-    expectedUntilNanos = nowNanos + Math.min(waitNanos, maxDelayNanos());
+    int sixteenths = patient ? 15 : 12;
+    expectedItems = answered >= BUSY_BATCH ? (answered + queue.size()) * sixteenths / 16 : 0;
+    long wantedNanos = Math.min(waitNanos, maxDelayNanos()) * (patient ? PATIENCE : 1);
+    expectedUntilNanos = nowNanos + Math.min(wantedNanos, maxDelayNanos());
   }
 
   /**
@@ -107,8 +113,17 @@ final class BatchQueue<I, O> {
     usualBatchNanos += (Math.min(nanos, MAX_STRETCH * baseDelayNanos) - usualBatchNanos) / 8;
   }
 
+  /**
+   * If batches take half as long again as the shortest maximum delay, the next one waits longer,
+   * and for nearly all clients.
+   */
+  void bePatientIfSlow() {
+    patient = 2 * usualBatchNanos > 3 * baseDelayNanos;
+  }
+
   private long maxDelayNanos() {
-    return Math.max(baseDelayNanos, usualBatchNanos);
+    return Math.clamp(
+        usualBatchNanos * (patient ? PATIENCE : 1), baseDelayNanos, MAX_STRETCH * baseDelayNanos);
   }
 
   /**

@@ -66,6 +66,15 @@ public final class Batcher<I, O> implements AutoCloseable {
     default long waitNanosAfter(long batchNanos) {
       return Long.MAX_VALUE;
     }
+
+    /**
+     * Whether a batch that is slow costs about as much whatever its size. If so, a batcher that
+     * prefers large batches waits longer, and for nearly all answered clients, while batches are
+     * slow.
+     */
+    default boolean hasHighFixedCostIfSlow() {
+      return false;
+    }
   }
 
   private static final System.Logger LOG = System.getLogger(Batcher.class.getName());
@@ -263,6 +272,9 @@ public final class Batcher<I, O> implements AutoCloseable {
     lock.lock();
     try {
       queue.batchTook(batchNanos);
+      if (send.hasHighFixedCostIfSlow()) {
+        queue.bePatientIfSlow();
+      }
       queue.expectMore(answered, System.nanoTime(), waitNanos);
     } finally {
       lock.unlock();

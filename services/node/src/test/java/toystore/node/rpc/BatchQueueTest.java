@@ -64,6 +64,27 @@ class BatchQueueTest {
   }
 
   @Test
+  @DisplayName(
+      "A patient queue waits longer, and for nearly all clients, only while batches are slow")
+  void slowBatchesWaitForNearlyAllClients() {
+    add(14, 0);
+    IntStream.range(0, 100).forEach(_ -> queue.batchTook(DELAY));
+    queue.bePatientIfSlow();
+    queue.expectMore(4, 0, DELAY / 2);
+    assertThat(queue.isDue(0)).isTrue();
+
+    IntStream.range(0, 100).forEach(_ -> queue.batchTook(4 * DELAY));
+    queue.bePatientIfSlow();
+    queue.expectMore(4, 0, 4 * DELAY);
+    assertThat(queue.dueNanos()).isEqualTo(6 * DELAY);
+    queue.expectMore(4, 0, DELAY);
+    assertThat(queue.dueNanos()).isEqualTo(3 * DELAY);
+    assertThat(queue.isDue(0)).isFalse();
+    add(2, 0);
+    assertThat(queue.isDue(0)).isTrue();
+  }
+
+  @Test
   @DisplayName("A sender can end the wait before the maximum delay")
   void waitEndsWhenTheSenderWants() {
     add(1, 0);
