@@ -8,7 +8,6 @@ import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import toystore.frontend.product.UnknownProducts;
 import toystore.frontend.purchase.BasketErrors;
@@ -46,12 +45,11 @@ public final class SaleRefusals implements BasketErrors {
     return switch (answer) {
       case SaleAnswer.OutOfStock(var lines) ->
           refused(
-              "not enough stock: " + describe(lines, "%d of '%s' left, %d wanted"),
+              "not enough stock: " + describe(lines, "", " left"),
               new Refusal(Refusal.Reason.OUT_OF_STOCK, lines, null, null));
       case SaleAnswer.OverLimit(var lines) ->
           refused(
-              "the customer would pass a limit: "
-                  + describe(lines, "it allows %d more of '%s', %d wanted"),
+              "the customer would pass a limit: it allows " + describe(lines, " more", ""),
               new Refusal(Refusal.Reason.LIMIT_EXCEEDED, lines, null, null));
       case SaleAnswer.PriceChanged(long cents) -> {
         BigDecimal total = BigDecimal.valueOf(cents, 2);
@@ -100,9 +98,17 @@ public final class SaleRefusals implements BasketErrors {
         new ApiProblem(problem.code(), message, problem.requested(), problem.suggestion()));
   }
 
-  private static String describe(List<Refusal.Line> lines, String format) {
+  private static String describe(List<Refusal.Line> lines, String afterNumber, String afterName) {
     Refusal.Line first = lines.getFirst();
-    return String.format(Locale.ROOT, format, first.available(), first.name(), first.wanted())
+    return first.available()
+        + afterNumber
+        + " of '"
+        + first.name()
+        + "'"
+        + afterName
+        + ", "
+        + first.wanted()
+        + " wanted"
         + (lines.size() == 1 ? "" : " (the first of " + lines.size() + " such lines)");
   }
 

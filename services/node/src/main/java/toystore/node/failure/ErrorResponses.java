@@ -1,10 +1,10 @@
 package toystore.node.failure;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HttpException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
@@ -15,6 +15,9 @@ import toystore.protocol.codec.Json;
 /** Converts the exceptions of request handlers to responses. */
 public final class ErrorResponses {
   private static final System.Logger LOG = System.getLogger(ErrorResponses.class.getName());
+
+  /** The beginning of an {@link ApiProblem.Body}. */
+  private static final byte[] PLAIN = "{\"error\":".getBytes(StandardCharsets.UTF_8);
 
   private ErrorResponses() {}
 
@@ -38,17 +41,17 @@ public final class ErrorResponses {
     if (refusal == null) {
       return body;
     }
-    try {
-      ObjectNode tree = (ObjectNode) Json.tree(body);
-      ObjectNode fields = (ObjectNode) Json.tree(Json.toJson(refusal));
-      tree.withObjectProperty("error").setAll(fields);
-      if (tree.has("detail")) {
-        tree.setAll(fields);
-      }
-      return Json.toJson(tree);
-    } catch (IOException e) {
-      throw new UncheckedIOException("this node has written the JSON", e);
+    // Both formats end with the object "error". That of RFC 9457 has the fields outside it too.
+    byte[] object = Json.toJson(refusal);
+    int copies = Arrays.equals(body, 0, PLAIN.length, PLAIN, 0, PLAIN.length) ? 1 : 2;
+    ByteArrayOutputStream out = new ByteArrayOutputStream(body.length + copies * object.length);
+    out.write(body, 0, body.length - 2);
+    for (int i = 0; i < copies; i++) {
+      out.write(',');
+      out.write(object, 1, object.length - 1);
     }
+    out.write(body, body.length - 2 + copies, 2 - copies);
+    return out.toByteArray();
   }
 
   private static ApiProblem convert(Throwable error, Supplier<String> request) {

@@ -1,0 +1,40 @@
+package toystore.node.failure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.codec.Json;
+
+class ErrorResponsesTest {
+  private static final ApiProblem PROBLEM = new ApiProblem(409, "no }}");
+  private static final String FIELDS = "'reason':'price_changed','total':12.50";
+  private static final String ERROR =
+      "'error':{'code':409,'message':'no }}','request_id':'r'," + FIELDS + "}";
+
+  private static String refused(Object body) {
+    Refusal refusal =
+        new Refusal(Refusal.Reason.PRICE_CHANGED, null, new BigDecimal("12.50"), null);
+    byte[] json =
+        ErrorResponses.withRefusal(Json.toJson(body), ApiException.refused(PROBLEM, refusal));
+    return new String(json, UTF_8).replace('"', '\'');
+  }
+
+  @Test
+  @DisplayName("The fields of a refusal end the error, and in the format of RFC 9457 the body too")
+  void addsTheFieldsOfARefusal() {
+    assertThat(refused(new ApiProblem.Body(PROBLEM, "r"))).isEqualTo("{" + ERROR + "}");
+    assertThat(refused(new ApiProblem.Details(PROBLEM, "Conflict", "r")))
+        .isEqualTo(
+            "{'type':'about:blank','title':'Conflict','status':409,'detail':'no }}','request_id':'r',"
+                + ERROR
+                + ","
+                + FIELDS
+                + "}");
+  }
+}
