@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +153,7 @@ final class CatalogService {
   private CatalogCommand.Result decide(Hold.Batch batch) throws Exception {
     Set<String> expected = expectedToChange(batch.holds());
     if (expected.isEmpty() && batch.report().isEmpty() && !batch.holds().isEmpty()) {
-      CatalogCommand.Result refused = proof.by(() -> refuse(batch.holds()));
+      CatalogCommand.Result refused = proof.by(() -> refuse(() -> state.refusals(batch.holds())));
       if (refused != null) {
         return refused;
       }
@@ -172,10 +173,11 @@ final class CatalogService {
    *
    * @return null unless all holds are refused
    */
-  private CatalogCommand.@Nullable Result refuse(List<Hold> holds) throws Exception {
+  private CatalogCommand.@Nullable Result refuse(Supplier<CatalogCommand.@Nullable Result> refusals)
+      throws Exception {
     CompletableFuture<Void> leadership = openLeadership();
     proposer.confirmLeadership();
-    CatalogCommand.Result result = state.refusals(holds);
+    CatalogCommand.Result result = refusals.get();
     if (result == null || !opening.isCurrent(leadership)) {
       return null;
     }
@@ -233,9 +235,33 @@ final class CatalogService {
     return page;
   }
 
-  /** Commits a {@link CatalogCommand.Baskets}. */
+  /** Commits a {@link CatalogCommand.Baskets}, unless it would only refuse. */
   BasketHold.Answers follow(StockMove.Page moves, List<UUID> released, List<BasketHold> holds)
       throws Exception {
+    following.lockInterruptibly();
+    try {
+      CatalogCommand.Result result = null;
+      if (!holds.isEmpty()) {
+        clock.advance();
+        // The first look is only a forecast, which spares other batches the proof of leadership.
+        if (released.isEmpty() && state.refusals(moves, holds) != null) {
+          result = proof.by(() -> refuse(() -> state.refusals(moves, holds)));
+        }
+      }
+      // Without an entry, no move is published beyond those that the sender knows of.
+      long followed = moves.count();
+      if (result == null) {
+        result = commitBaskets(moves, released, holds);
+        followed = state.followed();
+      }
+      return new BasketHold.Answers(state.logTimeMs(), followed, result.baskets());
+    } finally {
+      following.unlock();
+    }
+  }
+
+  private CatalogCommand.Result commitBaskets(
+      StockMove.Page moves, List<UUID> released, List<BasketHold> holds) throws Exception {
     Set<String> announced = new HashSet<>();
     holds.stream()
         .map(BasketHold::lines)
@@ -256,20 +282,12 @@ final class CatalogService {
         }
       }
     }
-    following.lockInterruptibly();
-    try {
-      if (!holds.isEmpty()) {
-        clock.advance();
-      }
-      CatalogCommand.Result result =
-          commit(new CatalogCommand.Baskets(proposer.timeMs(), moves, released, holds), announced);
-      publishMissed();
-      // The journal accounts for its orders, so the comparison need not fetch them.
-      accounted.settled(orders, Set.of());
-      return new BasketHold.Answers(state.logTimeMs(), state.followed(), result.baskets());
-    } finally {
-      following.unlock();
-    }
+    CatalogCommand.Result result =
+        commit(new CatalogCommand.Baskets(proposer.timeMs(), moves, released, holds), announced);
+    publishMissed();
+    // The journal accounts for its orders, so the comparison need not fetch them.
+    accounted.settled(orders, Set.of());
+    return result;
   }
 
   void rewind(long records) throws Exception {

@@ -74,6 +74,7 @@ import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.pool.TermsChange;
 import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.StockMove;
@@ -437,6 +438,121 @@ class CatalogServiceTest {
     assertThat(service().doubtBeforeMs()).isZero();
     assertUndecided(basket(2));
     assertThat(service().doubtBeforeMs()).isPositive();
+  }
+
+  private List<BasketHold.Answer> baskets(
+      StockMove.Page moves, List<UUID> released, BasketHold... holds) throws Exception {
+    return service()
+        .baskets(new BasketHold.Batch(moves, released, List.of(holds), Long.MAX_VALUE))
+        .answers();
+  }
+
+  private static BasketHold wants(String name, int quantity, @Nullable Long cents) {
+    return new BasketHold(
+        Uuids.fresh(), Uuids.fresh(), List.of(new Basket.Line(name, quantity)), true, cents);
+  }
+
+  private static StockMove.Page noMoves(long count) {
+    return new StockMove.Page(count, List.of(), count, FeatureLevel.POOLS);
+  }
+
+  private static BasketHold.Answer soldOut(int wanted, long available) {
+    return new BasketHold.Denied(
+        new SaleAnswer.OutOfStock(List.of(new Refusal.Line("Tux", wanted, available))));
+  }
+
+  @Test
+  @DisplayName(
+      "Refused baskets add nothing to the log, and an opening that has passed lets them in")
+  void refusesBasketsWithoutAnEntry() throws Exception {
+    long opensMs = Instant.parse("3000-01-01T00:00:00Z").toEpochMilli();
+    restartWith(
+        List.of(
+            new ProductCsv.Item("Tux", new Price(1599), 3, null, 2L),
+            item("Fox", false, new TermsChange(null, opensMs, opensMs + 1, null, null))));
+    long before = Objects.requireNonNull(log).status().commitIndex();
+    BasketHold greedy =
+        wants("Tux", 1, null).withClaims(List.of(new BasketHold.Claim(0, 2, 0)), null);
+
+    assertThat(
+            baskets(
+                noMoves(0),
+                List.of(),
+                wants("Tux", 4, null),
+                wants("Tux", 1, 1L),
+                greedy,
+                wants("Gnu", 1, null),
+                wants("Fox", 1, null)))
+        .containsExactly(
+            soldOut(4, 3),
+            new BasketHold.Denied(new SaleAnswer.PriceChanged(1599)),
+            new BasketHold.Denied(new SaleAnswer.OverLimit(List.of(new Refusal.Line("Tux", 1, 0)))),
+            new BasketHold.Denied(new SaleAnswer.NoProduct("Gnu")),
+            new BasketHold.Denied(new SaleAnswer.Barred(Refusal.Reason.NOT_OPEN, "Fox", opensMs)));
+    assertThat(log.status().commitIndex()).isEqualTo(before);
+
+    wallMs.set(opensMs);
+    assertThat(baskets(noMoves(0), List.of(), wants("Fox", 1, null)))
+        .singleElement()
+        .isInstanceOf(BasketHold.Granted.class);
+    wallMs.set(opensMs + 1);
+    assertThat(baskets(noMoves(0), List.of(), wants("Fox", 1, null)))
+        .containsExactly(
+            new BasketHold.Denied(new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Fox", null)));
+    assertThat(log.status().commitIndex())
+        .as("the opening, the hold and the close")
+        .isEqualTo(before + 3);
+  }
+
+  @Test
+  @DisplayName("No basket is refused for units that an open hold, a release or a move can return")
+  void refusalCountsReturningUnits() throws Exception {
+    BasketHold first = wants("Tux", 100, null);
+    List<BasketHold.Answer> granted = baskets(noMoves(0), List.of(), first);
+    assertThat(baskets(noMoves(0), List.of(), first)).as("a repetition").isEqualTo(granted);
+    assertUndecided(baskets(noMoves(0), List.of(), wants("Tux", 1, null)).getFirst());
+
+    BasketHold second = wants("Tux", 100, null);
+    assertThat(baskets(noMoves(0), List.of(first.holdId()), second))
+        .singleElement()
+        .isInstanceOf(BasketHold.Granted.class);
+    List<CheckoutRow.Line> lines = List.of(new CheckoutRow.Line("Tux", 100, 1599, 4));
+    var reserved = new StockMove(StockMove.Way.HELD_TO_RESERVED, second.holdId(), 0, lines, null);
+    assertThat(
+            baskets(new StockMove.Page(0, List.of(reserved), 1), List.of(), wants("Tux", 1, null)))
+        .containsExactly(soldOut(1, 0));
+
+    assertUndecided(baskets(noMoves(2), List.of(), wants("Tux", 1, null)).getFirst());
+    var returned =
+        new StockMove(StockMove.Way.RESERVED_TO_ON_HAND, second.holdId(), 0, lines, null);
+    assertThat(
+            baskets(new StockMove.Page(1, List.of(returned), 2), List.of(), wants("Tux", 1, null)))
+        .singleElement()
+        .isInstanceOf(BasketHold.Granted.class);
+  }
+
+  @Test
+  @DisplayName("A basket gets the units of a restock that is committed, but not yet applied")
+  void basketWaitsForCommittedEntries() throws Exception {
+    sellOut("Tux");
+    gated().shut();
+    var _ = Objects.requireNonNull(log).submit(new CatalogCommand.Restock(1, 7, 10, null).encode());
+    soon().until(() -> gated().reached);
+
+    CompletableFuture<BasketHold.Answer> answer = async(() -> basket(1));
+    soon().during(Duration.ofMillis(200)).until(() -> !answer.isDone());
+    gated().open();
+
+    assertThat(answer).succeedsWithin(SOON).isInstanceOf(BasketHold.Granted.class);
+  }
+
+  @Test
+  @DisplayName("A catalog that cannot confirm its leadership refuses no basket")
+  void deposedCatalogRefusesNoBasket() {
+    Objects.requireNonNull(log).close();
+
+    assertThatThrownBy(() -> basket(101))
+        .isInstanceOfAny(NotLeaderException.class, ApiException.class);
   }
 
   private static void assertUndecided(BasketHold.Answer answer) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
@@ -63,29 +62,45 @@ public final class BasketRules {
    */
   static BasketHold.Answer hold(
       HoldRules.Inventory inventory, BasketHold basket, long timeMs, int level, ByteBudget room) {
-    int lines = basket.lines().size();
-    List<UUID> missing =
-        IntStream.range(0, lines)
-            .mapToObj(i -> SaleIds.line(basket.holdId(), i))
-            .filter(id -> inventory.openHold(id) == null)
-            .toList();
-    if (missing.stream().anyMatch(id -> HoldRules.hasEnded(inventory, id))) {
-      return ENDED;
+    Verdict verdict = judge(inventory, basket, level, room);
+    return verdict.refusal() != null
+        ? verdict.refusal()
+        : grant(inventory, basket, verdict.shares(), timeMs);
+  }
+
+  /** Why {@link #hold} would hold nothing, or null if it would hold the basket. Changes nothing. */
+  static BasketHold.@Nullable Answer refusal(
+      HoldRules.Inventory inventory, BasketHold basket, int level, ByteBudget room) {
+    return judge(inventory, basket, level, room).refusal();
+  }
+
+  /** Why a basket gets nothing, or else what it takes of pools. */
+  private record Verdict(BasketHold.@Nullable Answer refusal, List<PoolShare> shares) {}
+
+  private static Verdict judge(
+      HoldRules.Inventory inventory, BasketHold basket, int level, ByteBudget room) {
+    boolean repeated = true;
+    for (int i = 0; i < basket.lines().size(); i++) {
+      UUID id = SaleIds.line(basket.holdId(), i);
+      if (inventory.openHold(id) == null) {
+        if (HoldRules.hasEnded(inventory, id)) {
+          return new Verdict(ENDED, List.of());
+        }
+        repeated = false;
+      }
     }
-    if (missing.isEmpty()
+    if (repeated
         && basket.lines().stream()
             .noneMatch(line -> requireNonNull(inventory.product(line.name())).shared())) {
-      return grant(inventory, basket, List.of(), timeMs);
+      return new Verdict(null, List.of());
     }
     Demand demand = new Demand(basket.lines(), basket.hasCustomer(), inventory::product);
     if (!demand.shares().isEmpty() && !room.admits(PoolShare.bytes(demand.shares()))) {
-      return denied(new SaleAnswer.NoRoom());
+      return new Verdict(denied(new SaleAnswer.NoRoom()), List.of());
     }
-    BasketHold.Answer obstacle =
-        missing.isEmpty()
-            ? mismatch(inventory, basket, demand)
-            : obstacle(inventory, basket, demand, level);
-    return obstacle != null ? obstacle : grant(inventory, basket, demand.shares(), timeMs);
+    return new Verdict(
+        repeated ? mismatch(inventory, basket, demand) : obstacle(inventory, basket, demand, level),
+        demand.shares());
   }
 
   private static BasketHold.Granted grant(

@@ -25,8 +25,10 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.Stock;
+import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.PoolChanges;
 import toystore.protocol.sale.SaleIds;
+import toystore.protocol.sale.StockMove;
 
 /**
  * The products and holds of one catalog as its log determines them. Commands are applied in memory
@@ -389,6 +391,12 @@ public final class CatalogState implements ReplicatedState {
   /** What the next entry would answer to these holds if it would refuse them all, or else null. */
   public synchronized CatalogCommand.@Nullable Result refusals(List<Hold> holds) {
     return state.isJustRestored() ? null : state.refusals(holds);
+  }
+
+  /** Likewise for baskets. The result is also null unless the stock has exactly these moves. */
+  public synchronized CatalogCommand.@Nullable Result refusals(
+      StockMove.Page moves, List<BasketHold> baskets) {
+    return state.isJustRestored() ? null : state.refusals(moves, baskets);
   }
 
   /** The state of the hold with this id. */

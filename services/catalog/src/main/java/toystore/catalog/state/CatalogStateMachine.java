@@ -24,6 +24,7 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.sale.BasketHold;
 import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.StockMove;
 
 /**
  * Applies the commands of the catalog's log in memory and collects the changes of rows that they
@@ -298,8 +299,7 @@ final class CatalogStateMachine {
   }
 
   CatalogCommand.@Nullable Result refusals(List<Hold> holds) {
-    CommandInventory inventory =
-        inventory(new LogPosition(applied.term(), applied.index() + 1), List.of());
+    CommandInventory inventory = nextInventory();
     List<Hold.Answer> answers = new ArrayList<>(holds.size());
     for (Hold hold : holds) {
       Hold.Answer refusal = isOpen(hold.holdId()) ? null : HoldRules.refusal(inventory, hold);
@@ -310,6 +310,30 @@ final class CatalogStateMachine {
       inventory.publishBeforeAnswer(hold.name());
     }
     return new CatalogCommand.Result(answers, inventory.visible());
+  }
+
+  CatalogCommand.@Nullable Result refusals(StockMove.Page moves, List<BasketHold> baskets) {
+    if (!moves.moves().isEmpty() || moves.count() != followed) {
+      return null;
+    }
+    CommandInventory inventory = nextInventory();
+    List<BasketHold.Answer> answers = new ArrayList<>(baskets.size());
+    int level = FeatureLevel.of(true, moves.level());
+    ByteBudget room = new ByteBudget();
+    for (BasketHold basket : baskets) {
+      BasketHold.Answer refusal = BasketRules.refusal(inventory, basket, level, room);
+      if (refusal == null) {
+        return null;
+      }
+      answers.add(refusal);
+      basket.lines().forEach(line -> inventory.publishBeforeAnswer(line.name()));
+    }
+    return CatalogCommand.Result.ofBaskets(answers, inventory.visible());
+  }
+
+  /** What the next entry would see, for reading only. */
+  private CommandInventory nextInventory() {
+    return inventory(new LogPosition(applied.term(), applied.index() + 1), List.of());
   }
 
   /** Whether this hold has ended, as far as the catalog remembers. */

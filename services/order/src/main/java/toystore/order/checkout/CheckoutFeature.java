@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalWriter;
 import toystore.order.log.OrderFeature;
+import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.journal.CheckoutEntry;
@@ -43,7 +44,7 @@ public final class CheckoutFeature implements OrderFeature {
     return forClients;
   }
 
-  /** Reads checkouts on the thread that applies the log. */
+  /** Reads checkouts on the thread that applies the log, or {@link OrderLog#betweenEntries}. */
   public SaleBook bookForLog() {
     return forLog;
   }

@@ -13,7 +13,7 @@ public interface Queues {
   /** Whether a request that wants units is willing to wait, or has a product with a queue. */
   boolean concern(SaleAttempt attempt);
 
-  /** Gives each of these requests its answer, with an entry of the log. */
+  /** Gives each of these requests its answer. A refusal comes after all earlier entries. */
   void decide(List<SaleAttempt> attempts, Deadline deadline) throws Exception;
 
   /** Tells that the catalog knows a queue which {@link #concern} did not. */

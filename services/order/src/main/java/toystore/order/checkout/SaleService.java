@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNullElse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -33,8 +32,9 @@ import toystore.protocol.sale.SaleStep;
 
 /**
  * Decides checkouts and cancellations while this replica leads (docs/design/checkout.md). A batch
- * gets one attempt: one call to the catalog, one log entry, and another call if units return. The
- * front end repeats what stays undecided, so a request that must wait delays no other.
+ * gets one attempt: one call to the catalog, one log entry unless nothing changes, and another call
+ * if units return. The front end repeats what stays undecided, so a request that must wait delays
+ * no other.
  */
 public final class SaleService {
   private static final SaleAnswer NO_CHECKOUT =
@@ -43,6 +43,7 @@ public final class SaleService {
   private final OrderLog log;
   private final Journal.View journal;
   private final SaleBook book;
+  private final SaleBook bookForLog;
   private final OrderProposer proposer;
   private final BasketClient catalog;
   private final Queues queues;
@@ -55,6 +56,7 @@ public final class SaleService {
     this.log = log;
     this.journal = log.journal();
     this.book = log.feature(CheckoutFeature.class).forClients();
+    this.bookForLog = log.feature(CheckoutFeature.class).bookForLog();
     this.proposer = proposer;
     this.catalog = catalog;
   }
@@ -64,24 +66,17 @@ public final class SaleService {
     List<SaleAttempt> attempts = requests.stream().map(SaleAttempt::new).toList();
     try {
       BitSet admitted = new BatchRoom(journal).admit(requests);
+      List<SaleAttempt> urgent = new ArrayList<>();
+      List<SaleAttempt> others = new ArrayList<>();
       for (int i = 0; i < attempts.size(); i++) {
         if (admitted.get(i)) {
-          prepare(attempts.get(i), deadline);
+          (racesWithExpiry(requests.get(i)) ? urgent : others).add(attempts.get(i));
         } else {
           attempts.get(i).answer(new SaleAnswer.NoRoom());
         }
       }
-      List<SaleAttempt> direct = new ArrayList<>();
-      List<SaleAttempt> queued = new ArrayList<>();
-      attempts.forEach(
-          each -> (each.wanted() != null && queues.concern(each) ? queued : direct).add(each));
-      if (!direct.isEmpty()) {
-        hold(direct.stream().filter(attempt -> attempt.wanted() != null).toList(), deadline);
-        log(direct, deadline);
-      }
-      if (!queued.isEmpty()) {
-        queues.decide(queued, deadline);
-      }
+      decideAll(urgent, deadline);
+      decideAll(others, deadline);
       boolean returns = false;
       for (SaleAttempt attempt : attempts) {
         returns |= finish(attempt);
@@ -99,6 +94,28 @@ public final class SaleService {
       attempts.stream()
           .flatMap(attempt -> Stream.ofNullable(attempt.wanted()))
           .forEach(hold -> inProgress.remove(hold.keyId()));
+    }
+  }
+
+  /** Such a request is logged before the baskets of its batch wait for the catalog. */
+  private static boolean racesWithExpiry(SaleRequest request) {
+    return request instanceof SaleRequest.ToCheckout && !(request instanceof SaleRequest.Retake);
+  }
+
+  private void decideAll(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
+    long term = proposer.term();
+    List<SaleAttempt> direct = new ArrayList<>();
+    List<SaleAttempt> queued = new ArrayList<>();
+    for (SaleAttempt attempt : attempts) {
+      prepare(attempt, deadline);
+      (attempt.wanted() != null && queues.concern(attempt) ? queued : direct).add(attempt);
+    }
+    if (!direct.isEmpty()) {
+      hold(direct.stream().filter(attempt -> attempt.wanted() != null).toList(), deadline);
+      log(direct, term, deadline);
+    }
+    if (!queued.isEmpty()) {
+      queues.decide(queued, deadline);
     }
   }
 
@@ -224,16 +241,24 @@ public final class SaleService {
   }
 
   /**
-   * Lets the log decide. Even an entry without steps is needed: it proves that this replica still
-   * leads, and decides every earlier attempt, so that a refusal is final.
+   * Lets the log decide the steps, and makes the refusals final. Without an entry, this needs the
+   * outcome of every earlier attempt, and a proof that this replica has led since that term.
    */
-  private void log(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
-    List<SaleStep> steps =
-        attempts.stream().flatMap(attempt -> Stream.ofNullable(attempt.step())).toList();
-    Iterator<SaleAnswer> decided = proposer.sell(steps, List.of(), deadline.timeLimit()).iterator();
-    attempts.stream()
-        .filter(attempt -> attempt.step() != null)
-        .forEach(attempt -> attempt.answer(decided.next()));
+  private void log(List<SaleAttempt> attempts, long term, Deadline deadline) throws Exception {
+    List<SaleAttempt> stepping = attempts.stream().filter(each -> each.step() != null).toList();
+    List<SaleStep> steps = stepping.stream().map(each -> requireNonNull(each.step())).toList();
+    List<SaleAnswer> decided = null;
+    // The first run is only a forecast, which spares other batches the wait and the lock.
+    if (DryRun.answers(book, steps, proposer.timeMs()) != null) {
+      proposer.confirmReads(term, deadline.timeLimit());
+      decided = log.betweenEntries(() -> DryRun.answers(bookForLog, steps, proposer.timeMs()));
+    }
+    if (decided == null) {
+      decided = proposer.sell(steps, List.of(), deadline.timeLimit());
+    }
+    for (int i = 0; i < steps.size(); i++) {
+      stepping.get(i).answer(decided.get(i));
+    }
   }
 
   /**
@@ -252,8 +277,7 @@ public final class SaleService {
     if (step == null
         && SaleAttempt.isFinal(attempt.answer())
         && !(attempt.answer() instanceof SaleAnswer.Done)) {
-      attempt.answer(
-          requireNonNullElse(book.repeat(request, proposer.reachedTimeMs()), attempt.answer()));
+      attempt.answer(requireNonNullElse(book.repeat(request, proposer.timeMs()), attempt.answer()));
     }
     return request instanceof SaleRequest.Release
         || request instanceof SaleRequest.Retake

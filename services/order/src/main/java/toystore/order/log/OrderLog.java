@@ -7,6 +7,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.DamagedFileException;
@@ -279,6 +281,11 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
 
   public synchronized Counts counts() {
     return new Counts(head().orders(), journal().count());
+  }
+
+  /** Runs a read that no entry may interrupt. It can use the views for the log. */
+  public synchronized <T extends @Nullable Object> T betweenEntries(Supplier<T> read) {
+    return read.get();
   }
 
   /** Completes when H2 has committed all records of the journal up to this age in milliseconds. */

@@ -4,11 +4,15 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import toystore.client.Deadline;
+import toystore.db.log.LogStatus;
+import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.metrics.Meters;
@@ -28,8 +32,8 @@ public final class OrderProposer {
   private final ReplicatedLog replicated;
   private final BatchSizes batchSizes;
 
-  /** The number of submitted commands without an outcome, except fences. */
-  private final AtomicInteger undecided = new AtomicInteger();
+  /** Each completes with the outcome of a submitted command other than a fence. */
+  private final Set<CompletableFuture<Boolean>> undecided = ConcurrentHashMap.newKeySet();
 
   public OrderProposer(OrderLog log, ReplicatedLog replicated, MeterRegistry metrics) {
     this.log = log;
@@ -150,14 +154,33 @@ public final class OrderProposer {
 
   /**
    * Waits until every entry that any leader has proposed so far is applied or lost for good. A
-   * leader decides the entries of earlier terms when it takes over. So without undecided entries of
-   * its own, it need only confirm that it still leads, which writes nothing.
+   * leader decides the entries of earlier terms when it takes over. So it need only wait for its
+   * own, and confirm that it still leads, as for a read.
    */
   public void awaitEarlierEntries(Duration timeout) throws Exception {
-    if (undecided.get() > 0) {
-      var _ = fence(timeout);
-    } else {
-      LeaderReadCheck.confirm(replicated, timeout);
+    Deadline deadline = Deadline.in(timeout);
+    for (CompletableFuture<Boolean> entry : List.copyOf(undecided)) {
+      var _ = deadline.await(entry);
+    }
+    LeaderReadCheck.confirm(replicated, deadline.timeLimit());
+  }
+
+  /** The term in which this replica leads now, or -1. */
+  public long term() {
+    LogStatus status = replicated.status();
+    return status.leads() ? status.term() : -1;
+  }
+
+  /**
+   * Like {@link #awaitEarlierEntries}, for answers that rest on what this replica has read before.
+   *
+   * @param term the result of {@link #term} before those reads
+   * @throws NotLeaderException if another replica may have led since then
+   */
+  public void confirmReads(long term, Duration timeout) throws Exception {
+    awaitEarlierEntries(timeout);
+    if (term < 0 || term() != term) {
+      throw new NotLeaderException(null);
     }
   }
 
@@ -175,13 +198,25 @@ public final class OrderProposer {
     var _ = submit(new OrderLogCommand.Prune(timeMs(), beforeMs), TIMEOUT);
   }
 
+  @SuppressWarnings("CollectionUndefinedEquality") // a future is equal only to itself
   private CompletableFuture<ReplicatedLog.Applied> submit(OrderLogCommand command) {
     byte[] entry = command.encode();
     if (command instanceof OrderLogCommand.Fence) {
       return replicated.submit(entry);
     }
-    undecided.incrementAndGet();
-    return replicated.submit(entry).whenComplete((_, _) -> undecided.decrementAndGet());
+    CompletableFuture<Boolean> decided = new CompletableFuture<>();
+    undecided.add(decided);
+    CompletableFuture<ReplicatedLog.Applied> applied;
+    try {
+      applied = replicated.submit(entry);
+    } catch (RuntimeException e) {
+      applied = CompletableFuture.failedFuture(e);
+    }
+    return applied.whenComplete(
+        (_, _) -> {
+          undecided.remove(decided);
+          decided.complete(true);
+        });
   }
 
   private ReplicatedLog.Applied submit(OrderLogCommand command, Duration timeout) throws Exception {

@@ -20,7 +20,10 @@ import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.SaleStep;
 
-/** Carries out a plan: one call to the catalog for all holds, and then one entry of the log. */
+/**
+ * Carries out a plan: one call to the catalog for all holds, and then one entry of the log, unless
+ * nothing changes.
+ */
 final class PlannedRound {
 
   private static final SaleAnswer REPLAN =
@@ -49,9 +52,10 @@ final class PlannedRound {
   /**
    * Answers all requests. The caller releases their unused holds.
    *
+   * @param term the term in which this replica led before the plan was made
    * @return whether everything went as planned
    */
-  boolean run(Deadline deadline) throws Exception {
+  boolean run(long term, Deadline deadline) throws Exception {
     if (verdicts.isEmpty() && plan.turns().isEmpty() && plan.ends().isEmpty()) {
       return true;
     }
@@ -88,8 +92,10 @@ final class PlannedRound {
     // An end may count on a turn in another queue, which has used up a limit.
     List<Long> ends = complete ? plan.ends() : List.of();
     QueueRound.Outcome outcome =
-        proposer.serve(
-            new QueueRound(plan.revision(), List.of(), ends, steps), deadline.timeLimit());
+        ends.isEmpty() && steps.isEmpty()
+            ? confirm(term, deadline)
+            : proposer.serve(
+                new QueueRound(plan.revision(), List.of(), ends, steps), deadline.timeLimit());
     List<SaleAnswer> answers = outcome.answers();
     for (int i = 0; i < plan.turns().size(); i++) {
       SaleStep.Held held = holds.get(i);
@@ -109,6 +115,12 @@ final class PlannedRound {
         .filter(attempt -> !logged.contains(attempt))
         .forEach(attempt -> attempt.answer(REPLAN));
     return false;
+  }
+
+  /** The outcome that an entry without steps would have. */
+  private QueueRound.Outcome confirm(long term, Deadline deadline) throws Exception {
+    proposer.confirmReads(term, deadline.timeLimit());
+    return new QueueRound.Outcome(plan.isCurrent(), List.of());
   }
 
   /** The holds of the turns and then of the served requests, with null for each denied one. */

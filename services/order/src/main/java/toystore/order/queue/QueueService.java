@@ -201,6 +201,7 @@ public final class QueueService implements Queues {
     if (awaitsSorting(attempts)) {
       return;
     }
+    long term = proposer.term();
     catalog.update(deadline);
     Function<String, @Nullable Article> stock = current(attempts, deadline);
     draw(stock, deadline);
@@ -214,7 +215,7 @@ public final class QueueService implements Queues {
     PlannedRound round = new PlannedRound(plan, attempts, catalog, proposer);
     contended = round.isContended();
     try {
-      if (round.run(deadline)) {
+      if (round.run(term, deadline)) {
         plannedChanges = rows.changes();
         plannedRevision = plan.revision();
       }

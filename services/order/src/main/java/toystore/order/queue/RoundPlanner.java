@@ -86,6 +86,11 @@ public final class RoundPlanner {
     return revision;
   }
 
+  /** Whether the queues are still those on which this plan was made. */
+  boolean isCurrent() {
+    return revision == book.journal().value(WaitingRoom.REVISION);
+  }
+
   /**
    * The draws that must be logged before anything else is planned. A catalog with older files opens
    * a pool again, but its count of openings shows that.

@@ -3,6 +3,7 @@ package toystore.order.checkout;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +13,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +31,7 @@ import toystore.node.rpc.LeaderObserver;
 import toystore.order.log.HoldIds;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
+import toystore.order.log.OrderProposer;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.PoolUse;
@@ -52,6 +56,7 @@ class SaleServiceTest {
       new SaleAnswer.OutOfStock(List.of(new Refusal.Line("Tux", 1, 0)));
 
   private final InstantLog log;
+  private final OrderProposer proposer;
   private final BasketClient catalog;
   private final SaleService service;
   private final List<BasketHold.Batch> calls = new ArrayList<>();
@@ -103,7 +108,8 @@ class SaleServiceTest {
             Role.CATALOG,
             LeaderObserver.NONE);
     catalog = new BasketClient(client, new Ids(), log.state().journal());
-    service = new SaleService(log.state(), log.proposer(), catalog, new NoQueues());
+    proposer = log.proposer();
+    service = new SaleService(log.state(), proposer, catalog, new NoQueues());
     log.proposer().beginJournal(Duration.ofMinutes(1));
   }
 
@@ -158,8 +164,8 @@ class SaleServiceTest {
   }
 
   @Test
-  @DisplayName("A refusal of the catalog is final only after an entry of this leader")
-  void refusalNeedsAnEntry() throws Exception {
+  @DisplayName("A refusal of the catalog is final only if this replica still leads")
+  void refusalNeedsTheLeader() throws Exception {
     answer = () -> new BasketHold.Denied(SOLD_OUT);
     assertThat(decide(create("a", 600))).containsExactly(SOLD_OUT);
 
@@ -170,6 +176,142 @@ class SaleServiceTest {
     log.setLeads(true);
     answer = () -> GRANTED;
     assertThat(done(create("a", 600)).state()).isEqualTo(Checkout.State.RESERVED);
+  }
+
+  @Test
+  @DisplayName("Refusals and repetitions of every kind add nothing to the log")
+  void refusesWithoutAnEntry() throws Exception {
+    CheckoutRow released = done(new SaleRequest.Release(done(create("a", 600)).id()));
+    CheckoutRow paid = done(new SaleRequest.Confirm(done(create("b", 600)).id(), false));
+    int entries = log.commands().size();
+    answer = () -> new BasketHold.Denied(SOLD_OUT);
+
+    assertThat(decide(create("c", 600))).containsExactly(SOLD_OUT);
+    assertThat(
+            decide(
+                create("d", 600),
+                create("a", 60),
+                new SaleRequest.Confirm(released.id(), true),
+                new SaleRequest.Release(paid.id()),
+                new SaleRequest.Extend(Uuids.fresh(), paid.id(), 60),
+                new SaleRequest.Cancel(Uuids.fresh(), paid.firstOrder(), 2, true, null)))
+        .containsExactly(
+            SOLD_OUT,
+            SaleRules.OTHER_BODY,
+            new SaleAnswer.Ended(Checkout.State.RELEASED),
+            new SaleAnswer.Ended(Checkout.State.CONFIRMED),
+            new SaleAnswer.Ended(Checkout.State.CONFIRMED),
+            new SaleAnswer.TooMany(1));
+    assertThat(decide(new SaleRequest.Confirm(Uuids.fresh(), false)))
+        .singleElement()
+        .isInstanceOf(SaleAnswer.Failed.class);
+    assertThat(done(create("b", 600))).isEqualTo(paid);
+    assertThat(done(new SaleRequest.Confirm(paid.id(), false))).isEqualTo(paid);
+
+    assertThat(log.commands()).hasSize(entries);
+  }
+
+  @Test
+  @DisplayName("The refusal of an overdue checkout is logged, and its repetition is not")
+  void refusalThatClosesIsLogged() throws Exception {
+    var late = new SaleRequest.Confirm(done(create("a", 0)).id(), false);
+    int entries = log.commands().size();
+
+    for (int time = 0; time < 2; time++) {
+      assertThat(decide(late)).containsExactly(new SaleAnswer.Ended(Checkout.State.EXPIRED));
+      assertThat(log.commands()).hasSize(entries + 1);
+    }
+    assertThat(decide(new SaleRequest.Confirm(late.checkout(), true)))
+        .containsExactly(new SaleAnswer.Ended(Checkout.State.EXPIRED));
+  }
+
+  @Test
+  @DisplayName("A leader that was deposed and elected again gives no refusal from before that")
+  void refusalNeedsOneTerm() {
+    answer =
+        () -> {
+          log.setLeads(false);
+          log.setLeads(true);
+          return new BasketHold.Denied(
+              new SaleAnswer.OverLimit(List.of(new Refusal.Line("Tux", 1, 0))));
+        };
+
+    assertThatThrownBy(() -> decide(create("a", 600))).isInstanceOf(NotLeaderException.class);
+  }
+
+  @Test
+  @DisplayName("A refusal waits for an uncommitted entry with its key, and gives way to it")
+  void uncommittedAttemptWins() throws Exception {
+    var held =
+        new SaleStep.Held(
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+    List<SaleStep> earlier = List.of(new SaleStep(create("a", 600), held, null));
+    log.delayCommits();
+    assertThatThrownBy(() -> proposer.sell(earlier, List.of(), Duration.ZERO))
+        .isInstanceOf(TimeoutException.class);
+    int entries = log.commands().size();
+    answer = () -> new BasketHold.Denied(SOLD_OUT);
+    log.atBarrier(() -> assertThat(log.state().journal().byKey(SaleIds.of("a"))).isNotNull());
+
+    assertThatThrownBy(
+            () -> service.decide(List.of(create("a", 600)), Deadline.in(Duration.ofMillis(100))))
+        .isInstanceOfAny(TimeoutException.class, IOException.class);
+    FutureTask<CheckoutRow> again = new FutureTask<>(() -> done(create("a", 600)));
+    Thread thread = Thread.ofPlatform().daemon().start(again);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInterval(Duration.ofMillis(5))
+        .until(() -> again.isDone() || thread.getState() == Thread.State.WAITING);
+    log.commitDelayed();
+
+    assertThat(again.get(1, TimeUnit.MINUTES).holdId()).isEqualTo(held.holdId());
+    assertThat(log.commands()).hasSize(entries);
+  }
+
+  @Test
+  @DisplayName("An answer without an entry has the state after all earlier entries")
+  void answersFromTheLatestState() throws Exception {
+    CheckoutRow lapsed = done(create("a", 0));
+    var confirm = new SaleRequest.Confirm(lapsed.id(), true);
+    assertThat(decide(confirm)).containsExactly(new SaleAnswer.Lapsed());
+    var held =
+        new SaleStep.Held(
+            Uuids.fresh(), 0, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+    var retake = new SaleStep(new SaleRequest.Retake(lapsed.id()), held, null);
+    log.atBarrier(
+        () ->
+            log.submit(new OrderLogCommand.Sell(1, 1, List.of(retake), List.of()).encode()).join());
+
+    assertThat(decide(new SaleRequest.Extend(Uuids.fresh(), lapsed.id(), 60)))
+        .containsExactly(new SaleAnswer.Ended(Checkout.State.CONFIRMED));
+  }
+
+  @Test
+  @DisplayName("Confirms, releases and extensions are logged before a basket of their batch waits")
+  void checkoutsGoBeforeBaskets() throws Exception {
+    answer = () -> new BasketHold.Granted(List.of(new BasketHold.Terms(100, 1, 0)));
+    List<UUID> ids =
+        List.of(
+            done(create("a", 600)).id(), done(create("b", 600)).id(), done(create("c", 600)).id());
+    long before = log.state().journal().count();
+    List<Long> added = new ArrayList<>();
+    beforeHoldId = () -> added.add(log.state().journal().count() - before);
+
+    assertThat(
+            decide(
+                create("d", 600),
+                new SaleRequest.Confirm(ids.get(0), false),
+                new SaleRequest.Release(ids.get(1)),
+                new SaleRequest.Extend(Uuids.fresh(), ids.get(2), 900)))
+        .hasOnlyElementsOfType(SaleAnswer.Done.class);
+
+    assertThat(added).containsExactly(3L);
+    assertThat(calls)
+        .filteredOn(call -> call.holds().contains(holds().getLast()))
+        .flatMap(call -> call.moves().moves())
+        .map(StockMove::way)
+        .as("the basket can get the released units")
+        .contains(StockMove.Way.RESERVED_TO_ON_HAND);
   }
 
   @Test

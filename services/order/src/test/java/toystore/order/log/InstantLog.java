@@ -1,13 +1,17 @@
 package toystore.order.log;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import toystore.db.log.GroupContact;
 import toystore.db.log.GroupMembership;
 import toystore.db.log.LogPosition;
@@ -26,6 +30,9 @@ public final class InstantLog implements ReplicatedLog {
   private final OrderLog state;
   private final List<OrderLogCommand> commands = new ArrayList<>();
   private boolean leads = true;
+  private long term = 1;
+  private @Nullable List<Runnable> delayed;
+  private Runnable atBarrier = () -> {};
 
   public InstantLog(Path directory) {
     this(directory, OrderMain::features);
@@ -76,18 +83,38 @@ public final class InstantLog implements ReplicatedLog {
 
   public void setLeads(boolean leads) {
     this.leads = leads;
+    term++;
+  }
+
+  /** Commits no further entry before {@link #commitDelayed}. */
+  public synchronized void delayCommits() {
+    delayed = new ArrayList<>();
+  }
+
+  public synchronized void commitDelayed() {
+    requireNonNull(delayed).forEach(Runnable::run);
+    delayed = null;
+  }
+
+  /** Runs an action at the next barrier. */
+  public void atBarrier(Runnable action) {
+    atBarrier = action;
   }
 
   @Override
-  public CompletableFuture<Applied> submit(byte[] command, long term) {
+  public synchronized CompletableFuture<Applied> submit(byte[] command, long term) {
     if (!leads) {
       return CompletableFuture.failedFuture(new NotLeaderException(null));
     }
 
     commands.add(OrderLogCommand.decode(command));
+    return CompletableFuture.supplyAsync(
+        () -> apply(command), delayed == null ? Runnable::run : delayed::add);
+  }
+
+  private Applied apply(byte[] command) {
     long index = Math.max(0, state.applied().index()) + 1;
-    return CompletableFuture.completedFuture(
-        new Applied(index, state.apply(new LogPosition(1, index), command)));
+    return new Applied(index, state.apply(new LogPosition(1, index), command));
   }
 
   @Override
@@ -107,7 +134,10 @@ public final class InstantLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Void> barrier() {
-    throw new UnsupportedOperationException();
+    Runnable once = atBarrier;
+    atBarrier = () -> {};
+    once.run();
+    return CompletableFuture.completedFuture(null);
   }
 
   @Override
@@ -127,7 +157,7 @@ public final class InstantLog implements ReplicatedLog {
 
   @Override
   public LogStatus status() {
-    throw new UnsupportedOperationException();
+    return new LogStatus(leads, null, term, -1, -1, Map.of());
   }
 
   @Override

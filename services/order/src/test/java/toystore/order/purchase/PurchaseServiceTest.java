@@ -334,8 +334,8 @@ class PurchaseServiceTest {
   }
 
   @Test
-  @DisplayName("A refusal is ordered after the entries that are still under way")
-  void commitsAFenceWhileAnotherEntryIsUnderWay() {
+  @DisplayName("A refusal waits for the entries that are still under way, and adds none")
+  void waitsWhileAnotherEntryIsUnderWay() {
     gated().shut();
     long before = committed();
     var _ = buyAsync(TUX);
@@ -343,10 +343,11 @@ class PurchaseServiceTest {
 
     CompletableFuture<PurchaseRequest.Answer> refused =
         buyAsync(new PurchaseRequest(Uuids.fresh(), SOLD_OUT, 1));
-    soon().until(() -> committed() == before + 2);
+    soon().during(Duration.ofMillis(200)).until(() -> !refused.isDone());
     gated().open();
 
     assertThat(refused.join()).isEqualTo(new PurchaseRequest.OutOfStock(0));
+    assertThat(committed()).isEqualTo(before + 1);
   }
 
   @Test

@@ -2,6 +2,7 @@ package toystore.order.queue;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static toystore.protocol.api.Checkout.State.EXPIRED;
 import static toystore.protocol.api.Checkout.State.RELEASED;
 import static toystore.protocol.api.Checkout.State.RESERVED;
@@ -31,6 +32,7 @@ import toystore.client.Deadline;
 import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.db.log.NotLeaderException;
 import toystore.node.replica.PeerReader;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
@@ -610,6 +612,46 @@ class QueueServiceTest {
     assertThat(entries(CheckoutEntry.Turn.class))
         .map(turn -> turn.checkout().customer())
         .containsExactly("ann");
+  }
+
+  @Test
+  @DisplayName("A round that only refuses adds nothing to the log")
+  void refusesWithoutAnEntry() throws Exception {
+    catalog.hall.onHand = 0;
+    int commands = log.commands().size();
+    assertThat(decide(buys("ann", "Adult", 1)))
+        .singleElement()
+        .isInstanceOf(SaleAnswer.OutOfStock.class);
+    CheckoutRow waiting = done(waits("bob", "Adult", 1));
+
+    assertThat(barred(buys("cy", "Adult", 1))).isEqualTo(Refusal.Reason.OTHERS_WAITING);
+    assertThat(barred(waits("bob", "Adult", 1))).isEqualTo(Refusal.Reason.ALREADY_WAITING);
+    assertThat(barred(new SaleRequest.Confirm(waiting.id(), false)))
+        .isEqualTo(Refusal.Reason.WAITING);
+
+    assertThat(log.commands()).hasSize(commands + 1);
+  }
+
+  @Test
+  @DisplayName("A round refuses nobody if the queue or the leader has changed since its plan")
+  void refusalNeedsTheStateOfItsPlan() throws Exception {
+    catalog.hall.onHand = 0;
+    var enter =
+        new QueueRound.Enter(
+            waits("ann", "Adult", 1),
+            Uuids.fresh(),
+            List.of(100L),
+            new QueueEntry("Hall", 600, null, false));
+    var earlier =
+        new OrderLogCommand.Serve(1, 1, new QueueRound(0, List.of(), List.of(), List.of(enter)));
+
+    log.atBarrier(() -> log.setLeads(true));
+    assertThatThrownBy(() -> decide(buys("bob", "Adult", 1)))
+        .isInstanceOf(NotLeaderException.class);
+    log.atBarrier(() -> log.submit(earlier.encode()).join());
+    assertThat(decide(buys("bob", "Adult", 1)))
+        .singleElement()
+        .isInstanceOf(SaleAnswer.Undecided.class);
   }
 
   @Test

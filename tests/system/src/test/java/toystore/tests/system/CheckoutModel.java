@@ -277,7 +277,7 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
             : new SaleRequest.Create(hold.keyId(), hold.lines(), "ann", null, 1, null, false);
     if (phases.get(attempt) == Phase.DENIED) {
       may.accept(
-          "the log applies the entry without steps of attempt " + attempt,
+          "the leader has awaited the entries before the refusal of attempt " + attempt,
           next -> {
             next.phases.set(attempt, Phase.LOGGED);
             next.refused =

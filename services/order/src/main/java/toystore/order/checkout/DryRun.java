@@ -1,0 +1,68 @@
+package toystore.order.checkout;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.sale.SaleStep;
+
+/** Applies the {@link SaleRules} without an entry, as long as they only read the journal. */
+final class DryRun implements JournalWriter.Orders {
+  private boolean needsEntry;
+
+  private DryRun() {}
+
+  /**
+   * What an entry with these steps would answer at this time of the log.
+   *
+   * @return null if the entry could change anything
+   */
+  static @Nullable List<SaleAnswer> answers(SaleBook book, List<SaleStep> steps, long timeMs) {
+    DryRun run = new DryRun();
+    SaleRules rules =
+        new SaleRules(
+            book, new JournalWriter(book.journal(), run, new JournalRecord.Stamp(0, timeMs, 0)));
+    List<SaleAnswer> answers = new ArrayList<>(steps.size());
+    for (SaleStep step : steps) {
+      answers.add(rules.decide(step));
+      if (run.needsEntry) {
+        return null;
+      }
+    }
+    return answers;
+  }
+
+  /** Any use of the orders ends the run, so its result does not matter. */
+  private <T> T giveUp(T result) {
+    needsEntry = true;
+    return result;
+  }
+
+  @Override
+  public long nextNumber() {
+    return giveUp(0L);
+  }
+
+  @Override
+  public boolean hasOrder(UUID orderId) {
+    return giveUp(true);
+  }
+
+  @Override
+  public boolean isOutdated(UUID orderId) {
+    return giveUp(true);
+  }
+
+  @Override
+  public boolean isVoid(UUID holdId, long askedAtMs) {
+    return giveUp(true);
+  }
+
+  @Override
+  public void append(JournalRecord record) {
+    needsEntry = true;
+  }
+}
