@@ -21,12 +21,18 @@ import toystore.protocol.sale.SaleIds;
  * <p>Most customers have few records, which are added up when a limit asks for it. So a reservation
  * and its expiry change no row at a random place for each of their lines. Once a customer has more
  * records or products, the sums are stored and kept up to date, so that no check takes long.
+ *
+ * @param name names the customer's list, and the value that says whether the sums are stored
  */
-public record CustomerUnits(SaleBook book, String customer) {
+public record CustomerUnits(SaleBook book, String customer, UUID name) {
   private static final int MAX_ADDED_UP = 16;
 
   /** Bounds the sums that one small request can cause, and so the memory for an entry. */
   private static final int MAX_PRODUCTS = 32;
+
+  public CustomerUnits(SaleBook book, String customer) {
+    this(book, customer, SaleIndex.withCustomer(customer));
+  }
 
   /** The name under which a customer has a place in a queue. No product has a control character. */
   public static String placeIn(String pool) {
@@ -35,7 +41,7 @@ public record CustomerUnits(SaleBook book, String customer) {
 
   /** Returns the units by the name of the product or pool. */
   public ToLongFunction<String> read() {
-    if (book.journal().value(storedFlag()) != 0) {
+    if (book.journal().value(name) != 0) {
       return product -> book.journal().value(nameOf(product));
     }
     Map<String, Long> units = addUp(history());
@@ -55,7 +61,7 @@ public record CustomerUnits(SaleBook book, String customer) {
     if (change.isEmpty()) {
       return;
     }
-    if (book.journal().value(storedFlag()) != 0) {
+    if (book.journal().value(name) != 0) {
       change.forEach(
           (product, units) ->
               values.put(nameOf(product), book.journal().value(nameOf(product)) + units));
@@ -64,13 +70,13 @@ public record CustomerUnits(SaleBook book, String customer) {
       addUp(history).forEach((product, units) -> change.merge(product, units, Long::sum));
       if (history.size() == MAX_ADDED_UP || change.size() > MAX_PRODUCTS) {
         change.forEach((product, units) -> values.put(nameOf(product), units));
-        values.put(storedFlag(), 1L);
+        values.put(name, 1L);
       }
     }
   }
 
   private List<Long> history() {
-    return book.journal().list(SaleIndex.withCustomer(customer), -1, MAX_ADDED_UP);
+    return book.journal().list(name, -1, MAX_ADDED_UP);
   }
 
   private Map<String, Long> addUp(List<Long> history) {
@@ -106,10 +112,6 @@ public record CustomerUnits(SaleBook book, String customer) {
     if (places != 0) {
       units.merge(placeIn(requireNonNull(checkout.entry()).pool()), places, Long::sum);
     }
-  }
-
-  private UUID storedFlag() {
-    return SaleIndex.withCustomer(customer);
   }
 
   private UUID nameOf(String product) {

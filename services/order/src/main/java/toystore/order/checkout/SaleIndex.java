@@ -29,9 +29,10 @@ public record SaleIndex(SaleBook book) implements JournalRows.Index {
     }
 
     if (customer != null) {
-      new CustomerUnits(book, customer).update(record, values);
+      CustomerUnits units = new CustomerUnits(book, customer);
+      units.update(record, values);
       if (isListed(record)) {
-        lists.add(withCustomer(customer));
+        lists.add(units.name());
       }
     }
 

@@ -115,7 +115,12 @@ public final class SaleRules {
 
   /** Whether a part of this hold may have been released. */
   public boolean isVoid(SaleStep.Held held) {
-    return held.holds().stream().anyMatch(id -> orders.isVoid(id, held.askedAtMs()));
+    for (UUID id : held.holds()) {
+      if (orders.isVoid(id, held.askedAtMs())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private CheckoutRow current(SaleRequest.ToCheckout request) {

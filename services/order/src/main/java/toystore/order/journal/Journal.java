@@ -6,18 +6,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Queue;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -45,10 +45,14 @@ public final class Journal {
   private static final int MAX_FILTERED = 50_000;
 
   /**
-   * Has a bit for each name that may have a value. Each expiry asks for one that most customers
-   * lack. Only the thread that adds records uses the filter.
+   * Has a bit for each name that may have a value. Each reservation and each expiry asks for one
+   * that most customers lack.
    */
-  private final BitSet mayHaveValue = new BitSet(FILTER_BITS);
+  private final AtomicIntegerArray mayHaveValue =
+      new AtomicIntegerArray(FILTER_BITS / Integer.SIZE);
+
+  /** Whether the filter has the names of all values. */
+  private final boolean filtered;
 
   private final Database database;
   private final JournalLists lists;
@@ -56,10 +60,8 @@ public final class Journal {
 
   private final Map<UUID, JournalRows> values = new ConcurrentHashMap<>();
 
-  private final NavigableSet<JournalTables.Named> listed =
-      new ConcurrentSkipListSet<>(
-          Comparator.comparing(JournalTables.Named::name)
-              .thenComparingLong(JournalTables.Named::number));
+  /** The numbers in each list, ascending. */
+  private final Map<UUID, Queue<Long>> listed = new ConcurrentHashMap<>();
 
   /** The records that place orders, by the number of orders after them. */
   private final ConcurrentSkipListMap<Long, JournalRecord> placements =
@@ -79,8 +81,8 @@ public final class Journal {
     this.last = database.readForLog(JournalTables::last).orElse(null);
 
     List<UUID> names = database.readForLog(c -> JournalTables.namesOfValues(c, MAX_FILTERED));
-    mayHaveValue.set(0, FILTER_BITS, names.size() == MAX_FILTERED);
-    names.forEach(name -> mayHaveValue.set(bit(name)));
+    this.filtered = names.size() < MAX_FILTERED;
+    names.forEach(this::noteValue);
     this.level = forLog.storedLevel();
   }
 
@@ -91,6 +93,16 @@ public final class Journal {
 
   private static int bit(UUID name) {
     return Math.floorMod(name.hashCode(), FILTER_BITS);
+  }
+
+  private void noteValue(UUID name) {
+    int bit = bit(name);
+    mayHaveValue.accumulateAndGet(bit / Integer.SIZE, 1 << (bit % Integer.SIZE), (a, b) -> a | b);
+  }
+
+  private boolean lacksValue(UUID name) {
+    int bit = bit(name);
+    return filtered && (mayHaveValue.get(bit / Integer.SIZE) & (1 << (bit % Integer.SIZE))) == 0;
   }
 
   /** Reads on the connection that is reserved for the thread that applies the log. */
@@ -112,9 +124,19 @@ public final class Journal {
     }
 
     last = record;
-    rows.values().keySet().forEach(name -> mayHaveValue.set(bit(name)));
-    rows.values().keySet().forEach(name -> values.put(name, rows));
-    rows.lists().forEach(name -> listed.add(new JournalTables.Named(name, record.number())));
+    for (UUID name : rows.values().keySet()) {
+      noteValue(name);
+      values.put(name, rows);
+    }
+    for (UUID name : rows.lists()) {
+      listed.compute(
+          name,
+          (_, before) -> {
+            Queue<Long> numbers = before == null ? new ConcurrentLinkedQueue<>() : before;
+            numbers.add(record.number());
+            return numbers;
+          });
+    }
     if (record.number() == 0 || rows.values().containsKey(JournalRows.LEVEL)) {
       level = forLog.storedLevel();
     }
@@ -153,7 +175,11 @@ public final class Journal {
     for (JournalRows rows : inTransaction) {
       JournalRecord record = rows.record();
       rows.values().keySet().forEach(name -> values.remove(name, rows));
-      rows.lists().forEach(name -> listed.remove(new JournalTables.Named(name, record.number())));
+      for (UUID name : rows.lists()) {
+        listed.computeIfPresent(
+            name,
+            (_, numbers) -> numbers.remove(record.number()) && numbers.isEmpty() ? null : numbers);
+      }
       features.forEach(feature -> feature.committed(record));
       placements.remove(record.ordersAfter(), record);
       records.remove(record.number());
@@ -196,7 +222,7 @@ public final class Journal {
 
     @Override
     public long value(UUID name) {
-      if (reserved && !mayHaveValue.get(bit(name))) {
+      if (lacksValue(name)) {
         return 0;
       }
       JournalRows rows = values.get(name);
@@ -304,15 +330,16 @@ public final class Journal {
 
     @Override
     public List<Long> list(UUID name, long after, int limit) {
-      NavigableSet<Long> numbers = new TreeSet<>();
-      listed
-          .subSet(
-              new JournalTables.Named(name, after + 1),
-              new JournalTables.Named(name, Long.MAX_VALUE))
-          .forEach(row -> numbers.add(row.number()));
-      if (lists.mayContain(name)) {
-        numbers.addAll(read(c -> lists.list(c, name, after, limit)));
+      Queue<Long> unwritten = listed.get(name);
+      List<Long> recent =
+          unwritten == null
+              ? List.of()
+              : unwritten.stream().filter(number -> number > after).limit(limit).toList();
+      if (!lists.mayContain(name)) {
+        return recent;
       }
+      NavigableSet<Long> numbers = new TreeSet<>(recent);
+      numbers.addAll(read(c -> lists.list(c, name, after, limit)));
       return numbers.stream().limit(limit).toList();
     }
   }
