@@ -130,6 +130,7 @@ storage:
   read-connections: 4
   # When an order replica starts, it verifies only the newest rows against the running hash. After
   # the start, the replica verifies all rows in the background, at this number of rows per second.
+  # While the replica adds rows faster than that, it verifies a tenth as many.
   # The value 0 turns off the verification in the background.
   scrub-rows-per-second: 500
 

@@ -126,6 +126,7 @@ public final class OrderMain {
         "scrub",
         new OrderLogScrub(
             log.verification(),
+            () -> log.head().orders() + log.journal().count(),
             config.storage().scrubRowsPerSecond(),
             SCRUB_DELAY,
             replica::damaged));

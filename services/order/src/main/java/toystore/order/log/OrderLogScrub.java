@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.StorageException;
 
@@ -20,7 +21,11 @@ public final class OrderLogScrub implements AutoCloseable {
   /** After the last row, the scrub pauses. Otherwise it would read a short log each second. */
   static final int PAUSED_STEPS = 60;
 
+  /** A busy replica leaves out this many steps in a row, and no more, so that a pass still ends. */
+  static final int MAX_SKIPPED_STEPS = 9;
+
   private final OrderVerification verification;
+  private final LongSupplier written;
   private final int rows;
   private final Consumer<StorageException> onDamage;
   private final ScheduledThreadPoolExecutor timer =
@@ -31,20 +36,26 @@ public final class OrderLogScrub implements AutoCloseable {
   private long journalReached;
   private int steps;
   private int stepsToPause;
+  private int skippedSteps;
+  private long writtenBefore;
 
   /**
    * Continues after the last row that an earlier scrub has saved as checked.
    *
+   * @param written the number of all orders and records so far
    * @param rowsPerSecond how many rows to check each second; 0 disables the scrub
    * @param delay time until the first step
    * @param onDamage called once, with the damage that the scrub finds
    */
   public OrderLogScrub(
       OrderVerification verification,
+      LongSupplier written,
       int rowsPerSecond,
       Duration delay,
       Consumer<StorageException> onDamage) {
     this.verification = verification;
+    this.written = written;
+    this.writtenBefore = written.getAsLong();
     this.rows = rowsPerSecond;
     this.onDamage = onDamage;
     this.reached = verification.scrubbed();
@@ -60,10 +71,17 @@ public final class OrderLogScrub implements AutoCloseable {
    * cancel the timer.
    */
   void step() {
+    long added = written.getAsLong() - writtenBefore;
+    writtenBefore += added;
     if (stepsToPause > 0) {
       stepsToPause--;
       return;
     }
+    // While the log grows faster than the scrub reads, buyers need the processor more.
+    if (added > rows && skippedSteps++ < MAX_SKIPPED_STEPS) {
+      return;
+    }
+    skippedSteps = 0;
     try {
       checkNextRows();
       stepsToPause = reached.orders() == 0 && journalReached == 0 ? PAUSED_STEPS : 0;

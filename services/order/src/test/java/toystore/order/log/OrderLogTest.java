@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -764,7 +765,8 @@ class OrderLogTest {
     reopen();
     List<StorageException> found = new ArrayList<>();
     try (OrderLogScrub scrub =
-        new OrderLogScrub(orders().log.verification(), 3, Duration.ofSeconds(1), found::add)) {
+        new OrderLogScrub(
+            orders().log.verification(), () -> 0, 3, Duration.ofSeconds(1), found::add)) {
       scrub.checkNextRows();
       assertThat(scrub.reached()).isEqualTo(3);
 
@@ -789,7 +791,8 @@ class OrderLogTest {
     orders().database.write(transaction -> OrderTables.write(transaction, unindexed)).join();
 
     try (OrderLogScrub scrub =
-        new OrderLogScrub(orders().log.verification(), 5, Duration.ofSeconds(1), found -> {})) {
+        new OrderLogScrub(
+            orders().log.verification(), () -> 0, 5, Duration.ofSeconds(1), found -> {})) {
       assertThatThrownBy(scrub::checkNextRows)
           .isInstanceOf(DamagedFileException.class)
           .hasMessageContaining("lacks order 3");
@@ -804,7 +807,8 @@ class OrderLogTest {
     }
     orders().write();
     try (OrderLogScrub scrub =
-        new OrderLogScrub(orders().log.verification(), 3, Duration.ofSeconds(1), found -> {})) {
+        new OrderLogScrub(
+            orders().log.verification(), () -> 0, 3, Duration.ofSeconds(1), found -> {})) {
       scrub.checkNextRows();
       scrub.checkNextRows();
       assertThat(scrub.reached()).isZero();
@@ -820,7 +824,8 @@ class OrderLogTest {
     orders().write();
     List<StorageException> found = new ArrayList<>();
     try (OrderLogScrub scrub =
-        new OrderLogScrub(orders().log.verification(), 6, Duration.ofHours(1), found::add)) {
+        new OrderLogScrub(
+            orders().log.verification(), () -> 0, 6, Duration.ofHours(1), found::add)) {
       scrub.step();
       orders().execute("UPDATE orders SET quantity = 11 WHERE number = 3");
 
@@ -830,6 +835,28 @@ class OrderLogTest {
       assertThat(found).isEmpty();
       scrub.step();
       assertThat(found).hasSize(1);
+    }
+  }
+
+  @Test
+  @DisplayName("While the log grows faster than the scrub reads, it takes only every tenth step")
+  void theScrubYieldsToABusyLog() {
+    for (int i = 0; i < 5; i++) {
+      orders().placeOne(fresh());
+    }
+    orders().write();
+    AtomicLong written = new AtomicLong();
+    try (OrderLogScrub scrub =
+        new OrderLogScrub(
+            orders().log.verification(), written::get, 1, Duration.ofHours(1), found -> {})) {
+      for (int i = 1; i <= 25; i++) {
+        written.addAndGet(2);
+        scrub.step();
+        assertThat(scrub.reached()).isEqualTo(i / (OrderLogScrub.MAX_SKIPPED_STEPS + 1));
+      }
+      written.incrementAndGet();
+      scrub.step();
+      assertThat(scrub.reached()).isEqualTo(3);
     }
   }
 
