@@ -42,7 +42,7 @@ public final class CatalogMain {
   }
 
   private static void assemble(Node node) throws IOException {
-    node.onStop("heap limit", HeapGrowthLimit.startForReplica());
+    node.limitHeap(HeapGrowthLimit::startForReplica);
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT));
     Path backup = node.backup();

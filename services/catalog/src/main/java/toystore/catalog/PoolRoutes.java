@@ -30,7 +30,7 @@ final class PoolRoutes {
   private final CatalogOpening opening;
   private final SaleClock clock;
   private final Duration timeout;
-  private final Duration rehearseBefore;
+  private final NextOpening nextOpening;
   private final LeaderReadCheck readCheck;
   private final QueueLengths lengths = new QueueLengths(LENGTHS_PATIENCE);
 
@@ -45,7 +45,11 @@ final class PoolRoutes {
     this.opening = opening;
     this.clock = clock;
     this.timeout = config.http().requestDeadline();
-    this.rehearseBefore = config.catalog().rehearseBefore();
+    this.nextOpening =
+        new NextOpening(
+            replica.state()::nextOpening,
+            () -> replica.log().status().appliedIndex(),
+            config.catalog().rehearseBefore());
     this.readCheck = replica.readGuard().leaderReads(opening::awaitOpen, timeout);
     replica.onLeadership(lengths);
   }
@@ -72,9 +76,7 @@ final class PoolRoutes {
   }
 
   private void nextOpening(ServerRequest request, ServerResponse response) {
-    long now = clock.nowMs();
-    long next = replica.state().nextOpening(now + rehearseBefore.toMillis()).orElse(now);
-    ApiResponses.sendJson(request, response, Math.max(0, next - now));
+    ApiResponses.sendJson(request, response, nextOpening.idleMs(clock.nowMs()));
   }
 
   private void pool(ServerRequest request, ServerResponse response) throws Exception {

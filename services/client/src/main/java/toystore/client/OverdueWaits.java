@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -16,6 +17,11 @@ final class OverdueWaits {
   private static final long CHECK_INTERVAL_MS = 20;
   private static final Set<Wait<?>> WAITS = ConcurrentHashMap.newKeySet();
 
+  private static final long ORIGIN = System.nanoTime();
+
+  /** No wait ends before this time since the origin, so thousands need not be checked each time. */
+  private static final AtomicLong EARLIEST = new AtomicLong(Long.MAX_VALUE);
+
   private static volatile boolean parked;
   private static final Thread THREAD =
       Thread.ofPlatform().daemon().name("overdue").start(OverdueWaits::run);
@@ -26,6 +32,7 @@ final class OverdueWaits {
       throws InterruptedException, ExecutionException, TimeoutException {
     Wait<T> wait = new Wait<>(deadline, future.copy());
     WAITS.add(wait);
+    wait.announce();
     if (parked) {
       LockSupport.unpark(THREAD);
     }
@@ -54,9 +61,18 @@ final class OverdueWaits {
       this.future = future;
     }
 
-    void endIfOverdue() {
-      if (deadline.passed()) {
+    void announce() {
+      long end = deadline.nanoTime() - ORIGIN;
+      if (end < EARLIEST.get()) {
+        EARLIEST.accumulateAndGet(end, Math::min);
+      }
+    }
+
+    void endIfOverdue(long nowNanos) {
+      if (deadline.nanoTime() - nowNanos <= 0) {
         future.completeExceptionally(new DeadlinePassed());
+      } else {
+        announce();
       }
     }
   }
@@ -74,9 +90,15 @@ final class OverdueWaits {
    * would end.
    */
   private static void endOverdue() {
+    long now = System.nanoTime();
+    if (now - ORIGIN < EARLIEST.get()) {
+      return;
+    }
+    EARLIEST.set(Long.MAX_VALUE);
     try {
-      WAITS.forEach(Wait::endIfOverdue);
+      WAITS.forEach(wait -> wait.endIfOverdue(now));
     } catch (RuntimeException | Error e) {
+      EARLIEST.set(0);
       LOG.log(System.Logger.Level.WARNING, "cannot end overdue waits; will retry", e);
     }
   }

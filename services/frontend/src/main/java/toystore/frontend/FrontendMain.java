@@ -73,8 +73,9 @@ public final class FrontendMain {
   }
 
   private static void assemble(Node node) throws GeneralSecurityException {
-    node.onStop("heap limit", HeapGrowthLimit.start());
     StoreConfig config = node.config();
+    Entrance entrance = entrance(config);
+    node.limitHeap(() -> HeapGrowthLimit.startExcept(entrance::isBusy));
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, leaderMetrics);
@@ -98,7 +99,8 @@ public final class FrontendMain {
                 config,
                 () -> tokens != null && tokens.featureLevel() >= FeatureLevel.CHECKOUTS,
                 node.metrics()));
-    PurchaseReadiness readiness = node.onStop("readiness", new PurchaseReadiness(catalog, orders));
+    PurchaseReadiness readiness =
+        node.onStop("readiness", new PurchaseReadiness(catalog, orders, entrance::isBusy));
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
     CheckoutMetrics steps = new CheckoutMetrics(node.metrics());
     ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller);
@@ -137,7 +139,6 @@ public final class FrontendMain {
                 streams,
                 cache)
             .routes(new ReadMetrics(node.metrics()), steps);
-    Entrance entrance = entrance(config);
     all.enterBy(entrance);
     if (!config.http().corsOrigins().isEmpty()) {
       all.filterFirst(new CrossOriginReads(config.http().corsOrigins()));

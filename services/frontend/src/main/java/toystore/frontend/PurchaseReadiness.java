@@ -1,8 +1,10 @@
 package toystore.frontend;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.message.NodeStatus;
 
@@ -15,13 +17,20 @@ final class PurchaseReadiness implements AutoCloseable {
   private static final long INTERVAL_UNTIL_READY_MS = 50;
   private static final long INTERVAL_MS = 500;
 
+  /** A leader that is silent for a shorter time may only be slow, or this node may be. */
+  private static final Duration PATIENCE = Duration.ofMillis(1_500);
+
+  private static final Duration PATIENCE_IN_RUSH = Duration.ofSeconds(3);
+
   private final LeaderClient catalog;
   private final LeaderClient orders;
+  private final BooleanSupplier busy;
   private final ScheduledThreadPoolExecutor timer;
   private volatile boolean ready;
   private volatile boolean wasReady;
 
-  PurchaseReadiness(LeaderClient catalog, LeaderClient orders) {
+  PurchaseReadiness(LeaderClient catalog, LeaderClient orders, BooleanSupplier busy) {
+    this.busy = busy;
     this.catalog = catalog;
     this.orders = orders;
     this.timer =
@@ -32,11 +41,12 @@ final class PurchaseReadiness implements AutoCloseable {
   }
 
   private void check() {
+    Duration patience = busy.getAsBoolean() ? PATIENCE_IN_RUSH : PATIENCE;
     boolean found = false;
     try {
       found =
           ready
-              ? catalog.stillReachesLeader() && orders.stillReachesLeader()
+              ? catalog.stillReachesLeader(patience) && orders.stillReachesLeader(patience)
               : catalog.findLeader() && orders.findLeader();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import toystore.client.Deadline;
 import toystore.client.http.NodeCaller;
@@ -50,8 +51,8 @@ final class Rehearsal implements AutoCloseable {
   /** In this time before the opening, the copies stop and the compilers finish. */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** A store with more sales in a second is not idle, and compiles its code anyway. */
-  private static final int IDLE_SALES = 20;
+  /** Each attempt leaves a thread of Helidon behind in each node. */
+  private static final int ATTEMPTS = 3;
 
   private static final int BUYERS = 200;
   private static final Duration BUYERS_PAUSE = Duration.ofMillis(50);
@@ -68,9 +69,9 @@ final class Rehearsal implements AutoCloseable {
   private final Entrance entrance;
   private final Thread thread;
 
-  private long sales;
-  private long lookedNanos = System.nanoTime();
-  private boolean idle;
+  private final AtomicBoolean asking = new AtomicBoolean();
+  private volatile Deadline nextQuestion = Deadline.in(Duration.ZERO);
+  private volatile boolean hasTime;
 
   Rehearsal(Node node, Understudy understudy, NodeCaller caller, Entrance entrance) {
     this.node = node;
@@ -89,11 +90,14 @@ final class Rehearsal implements AutoCloseable {
 
   private void run() {
     try {
-      for (boolean done = false; !done; ) {
+      for (int attempts = 0; attempts < ATTEMPTS; ) {
         Thread.sleep(POLL);
-        Duration time = isIdle() ? untilOpening() : Duration.ZERO;
+        Duration time = untilOpening();
         if (time.compareTo(SHORTEST) >= 0) {
-          done = tryFor(Collections.min(List.of(time.minus(INTERVAL), LONGEST)));
+          attempts =
+              tryFor(Collections.min(List.of(time.minus(INTERVAL), LONGEST)))
+                  ? ATTEMPTS
+                  : attempts + 1;
         }
       }
     } catch (InterruptedException _) {
@@ -101,17 +105,21 @@ final class Rehearsal implements AutoCloseable {
     }
   }
 
-  private synchronized boolean isIdle() {
-    double seconds = (System.nanoTime() - lookedNanos) / 1e9;
-    if (seconds >= 1) {
-      idle = entrance.arrivals() - sales <= IDLE_SALES * seconds;
-      sales = entrance.arrivals();
-      lookedNanos = System.nanoTime();
+  /** Asks again and again, because real buyers may come, or the opening may be moved. */
+  private boolean stillHasTime() {
+    if (nextQuestion.passed() && asking.compareAndSet(false, true)) {
+      hasTime = untilOpening().compareTo(POLL) > 0;
+      nextQuestion = Deadline.in(POLL.dividedBy(2));
+      asking.set(false);
     }
-    return idle;
+    return hasTime && !entrance.isBusy();
   }
 
+  /** Zero unless the store is idle before an opening. */
   private Duration untilOpening() {
+    if (entrance.isBusy()) {
+      return Duration.ZERO;
+    }
     try {
       NodeReply reply = catalog.call(RehearsalCue.NEXT_OPENING, null, Deadline.in(POLL));
       return Duration.ofMillis(reply.ok() ? Json.fromJson(reply.body(), Long.class) : 0);
@@ -160,7 +168,8 @@ final class Rehearsal implements AutoCloseable {
               : null;
       var _ = understudy.follow(cue);
       Crowd crowd = new Crowd(stage.url(stage.node(node.name())), token);
-      BooleanSupplier goOn = () -> !end.passed() && isIdle();
+      hasTime = true;
+      BooleanSupplier goOn = () -> !end.passed() && stillHasTime();
       if (!crowd.addProducts(goOn)) {
         throw new IOException("the throwaway store has not started in time");
       }

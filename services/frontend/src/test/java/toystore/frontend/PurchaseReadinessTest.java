@@ -25,7 +25,8 @@ class PurchaseReadinessTest {
   @DisplayName("A front end is not ready while a leader is silent, although followers name it")
   void notReadyWhileALeaderIsSilent() {
     try (PurchaseReadiness readiness =
-        new PurchaseReadiness(client(Role.CATALOG, "catalog"), client(Role.ORDER, "order-3"))) {
+        new PurchaseReadiness(
+            client(Role.CATALOG, "catalog"), client(Role.ORDER, "order-3"), () -> false)) {
       for (String node : List.of("order-1", "order-3", "", "catalog", "")) {
         silent.set(node);
         boolean leads = node.equals("order-3") || node.equals("catalog");

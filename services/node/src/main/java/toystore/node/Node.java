@@ -1,5 +1,7 @@
 package toystore.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.http.OwnCertificate;
@@ -29,6 +32,7 @@ import toystore.node.http.ListenerAddresses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.node.http.PortMonitor;
+import toystore.node.limit.HeapGrowthLimit;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.RehearsalCue;
 import toystore.tls.PeerRole;
@@ -259,6 +263,13 @@ public final class Node {
     return self.name();
   }
 
+  /** Keeps the heap of the process small. A copy for a rehearsal leaves that to the real node. */
+  public void limitHeap(Supplier<HeapGrowthLimit> limit) {
+    if (endCopy == null) {
+      onStop("heap limit", limit.get());
+    }
+  }
+
   /** The directory for the files of this node. */
   public Path directory() {
     return directory;
@@ -314,7 +325,18 @@ public final class Node {
       routes.message(
           RehearsalCue.PATH, RehearsalCue.class, Set.of(PeerRole.FRONTEND), understudy::follow);
     }
-    NodeServer server = NodeServer.start(config, self, routes, metrics, status);
+    AtomicReference<Supplier<NodeStatus>> source = new AtomicReference<>(status);
+    if (endCopy != null) {
+      onStop(
+          "routes",
+          () -> {
+            routes.forgetHandlers();
+            source.set(null);
+            metrics.clear();
+          });
+    }
+    NodeServer server =
+        NodeServer.start(config, self, routes, metrics, () -> requireNonNull(source.get()).get());
     onStop("server", server);
     onStop(
         "port monitor",

@@ -86,7 +86,7 @@ public final class OrderMain {
   }
 
   private static void assemble(Node node) {
-    node.onStop("heap limit", HeapGrowthLimit.startForReplica());
+    node.limitHeap(HeapGrowthLimit::startForReplica);
     StoreConfig config = node.config();
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT));
     PeerReader peers = new PeerReader(caller, node::config);

@@ -15,11 +15,17 @@ import toystore.db.raft.core.LogEntry;
 
 /**
  * Applies each committed entry once, in the order of the log. The thread that commits an entry also
- * applies it, because waking another thread takes longer. If applying an entry may block, a
+ * applies it, because waking another thread takes longer. If applying may block or take long, a
  * separate thread of this class applies it. So the threads that respond to other members do not
  * have to wait.
  */
 final class Applier {
+  /**
+   * More takes far longer than waking a thread. In code that is not compiled yet, a full batch can
+   * take longer than an election timeout.
+   */
+  private static final long MAX_BYTES_OF_CALLER = 8 << 10;
+
   private final MemberState member;
   private final CommittedLog committed;
   private final ReplicatedState state;
@@ -53,12 +59,10 @@ final class Applier {
     return appliedIndex;
   }
 
-  /** Applies the committed entries. If applying may block, another thread applies them. */
+  /** Applies the committed entries. If that may block or take long, another thread does it. */
   void applyCommitted() {
-    if (state.applyMayBlock()) {
+    if (state.applyMayBlock() || !applyAtMost(MAX_BYTES_OF_CALLER)) {
       LockSupport.unpark(thread);
-    } else {
-      applyAll();
     }
   }
 
@@ -76,9 +80,16 @@ final class Applier {
   }
 
   private void applyAll() {
+    var _ = applyAtMost(Long.MAX_VALUE);
+  }
+
+  /** Returns false if it has left entries because of their size. */
+  private boolean applyAtMost(long maxBytes) {
+    long bytes = 0;
     // If another thread is applying entries, return: that thread checks for new entries after it
     // unlocks.
-    while (!closed
+    while (bytes <= maxBytes
+        && !closed
         && !member.isFailed()
         && committed.contains(appliedIndex + 1)
         && applyLock.tryLock()) {
@@ -86,22 +97,27 @@ final class Applier {
         // Another thread may have closed the applier and its state before this thread took the
         // lock.
         if (closed) {
-          return;
+          return true;
         }
         for (LogEntry entry : committed.entriesFrom(appliedIndex + 1)) {
+          bytes += entry.size();
+          if (bytes > maxBytes) {
+            break;
+          }
           if (!apply(entry)) {
-            return;
+            return true;
           }
         }
       } catch (UncheckedIOException e) {
         member.fail("the Raft log cannot be read", e);
-        return;
+        return true;
       } finally {
         applyLock.unlock();
       }
       waits.complete(appliedIndex);
       retention.deleteIfDue(appliedIndex);
     }
+    return bytes <= maxBytes;
   }
 
   /** Applies an entry. If this fails, marks the member as failed and returns false. */

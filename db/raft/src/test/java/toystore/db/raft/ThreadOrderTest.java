@@ -56,6 +56,7 @@ class ThreadOrderTest {
   private static final class Commands implements ReplicatedState {
     private final List<Byte> applied = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch mayApply = new CountDownLatch(0);
+    private volatile boolean mayBlock = true;
     private final CompletableFuture<Thread> firstApplyingThread = new CompletableFuture<>();
 
     @Override
@@ -65,7 +66,7 @@ class ThreadOrderTest {
 
     @Override
     public boolean applyMayBlock() {
-      return true;
+      return mayBlock;
     }
 
     @Override
@@ -152,6 +153,30 @@ class ThreadOrderTest {
 
       assertThatThrownBy(() -> TestGroup.get(TestGroup.get(submitted)))
           .hasRootCauseInstanceOf(NotLeaderException.class);
+    }
+  }
+
+  @Test
+  @DisplayName("A leader hears its followers while it applies a large entry")
+  void largeEntryBlocksNoConnection() throws IOException {
+    Member follower = member(1);
+    Member self = member(2);
+    List<Member> members = List.of(follower, self);
+    commands.mayBlock = false;
+    try (ScriptedMember _ = new ScriptedMember(new LogGroup(GROUP, follower, members))) {
+      RaftNode leader = startLeader(new LogGroup(GROUP, self, members));
+      commands.mayApply = new CountDownLatch(1);
+      try {
+        var _ = leader.submit(new byte[100_000]);
+
+        assertThat(TestGroup.get(commands.firstApplyingThread).getName()).isEqualTo("raft-apply");
+        long before = leader.view().commitIndex();
+        var _ = leader.submit(new byte[] {2});
+        await().until(() -> leader.view().commitIndex() > before);
+      } finally {
+        commands.mayApply.countDown();
+      }
+      await().until(() -> commands.applied.size() == 2);
     }
   }
 

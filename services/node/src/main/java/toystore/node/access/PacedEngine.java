@@ -37,16 +37,16 @@ final class PacedEngine extends SSLEngine {
   /** The cheapest first. The JDK would also let a client choose groups that cost 100 times more. */
   private static final String[] GROUPS = {"x25519", "secp256r1", "secp384r1"};
 
+  private static final int HEADER = 5;
+  private static final byte HANDSHAKE = 22;
+
   /** RFC 8446 §5.2. For a longer record, Helidon would copy its buffer once for each byte. */
-  private static final int MAX_RECORD = 5 + (1 << 14) + 256;
+  private static final int MAX_RECORD = HEADER + (1 << 14) + 256;
 
   private static final int FIRST_BYTES = 4 << 10;
 
   private final SSLEngine engine;
   private final Executor turns;
-
-  /** Whether the server has answered the first message of the client. */
-  private boolean answered;
 
   private boolean wrote;
 
@@ -59,14 +59,22 @@ final class PacedEngine extends SSLEngine {
   public SSLEngineResult unwrap(ByteBuffer from, ByteBuffer[] to, int offset, int length)
       throws SSLException {
     SSLEngineResult result =
-        answered
-            ? engine.unwrap(from, to, offset, length)
-            : inTurn(() -> engine.unwrap(from, to, offset, length));
+        hasHello(from)
+            ? inTurn(() -> engine.unwrap(from, to, offset, length))
+            : engine.unwrap(from, to, offset, length);
     if (result.getStatus() == SSLEngineResult.Status.BUFFER_UNDERFLOW
         && from.remaining() >= MAX_RECORD) {
       throw new SSLException("the record is too long");
     }
     return result;
+  }
+
+  /** Whether a whole unencrypted record of the handshake is next. In TLS 1.3, that is a hello. */
+  private static boolean hasHello(ByteBuffer from) {
+    int at = from.position();
+    return from.remaining() > HEADER
+        && from.get(at) == HANDSHAKE
+        && from.remaining() >= HEADER + Short.toUnsignedInt(from.getShort(at + 3));
   }
 
   /** Conscrypt computes while it reads, and the JDK in tasks afterwards. */
@@ -102,7 +110,10 @@ final class PacedEngine extends SSLEngine {
       // Helidon would try again for ever, with hardly more room.
       throw new SSLException("the session tickets are too long");
     }
-    answered |= result.bytesProduced() > 0;
+    if (result.getStatus() == SSLEngineResult.Status.CLOSED && Conscrypt.isConscrypt(engine)) {
+      // Helidon never does this, and the native memory would wait for a finalizer.
+      engine.closeInbound();
+    }
     wrote |= result.bytesConsumed() > 0;
     return result;
   }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.OverloadedException;
 import toystore.node.limit.MemoryBudget;
+import toystore.node.limit.Visit;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
@@ -113,6 +114,9 @@ public final class ApiResponses {
   private static void sendBody(
       ServerRequest request, ServerResponse response, int status, byte[] body) {
     response.status(Status.create(status));
+    if (Visit.current().shouldMakeRoom()) {
+      response.header(HeaderValues.CONNECTION_CLOSE);
+    }
     if (Method.HEAD.equals(request.prologue().method())) {
       response.contentLength(body.length);
       response.send();

@@ -1,5 +1,7 @@
 package toystore.node.http;
 
+import static java.util.Objects.requireNonNull;
+
 import io.helidon.http.Header;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import toystore.node.access.Access;
 import toystore.node.access.AccessControl;
@@ -47,7 +50,11 @@ public final class NodeRoutes {
   private static final HeaderName LEADER = HeaderNames.create(ApiPaths.LEADER);
 
   /** A handler for one path and one HTTP method. */
-  private record Endpoint(Access access, Handler handler) {}
+  private record Endpoint(Access access, AtomicReference<Handler> current) {
+    Handler handler() {
+      return (request, response) -> requireNonNull(current.get()).handle(request, response);
+    }
+  }
 
   private final Map<String, Map<String, Endpoint>> byPath = new LinkedHashMap<>();
   private final MessageDispatcher messages = new MessageDispatcher();
@@ -158,7 +165,7 @@ public final class NodeRoutes {
   private NodeRoutes add(String method, String path, Access access, Handler handler) {
     byPath
         .computeIfAbsent(path, p -> new LinkedHashMap<>())
-        .put(method, new Endpoint(access, handler));
+        .put(method, new Endpoint(access, new AtomicReference<>(handler)));
     return this;
   }
 
@@ -251,6 +258,21 @@ public final class NodeRoutes {
         handler.handle(request, response);
       }
     };
+  }
+
+  /**
+   * Lets go of all handlers, because Helidon 4.5.0 keeps the routes of a stopped server for ever.
+   */
+  public void forgetHandlers() {
+    Handler stopped =
+        (_, _) -> {
+          throw ApiException.unavailable("the node has stopped");
+        };
+    byPath
+        .values()
+        .forEach(
+            endpoints -> endpoints.values().forEach(endpoint -> endpoint.current().set(stopped)));
+    messages.forgetHandlers();
   }
 
   MessageDispatcher messages() {

@@ -1,5 +1,6 @@
 package toystore.node.http;
 
+import io.helidon.common.socket.SocketOptions;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.encoding.ContentEncodingContext;
 import io.helidon.http.media.MediaContext;
@@ -191,6 +192,7 @@ public final class NodeServer implements AutoCloseable {
       StoreConfig config, Topology.Node node, boolean openToClients) {
     InetAddress address = ListenerAddresses.resolve(node.host());
     ListenerAddresses.requireFree(address, config.httpPort(node));
+    SocketOptions options = SocketOptions.builder().tcpNoDelay(true).build();
     return WebServer.builder()
         .serviceRegistry(emptyRegistry())
         .featuresDiscoverServices(false)
@@ -198,7 +200,7 @@ public final class NodeServer implements AutoCloseable {
         .address(address)
         .port(config.httpPort(node))
         .tls(ListenerEncryption.of(config, openToClients))
-        .connectionOptions(options -> options.tcpNoDelay(true))
+        .connectionOptions(openToClients ? PacedAccepts.of(options) : options)
         .maxPayloadSize(MAX_BODY_BYTES)
         .shutdownGracePeriod(GRACE)
         .shutdownHook(false)

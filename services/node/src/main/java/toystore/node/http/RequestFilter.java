@@ -8,7 +8,6 @@ import io.helidon.webserver.http.Filter;
 import io.helidon.webserver.http.FilterChain;
 import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
-import toystore.node.limit.Visit;
 
 /**
  * Does what concerns the requests of every path: repeats the id of a request, and follows rules of
@@ -22,9 +21,7 @@ final class RequestFilter implements Filter {
       // An HTTP/1.0 client that asks to keep the connection open expects a confirmation.
       response.beforeSend(() -> response.headers().setIfAbsent(HeaderValues.CONNECTION_KEEP_ALIVE));
     }
-    if (Visit.current().shouldMakeRoom()) {
-      response.beforeSend(() -> response.headers().set(HeaderValues.CONNECTION_CLOSE));
-    }
+
     if (concernsServer(request)) {
       ApiResponses.sendOptions(response, "GET, HEAD, POST, OPTIONS");
     } else {

@@ -32,7 +32,7 @@ public final class Entrance {
   // The lock of this object guards the other fields.
   private final Queue<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
   private int inside;
-  private long arrivals;
+
   private long refusals;
   private long busyUntil;
 
@@ -80,7 +80,7 @@ public final class Entrance {
   /** The answer is false at once if the wait would be too long. */
   synchronized CompletableFuture<Boolean> ask() {
     long now = clock.getAsLong();
-    arrivals++;
+
     if (inside >= places / 4) {
       busyUntil = now + BUSY_NANOS;
     }
@@ -136,11 +136,6 @@ public final class Entrance {
   /** The number of sales that wait for a place. */
   public synchronized int waiting() {
     return waiting.size();
-  }
-
-  /** The number of sales that have asked for a place. */
-  public synchronized long arrivals() {
-    return arrivals;
   }
 
   /** The number of sales that got no place. */

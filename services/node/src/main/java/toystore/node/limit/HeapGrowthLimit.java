@@ -6,6 +6,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -51,26 +52,37 @@ public final class HeapGrowthLimit implements AutoCloseable {
   /**
    * Checks the heap of this process every second until the result is closed. With another garbage
    * collector than the serial one, the check does nothing.
+   *
+   * @param rush whether to skip a check. With thousands of connections, a collection finds little
+   *     garbage and can outlast the lease of the cache
    */
-  public static HeapGrowthLimit start() {
-    return start(() -> 0);
+  public static HeapGrowthLimit startExcept(BooleanSupplier rush) {
+    return start(() -> 0, rush);
   }
 
   /**
-   * Like {@link #start()}, but the heap may grow twice as large while the process is busy. On
+   * Like {@link #startExcept}, but the heap may grow twice as large while the process is busy. On
    * saturated cores, a full collection can stop a replica for as long as an election timeout.
    */
   public static HeapGrowthLimit startForReplica() {
     List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
     return start(
-        () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum());
+        () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum(),
+        () -> false);
   }
 
-  private static HeapGrowthLimit start(LongSupplier collections) {
+  private static HeapGrowthLimit start(LongSupplier collections, BooleanSupplier rush) {
     HeapGrowthLimit limit =
         new HeapGrowthLimit(HeapGrowthLimit::oldGenerationBytes, collections, System::gc);
     limit.timer.scheduleWithFixedDelay(
-        limit::enforce, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        () -> {
+          if (!rush.getAsBoolean()) {
+            limit.enforce();
+          }
+        },
+        INTERVAL_MS,
+        INTERVAL_MS,
+        TimeUnit.MILLISECONDS);
     return limit;
   }
 

@@ -17,7 +17,7 @@ public final class Visit {
   static final ScopedValue<Visit> CURRENT = ScopedValue.newInstance();
 
   /** Longer sales wait in a {@link FairQueue} instead, where they cannot keep short ones out. */
-  private static final int MAX_BODY_BYTES = 1 << 10;
+  private static final int MAX_BODY_BYTES = MemoryBudget.SHORT_BYTES;
 
   /** The shortest Retry-After. */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -40,6 +40,10 @@ public final class Visit {
   private final LongSupplier clock;
   private final long beganNanos;
   private Stage stage = Stage.NO_SALE;
+
+  /** Whether the request is a POST that begins no sale, such as a confirm. */
+  private boolean concludes;
+
   private long waitedNanos;
   private long refusedNanos;
   private int refusalsInRow;
@@ -70,6 +74,7 @@ public final class Visit {
   public void begin(@Nullable String postedTo) {
     leave();
     stage = postedTo != null && entrance.guards(postedTo) ? Stage.ARRIVING : Stage.NO_SALE;
+    concludes = postedTo != null && stage == Stage.NO_SALE;
     waitedNanos = 0;
   }
 
@@ -82,6 +87,13 @@ public final class Visit {
       long since = clock.getAsLong();
       stage = entrance.enter() ? Stage.INSIDE : Stage.REFUSED;
       waitedNanos = clock.getAsLong() - since;
+    }
+  }
+
+  /** Like {@link #leave} if the request has a place, which a response such as 100 must not keep. */
+  public void beforeInterimResponse() {
+    if (stage == Stage.INSIDE) {
+      leave();
     }
   }
 
@@ -104,9 +116,9 @@ public final class Visit {
     return new Deadline(System.nanoTime() + timeout.toNanos() - waitedNanos, timeout);
   }
 
-  /** Whether this buyer has had its time, and should make room for a connection that waits. */
+  /** Whether this client has had its time, and should make room for a connection that waits. */
   public boolean shouldMakeRoom() {
-    return stage != Stage.NO_SALE
+    return !concludes
         && othersWait.getAsBoolean()
         && clock.getAsLong() - beganNanos >= SHORTEST_STAY_NANOS;
   }

@@ -32,9 +32,6 @@ public final class LeaderClient {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(250);
 
-  /** A leader that is silent for a shorter time may only be busy, or this node may be. */
-  private static final Duration BUSY_SILENCE = Duration.ofSeconds(3);
-
   /** An answer that is no older saves a probe. */
   private static final Duration FRESH_ANSWER = Duration.ofMillis(500);
 
@@ -287,11 +284,11 @@ public final class LeaderClient {
    * Whether the leader still serves this node. Unlike {@link #findLeader}, this waits for a leader
    * that is merely slow. One whose process has ended is noticed at once.
    */
-  public boolean stillReachesLeader() throws InterruptedException {
+  public boolean stillReachesLeader(Duration patience) throws InterruptedException {
     // During the long wait for a silent node, another one may have been elected.
     return !answered.passed()
         || leaderAnswers()
-        || findLeader(BUSY_SILENCE)
+        || findLeader(patience)
         || !answered.passed()
         || findLeader(PROBE_TIMEOUT);
   }

@@ -2,10 +2,10 @@ package toystore.node.rpc;
 
 import java.io.IOException;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.MisdirectedException;
@@ -36,7 +36,7 @@ public final class MessageDispatcher {
     }
   }
 
-  private final Map<String, Route<?>> byPath = new LinkedHashMap<>();
+  private final Map<String, Route<?>> byPath = new ConcurrentHashMap<>();
   private volatile List<String> lost = List.of();
   private @Nullable CallAdmission admission;
 
@@ -48,6 +48,12 @@ public final class MessageDispatcher {
   /** Refuses all messages of the nodes that a recovery has left behind. */
   public void refuse(List<String> lostNodes) {
     lost = List.copyOf(lostNodes);
+  }
+
+  /** Afterwards this object refers to no part of its node. */
+  public void forgetHandlers() {
+    byPath.clear();
+    admission = null;
   }
 
   boolean refuses(String node) {
@@ -72,9 +78,10 @@ public final class MessageDispatcher {
    * @param sender the role of the sender, or null if the connection is not encrypted
    */
   NodeReply answer(MessageFrames.Request request, @Nullable PeerRole sender) {
-    return admission == null
+    CallAdmission calls = admission;
+    return calls == null
         ? execute(request, sender)
-        : admission.answer(request, admitted -> execute(admitted, sender));
+        : calls.answer(request, admitted -> execute(admitted, sender));
   }
 
   private NodeReply execute(MessageFrames.Request request, @Nullable PeerRole sender) {

@@ -85,11 +85,11 @@ class RushTest {
                 + "2\r\n{}\r\n0\r\n\r\n");
     await().until(() -> entrance.waiting() == 1);
     inParts.getOutputStream().write("{}".getBytes(ISO_8859_1));
-    await().until(() -> entrance.arrivals() == 3);
+    await().until(() -> entrance.waiting() == 2);
 
     assertThat(status(send(SALE.replace("/sales", "/sales/1/confirm") + "{}"))).isEqualTo("200");
     assertThat(status(send("GET /status HTTP/1.1\r\nHost: x\r\n\r\n"))).isEqualTo("200");
-    assertThat(status(send(SALE.replace(": 2", ": 2000") + " ".repeat(2_000)))).isEqualTo("200");
+    assertThat(status(send(SALE.replace(": 2", ": 5000") + " ".repeat(5_000)))).isEqualTo("200");
 
     decisions.release(2);
     assertThat(status(first)).isEqualTo("200");

@@ -9,7 +9,7 @@ package toystore.protocol.message;
 public record RehearsalCue(String frontEnd, int portBase, long millis) {
   public static final String PATH = "/rehearsals";
 
-  /** The catalog leader tells the milliseconds until an opening that is near, or else 0. */
+  /** The catalog leader tells the milliseconds until a near opening of an idle store, or else 0. */
   public static final String NEXT_OPENING = "/next-opening";
 
   /** The directory for the files of a rehearsal, within that of the node. */

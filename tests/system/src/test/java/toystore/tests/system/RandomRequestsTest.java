@@ -166,7 +166,7 @@ class RandomRequestsTest {
   @Test
   @DisplayName("Thousands of connections that send nothing lock out nobody")
   void idleConnectionsLockOutNobody(TestStore store) throws IOException {
-    idleConnectionsLockOutNobody(store, store.frontEnd(), 5_000);
+    idleConnectionsLockOutNobody(store, store.frontEnd(), 9_000);
     idleConnectionsLockOutNobody(store, store.orderReplica(3), 1_000);
   }
 

@@ -21,8 +21,8 @@ class MemoryCheckTest {
   @ParameterizedTest
   @DisplayName("doctor warns if the five nodes with full heaps exceed the memory limit")
   @CsvSource({
-    "small,    '',      1476, OK",
-    "small,    '',      1475, WARNING",
+    "small,    '',      1748, OK",
+    "small,    '',      1747, WARNING",
     "small,    -Xmx64m, 1024, OK",
     "small,    -Xmx1g,  4096, WARNING",
     "standard, '',      4096, OK",

@@ -74,6 +74,7 @@ final class ResponseWriter implements DataWriter {
     String status = new String(new char[] {at(response, 9), at(response, 10), at(response, 11)});
     if (status.startsWith("1")) {
       // An interim response, such as 100, precedes the response.
+      Visit.current().beforeInterimResponse();
       return response;
     }
     begins = false;
