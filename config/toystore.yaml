@@ -74,7 +74,8 @@ cache:
   # Whether front ends cache products.
   enabled: true
   # The largest number of products in the cache of a front end. The default is less than the 10
-  # products of the shipped catalog, so that a full cache replaces entries.
+  # products of the shipped catalog, so that a full cache replaces entries. 'toyctl config init'
+  # writes 10000.
   size: 8
   # The length of the lease that the catalog grants to a front end (Gray & Cheriton 1989). A front
   # end answers from its cache only while its lease is valid. A front end that hangs delays

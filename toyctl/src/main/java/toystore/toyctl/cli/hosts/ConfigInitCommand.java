@@ -154,6 +154,9 @@ public final class ConfigInitCommand implements Callable<Integer> {
 
     replication:
       engine: %s
+    cache:
+      # The largest number of products in the cache of a front end. Each needs about 500 bytes.
+      size: 10000
     %s"""
         .formatted(
             catalogs,
@@ -162,7 +165,10 @@ public final class ConfigInitCommand implements Callable<Integer> {
             hosts == null ? "" : hostSettings(path, hosts, catalogs));
   }
 
-  /** All hosts use the same ports, so that their firewalls need the same rules. */
+  /**
+   * Continues the section {@code cache}. All hosts use the same ports, so that their firewalls need
+   * the same rules.
+   */
   private static String hostSettings(Path path, List<String> hosts, int catalogs) {
     StringBuilder nodes = new StringBuilder();
     for (int id = 1; id <= hosts.size(); id++) {
@@ -175,11 +181,15 @@ public final class ConfigInitCommand implements Callable<Integer> {
     }
     return """
 
-    nodes:
-    %s
-    cache:
       # After the loss of a host, purchases wait for an election and for one lease.
       lease: 300ms
+
+    nodes:
+    %s
+    # Each connection of a buyer counts as 240 kB of the heap of a front end. The default heap has room
+    # for 2,000 to 4,000 connections, and the following one for 12,000.
+    # jvm:
+    #   frontend: -Xmx3g
 
     security:
       # The directory has the same path on all hosts.
