@@ -121,6 +121,8 @@ def figures(bursts: dict[str, Burst], symptoms: list[Symptoms]) -> dict[str, flo
         "not ready": sum(each.not_ready for each in symptoms),
         "failed health checks": sum(each.failed_checks for each in symptoms),
         "elections": sum(each.elections for each in symptoms),
+        "lost leases": (None if any(each.lost_leases is None for each in symptoms)
+                        else sum(each.lost_leases or 0 for each in symptoms)),
     }
 
 

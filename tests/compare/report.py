@@ -78,6 +78,7 @@ TARGETS = (
     never('"not ready" in the bursts of a round', "not ready"),
     never("failed health checks in the bursts of a round", "failed health checks"),
     never("elections in the bursts of a round", "elections"),
+    never("lost leases in the bursts of a round", "lost leases"),
     Target("refused checkouts / reservations", "refusals / reservations", 1.5, 3),
     at_most("idle deployed store", "idle cores", 0.15, 0.05, unit="cores"),
 )

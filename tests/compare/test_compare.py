@@ -26,7 +26,7 @@ import usage
 from load import Burst, Measurement
 from processes import CompareError, System, paused
 from report import ETCD, STORE, WARM, Ratio, Results
-from watch import Symptoms
+from watch import Symptoms, lost_leases
 
 WRK = """Running 2s test @ http://127.0.0.1:1/
   Latency Distribution
@@ -158,15 +158,21 @@ class OpeningTest(unittest.TestCase):
         bursts = {case: Burst(0, 10, (done, done), 0, 0) for case, done in (
             ("new, 500", 10), ("new, 5000", 4), ("warm, 500", 100), ("warm, 5000", 50))}
         bursts.update(TLS=Burst(3, 7, (500,), 0, 0), nginx=Burst(0.1, 0.5, (500,), 0, 0))
-        symptoms = [Symptoms(1, 0, [200, 503, None]), Symptoms(2, 1, [200])]
+        symptoms = [Symptoms(1, 0, [200, 503, None], 3), Symptoms(2, 1, [200], 1)]
         self.assertEqual(opening.figures(bursts, symptoms), {
             "opening, many / few": 0.4, "warm, many / few": 0.5, "opening / warm": 0.1,
             "TLS, first": 6, "TLS, last": 14, "not ready": 3, "failed health checks": 2,
-            "elections": 1})
+            "elections": 1, "lost leases": 4})
+        self.assertIsNone(opening.figures(bursts, [Symptoms()])["lost leases"])
         results = Results()
         for name, value in opening.figures(bursts, symptoms).items():
             results.add_round(name, value)
-        self.assertEqual(sum(row["result"] == "missed" for row in results.targets()), 8)
+        self.assertEqual(sum(row["result"] == "missed" for row in results.targets()), 9)
+
+    def test_lost_leases_are_read_from_the_metrics(self):
+        name = b"toystore_cache_leases_lost_total"
+        self.assertEqual(lost_leases(b"# HELP %s Leases.\n%s 2.0\n" % (name, name)), 2)
+        self.assertIsNone(lost_leases(b"toystore_can_buy 1.0\n"))
 
     def test_median_decides_unless_a_thing_must_never_happen(self):
         results = Results()

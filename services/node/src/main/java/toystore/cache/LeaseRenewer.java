@@ -33,6 +33,9 @@ public final class LeaseRenewer implements AutoCloseable {
    */
   private boolean hasSession;
 
+  /** Whether the lease was valid when the thread of the timer last looked. */
+  private boolean hadLease;
+
   /**
    * Starts to renew the lease.
    *
@@ -56,8 +59,17 @@ public final class LeaseRenewer implements AutoCloseable {
     try {
       renew();
     } finally {
+      countLoss();
       timer.schedule(this::renewAndRepeat, dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
+  }
+
+  private void countLoss() {
+    boolean hasLease = cache.leaseValid();
+    if (hadLease && !hasLease && !timer.isShutdown()) {
+      cache.lostLeases.increment();
+    }
+    hadLease = hasLease;
   }
 
   private void renew() {
@@ -71,6 +83,8 @@ public final class LeaseRenewer implements AutoCloseable {
       NodeReply reply =
           catalog.call(ApiPaths.LEASE, MessageCodec.toCbor(renewal.message()), Deadline.in(lease));
       if (reply.ok()) {
+        // The grant would hide that the lease has expired in the meantime.
+        countLoss();
         boolean continues =
             cache.processGrant(
                 renewal, MessageCodec.fromCbor(reply.body(), CacheLeaseMessages.Grant.class));

@@ -45,6 +45,7 @@ public class ProductCache {
   private final Counter hits;
   private final Counter misses;
   private final Counter invalidated;
+  final Counter lostLeases;
   volatile CacheContents session;
 
   /** Creates an empty cache without a lease. */
@@ -93,6 +94,11 @@ public class ProductCache {
             metrics,
             "toystore.cache.invalidations",
             "Products that the catalog told the cache to remove.");
+    this.lostLeases =
+        Meters.counter(
+            metrics,
+            "toystore.cache.leases.lost",
+            "Leases that expired before their renewal, or whose session the catalog ended.");
     this.session = newSession();
   }
 
@@ -105,6 +111,7 @@ public class ProductCache {
     this.hits = other.hits;
     this.misses = other.misses;
     this.invalidated = other.invalidated;
+    this.lostLeases = other.lostLeases;
     this.session = new CacheContents(other.session, newEntries.get());
   }
 

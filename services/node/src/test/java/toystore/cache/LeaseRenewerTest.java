@@ -201,4 +201,38 @@ class LeaseRenewerTest {
     assertThat(MessageCodec.fromCbor(returned.join(), CacheLeaseMessages.Return.class).session())
         .isEqualTo(session);
   }
+
+  @Test
+  @DisplayName("Neither the first lease nor a renewal nor a stop counts as a lost lease")
+  void ordinaryLifeLosesNoLease() {
+    awaitRenewals(2);
+    answerMs = LEASE.toMillis() / 3;
+    awaitRenewals(2);
+    Objects.requireNonNull(renewer).close();
+
+    assertThat(cache.lostLeases.count()).isZero();
+  }
+
+  @Test
+  @DisplayName(
+      "A gap between renewals, an outage and an ended session each count as one lost lease")
+  void eachLossCountsOnce() {
+    CacheLeaseMessages.Grant usual = grant;
+    awaitRenewals(1);
+    clock.pass(LEASE);
+    awaitRenewals(2);
+    await().until(cache::leaseValid);
+    assertThat(cache.lostLeases.count()).isEqualTo(1);
+
+    grant = null;
+    awaitRenewals(2);
+    clock.pass(LEASE);
+    await().until(() -> cache.lostLeases.count() == 2);
+    grant = usual;
+    await().until(cache::leaseValid);
+
+    grant = new CacheLeaseMessages.Grant(0, false, CATALOG);
+    awaitRenewals(3);
+    assertThat(cache.lostLeases.count()).isEqualTo(3);
+  }
 }
