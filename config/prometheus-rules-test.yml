@@ -149,6 +149,56 @@ tests:
             exp_annotations:
               help: "toyctl status"
               summary: "1 purchases or steps of checkouts failed in the last minute"
+  - name: PurchasesUnavailable fires for a confirm in a crowd
+    interval: 2s
+    input_series:
+      - series: 'toystore_entrance_refusals_total{node="frontend"}'
+        values: '0x20 9x40'
+      - series: 'toystore_http_responses_total{node="frontend", role="frontend", method="POST", route="/checkouts", status="5xx"}'
+        values: '0x21 8x39'
+      - series: 'toystore_http_responses_total{node="frontend", role="frontend", method="POST", route="/orders", status="5xx"}'
+        values: '0x21 1x39'
+      - series: 'toystore_checkout_requests_total{node="frontend", step="create", outcome="unavailable"}'
+        values: '0x21 8x39'
+      - series: 'toystore_purchases_total{node="frontend", outcome="unavailable"}'
+        values: '0x21 1x39'
+      - series: 'toystore_checkout_requests_total{node="frontend", step="confirm", outcome="unavailable"}'
+        values: '0x21 1x39'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: PurchasesUnavailable
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              help: "toyctl status"
+              summary: "1 purchases or steps of checkouts failed in the last minute"
+  - name: BuyersRefused fires for a crowd, and PurchasesUnavailable does not
+    interval: 2s
+    input_series:
+      - series: 'toystore_entrance_refusals_total{node="frontend"}'
+        values: '0x20 9x40'
+      - series: 'toystore_http_responses_total{node="frontend", role="frontend", method="POST", route="/checkouts", status="5xx"}'
+        values: '0x21 8x39'
+      - series: 'toystore_http_responses_total{node="frontend", role="frontend", method="POST", route="/orders", status="5xx"}'
+        values: '0x21 1x39'
+      - series: 'toystore_checkout_requests_total{node="frontend", step="create", outcome="unavailable"}'
+        values: '0x21 8x39'
+      - series: 'toystore_purchases_total{node="frontend", outcome="unavailable"}'
+        values: '0x21 1x39'
+    alert_rule_test:
+      - eval_time: 30s
+        alertname: BuyersRefused
+        exp_alerts: []
+      - eval_time: 1m
+        alertname: PurchasesUnavailable
+        exp_alerts: []
+      - eval_time: 1m
+        alertname: BuyersRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, node: frontend}
+            exp_annotations:
+              help: "If toyctl status says busy, nothing has failed; more front ends can take more buyers"
+              summary: "Too many buyers wait at frontend, so it tells some to come back"
   - name: SlowPurchases does not fire
     interval: 2s
     input_series:

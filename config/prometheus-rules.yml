@@ -36,17 +36,28 @@ groups:
           help: "The first line of toyctl status says why"
 
       # Only the first part sees requests whose token could not be checked, and only the second part
-      # sees those whose client has reset its connection.
+      # sees those whose client has reset its connection. New sales do not count at a front end that
+      # refuses a crowd, which BuyersRefused reports. A refusal is counted shortly before its response.
       - alert: PurchasesUnavailable
         expr: >-
           sum(increase(toystore_http_responses_total{role="frontend", method="POST",
-          route=~"/orders.*|/checkouts.*", status="5xx"}[1m])) > 0
-          or sum(increase(toystore_purchases_total{outcome="unavailable"}[1m])
-          or increase(toystore_checkout_requests_total{outcome="unavailable"}[1m])) > 0
+          route=~"/orders.*|/checkouts.*", status="5xx"}[1m])
+          unless on (node, route) (toystore_http_responses_total{route=~"/orders|/checkouts"}
+          and on (node) increase(toystore_entrance_refusals_total[70s]) > 0)) > 0
+          or sum((increase(toystore_purchases_total{outcome="unavailable"}[1m])
+          or increase(toystore_checkout_requests_total{outcome="unavailable", step="create"}[1m]))
+          unless on (node) increase(toystore_entrance_refusals_total[70s]) > 0
+          or increase(toystore_checkout_requests_total{outcome="unavailable", step!="create"}[1m])) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | printf `%.0f` }} purchases or steps of checkouts failed in the last minute"
           help: "toyctl status"
+      - alert: BuyersRefused
+        expr: sum by (node) (increase(toystore_entrance_refusals_total[1m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Too many buyers wait at {{ $labels.node }}, so it tells some to come back"
+          help: "If toyctl status says busy, nothing has failed; more front ends can take more buyers"
 
       # Each step of a checkout counts by itself, so that many fast requests hide no slow confirms.
       - alert: SlowPurchases

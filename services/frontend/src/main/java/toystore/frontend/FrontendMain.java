@@ -103,7 +103,10 @@ public final class FrontendMain {
         node.onStop("readiness", new PurchaseReadiness(catalog, orders, entrance::isBusy));
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
     CheckoutMetrics steps = new CheckoutMetrics(node.metrics());
-    ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller);
+    Entrance entrance = entrance(config);
+    BusyState busy = new BusyState(entrance, readiness::ready);
+    busy.show(node.metrics());
+    ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller, busy::isBusy);
     OrderReader orderReader = new OrderReader(caller, node::config, nodes::isSilent);
     RestoreReader restores = new RestoreReader(orderReader);
     Duration timeout = config.http().requestDeadline();
@@ -155,7 +158,7 @@ public final class FrontendMain {
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
     }
-    node.serve(all, () -> status(node, readiness, orders, cache, requests));
+    node.serve(all, () -> status(node, readiness, busy, orders, cache, requests));
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", streams);
     Understudy understudy = node.understudy();
@@ -202,6 +205,7 @@ public final class FrontendMain {
   private static NodeStatus status(
       Node node,
       PurchaseReadiness readiness,
+      BusyState busy,
       LeaderClient orders,
       @Nullable ProductCache cache,
       PurchaseMetrics requests) {
@@ -223,6 +227,7 @@ public final class FrontendMain {
                 null,
                 cache == null ? null : cache.describe(node.config().cache().size()),
                 null,
-                requests.successful()));
+                requests.successful(),
+                busy.describe()));
   }
 }

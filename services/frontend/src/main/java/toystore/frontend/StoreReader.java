@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -43,13 +44,16 @@ record StoreReader(
    *
    * @param self the name of this front end
    * @param settings returns the present settings, whose nodes can change
+   * @param busy whether this front end is busy
    */
-  static ClusterReader nodes(String self, Supplier<StoreConfig> settings, NodeCaller caller) {
+  static ClusterReader nodes(
+      String self, Supplier<StoreConfig> settings, NodeCaller caller, BooleanSupplier busy) {
     StoreConfig config = settings.get();
     StatusClient.StatusCall call =
         (node, limit) ->
-            caller.send(config.url(node) + ApiPaths.STATUS, null, limit, SilentNodePolicy.NONE);
-    return new ClusterReader(settings, new StatusClient(config, call), self, STATUS_TIMEOUT);
+            caller.send(
+                config.url(node) + ApiPaths.FULL_STATUS, null, limit, SilentNodePolicy.NONE);
+    return new ClusterReader(settings, new StatusClient(config, call), self, STATUS_TIMEOUT, busy);
   }
 
   /** The last verdict as 1 or 0, or NaN before the first one. */

@@ -949,6 +949,9 @@ paths:
       operationId: getStatus
       tags: [nodes]
       summary: Returns the state of the node that answers. Every node has this path.
+      description: In the full view, a busy front end has `details.busy.waiting`, the sales that wait.
+      parameters:
+        - {$ref: "#/components/parameters/View"}
       responses:
         "200":
           description: The state of the node.
@@ -1343,6 +1346,11 @@ components:
       description: |
         The store cannot answer now. A purchase may have happened nevertheless. It is safe to repeat
         the request with the same `Idempotency-Key`.
+
+        In a rush, `POST /orders` and `POST /checkouts` can get the message "too many buyers wait".
+        Such a request had no effect, and its `Retry-After` is 1 to 5 s at random. From the third
+        refusal in a row on one connection, each within a second of the one before, such a response
+        comes a second late, and so does one with the status 429.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}

@@ -78,8 +78,10 @@ export function OtherNodes({cluster}) {
     h('ul', {class: 'others'}, cluster.nodes.filter((node) => node.group !== 'order').map((node) =>
       h('li', {key: node.node, 'data-node': node.node, 'data-state': node.late ? 'late' : node.state},
         h('div', {class: 'name'}, h('h3', {}, node.node), h('span', {class: 'role'}, roleOf(node, node.status?.leader === node.node))),
-        h('p', {}, node.status ? (node.group === 'frontend' ? cacheText(node.status.details?.cache) : catalogText(node.status)) : node.error)))));
+        h('p', {}, node.status ? (node.group === 'frontend' ? busyText(node.status.details?.busy) + cacheText(node.status.details?.cache) : catalogText(node.status)) : node.error)))));
 }
+
+const busyText = (busy) => (busy ? `Busy: ${counted(busy.waiting, 'sale waits', 'sales wait')} to begin. ` : '');
 
 function cacheText(cache) {
   if (!cache) {

@@ -22,6 +22,8 @@ export function Summary({cluster, changes, history, nowMs, connected}) {
       h(Answer, {question: 'Missed orders', ...missedOrders(replicas, history, nowMs)})),
     h('ul', {class: 'news', 'aria-live': 'polite'},
       views(group, replicas),
+      !stale && cluster.nodes.filter(({status}) => status?.details?.busy)
+        .map(({node}) => h('li', {key: `busy ${node}`, class: 'late'}, `${node} is busy: many people buy at once.`)),
       cluster.nodes.filter((node) => node.group !== 'order' && node.state !== 'ready')
         .map((node) => h('li', {key: node.node, class: 'bad'}, `${node.node} ${condition(node)}.`))),
     h('p', {class: 'lead'}, `The store copies each order to ${counted(replicas.length, 'replica')}. One of them, the leader, decides every purchase. A replica that was down receives the orders that it missed.`));

@@ -53,6 +53,7 @@ final class StatusCommand implements Callable<Integer> {
                     + (report.supervisor() == null
                         ? ""
                         : "; supervised, pid " + report.supervisor())
+                    + report.busyNodes()
                     + report.reasons()
                     + report.delayedTransfers()
                     + report.wrongClocks()

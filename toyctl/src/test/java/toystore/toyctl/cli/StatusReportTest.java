@@ -2,6 +2,7 @@ package toystore.toyctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import toystore.client.cluster.ProbeResult;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.datadir.RunFile;
@@ -481,5 +483,20 @@ class StatusReportTest {
       throw new AssertionError("no " + node);
     }
     return found;
+  }
+
+  @Test
+  @DisplayName("A busy front end is named with the sales that wait, and the store stays healthy")
+  void busyIsNoFailure() {
+    NodeStatus busy =
+        status("frontend", "frontend", "ready", 4)
+            .withDetails(NodeDetails.NONE.withBusy(new NodeDetails.Busy(312)));
+    StatusReport report = report(s -> is(s, "frontend") ? answered(s.node(), busy) : s);
+
+    assertThat(report.busyNodes()).isEqualTo("\nfrontend is busy; sales that wait: 312");
+    assertThat(new String(Json.toJson(view(report, "frontend")), StandardCharsets.UTF_8))
+        .contains("\"state\":\"ready\"", "\"busy\":true,\"waiting_sales\":312");
+    assertThat(report.health()).isEqualTo(Health.HEALTHY);
+    assertThat(report(s -> s).busyNodes()).isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -27,6 +28,9 @@ public final class ClusterReader {
 
   /** How long anybody waits for a node that has not. */
   private static final Duration PATIENCE_WITH_SILENT = Duration.ofMillis(20);
+
+  /** In a rush, a node that works can be slow for seconds. */
+  private static final Duration LIMIT_WHEN_BUSY = Duration.ofSeconds(3);
 
   /**
    * A status request.
@@ -57,7 +61,8 @@ public final class ClusterReader {
   private final Supplier<StoreConfig> settings;
   private final StatusClient client;
   private final String observer;
-  private final Duration limit;
+  private final Duration usualLimit;
+  private final BooleanSupplier busy;
   private final Map<Node, Request> requests = new ConcurrentHashMap<>();
   private final Map<String, LastAnswer> lastAnswers = new ConcurrentHashMap<>();
   private volatile @Nullable ClusterState latest;
@@ -66,13 +71,19 @@ public final class ClusterReader {
    * @param settings returns the present settings, whose nodes can change
    * @param observer the name of the node or program that asks
    * @param limit the time without an answer after which a node counts as unreachable
+   * @param busy whether the store is so busy that a slow node counts as late for longer
    */
   public ClusterReader(
-      Supplier<StoreConfig> settings, StatusClient client, String observer, Duration limit) {
+      Supplier<StoreConfig> settings,
+      StatusClient client,
+      String observer,
+      Duration limit,
+      BooleanSupplier busy) {
     this.settings = settings;
     this.client = client;
     this.observer = observer;
-    this.limit = limit;
+    this.usualLimit = limit;
+    this.busy = busy;
   }
 
   /**
@@ -97,10 +108,12 @@ public final class ClusterReader {
     return state;
   }
 
-  /** Like {@link #glance}, but first gives each late node the whole limit. */
+  /**
+   * Like {@link #glance}, but first gives each late node the whole limit, unless the store is busy.
+   */
   public ClusterState read() throws InterruptedException {
     ClusterState state = glance();
-    if (state.nodes().stream().noneMatch(ClusterState.Member::late)) {
+    if (busy.getAsBoolean() || state.nodes().stream().noneMatch(ClusterState.Member::late)) {
       return state;
     }
     List.copyOf(requests.values()).forEach(request -> request.answer().join());
@@ -134,26 +147,27 @@ public final class ClusterReader {
   }
 
   private Request send(Node node, @Nullable NodeAnswer previous) {
+    Duration limit = busy.getAsBoolean() ? LIMIT_WHEN_BUSY : usualLimit;
     CompletableFuture<NodeAnswer> answer =
         new CompletableFuture<NodeAnswer>()
             .completeOnTimeout(
-                silence(node, "no answer within " + limit.toMillis() + " ms"),
+                silence(node, "no answer within " + limit.toMillis() + " ms", limit),
                 limit.toNanos(),
                 TimeUnit.NANOSECONDS);
-    Thread.ofVirtual().name("ask-" + node.name()).start(() -> answer.complete(ask(node)));
+    Thread.ofVirtual().name("ask-" + node.name()).start(() -> answer.complete(ask(node, limit)));
     boolean wasSilent = previous != null && previous.result() instanceof ProbeResult.Silent;
     return new Request(answer, Deadline.in(wasSilent ? PATIENCE_WITH_SILENT : PATIENCE), previous);
   }
 
-  private NodeAnswer ask(Node node) {
+  private NodeAnswer ask(Node node, Duration limit) {
     try {
       return client.ask(node, limit);
     } catch (InterruptedException | RuntimeException e) {
-      return silence(node, FailureText.reason(e));
+      return silence(node, FailureText.reason(e), limit);
     }
   }
 
-  private NodeAnswer silence(Node node, String why) {
+  private NodeAnswer silence(Node node, String why, Duration limit) {
     return new NodeAnswer(node, new ProbeResult.Silent(why), limit.toMillis(), null);
   }
 }

@@ -41,7 +41,7 @@ public final class StatusClient {
    * has just started, because it takes long to create an HTTP client.
    */
   public StatusClient(StoreConfig config) {
-    this(config, (node, limit) -> overNewConnection(config.url(node), ApiPaths.STATUS, limit));
+    this(config, (node, limit) -> overNewConnection(config.url(node), ApiPaths.FULL_STATUS, limit));
   }
 
   /** Creates a client that sends its requests with {@code call}. */

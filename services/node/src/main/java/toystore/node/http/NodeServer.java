@@ -97,7 +97,11 @@ public final class NodeServer implements AutoCloseable {
     ListenerAddresses.requireFree(address, config.observePort(node));
     routes.get(
         ApiPaths.STATUS,
-        (request, response) -> ApiResponses.sendJson(request, response, status.get()));
+        (request, response) ->
+            ApiResponses.sendJson(
+                request,
+                response,
+                RequestParameters.wantsFullView(request) ? status.get() : status.get().plain()));
     SecuritySettings security = config.security();
     AccessControl access = new AccessControl(security, routes.tokens());
     routes.messages().refuse(config.topology().changes().lost());

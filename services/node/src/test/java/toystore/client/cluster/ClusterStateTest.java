@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ class ClusterStateTest {
   private static final Duration LONG_LIMIT = Duration.ofSeconds(60);
 
   private final StoreConfig config = StoreConfig.load(null);
+  private final AtomicBoolean busy = new AtomicBoolean();
 
   private NodeStatus status(String node, @Nullable String leader, long term) {
     return status(node, leader, term, 7L);
@@ -93,7 +96,8 @@ class ClusterStateTest {
               return new NodeReply(200, Json.toJson(status), null);
             }),
         "test",
-        limit);
+        limit,
+        busy::get);
   }
 
   private ClusterState read(Map<String, NodeStatus> statuses, String hanging)
@@ -220,7 +224,8 @@ class ClusterStateTest {
                   throw new ConnectException("refused");
                 }),
             "test",
-            Duration.ofDays(1));
+            Duration.ofDays(1),
+            busy::get);
     for (int i = 0; i < 10; i++) {
       var _ = reader.glance();
     }
@@ -238,5 +243,23 @@ class ClusterStateTest {
     assertThat(state.group(Role.ORDER).transfer().reason()).isEqualTo("no node leads");
     assertThat(node(state, "order-1").error())
         .isEqualTo("no process accepts connections at its address");
+  }
+
+  @Test
+  @DisplayName("In a busy store, a silent node has 3 s until it counts as unreachable")
+  void busyStoreGivesNodesMoreTime() throws InterruptedException {
+    List<Duration> limits = new CopyOnWriteArrayList<>();
+    StatusClient client =
+        new StatusClient(
+            config,
+            (_, limit) -> {
+              limits.add(limit);
+              throw new ConnectException("refused");
+            });
+    busy.set(true);
+    var _ = new ClusterReader(() -> config, client, "test", LIMIT, busy::get).read();
+
+    Awaitility.await().until(() -> limits.size() == config.nodes().size());
+    assertThat(limits).containsOnly(Duration.ofSeconds(3));
   }
 }

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.cluster.StatusClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.node.FreePorts;
@@ -38,6 +40,7 @@ import toystore.node.failure.StartRefusedException;
 import toystore.node.limit.MemoryBudget;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 
 public class NodeServerTest {
@@ -572,5 +575,32 @@ public class NodeServerTest {
   @DisplayName("A path with more or fewer segments is unknown")
   void otherNumberOfSegmentsIsUnknown(String path) throws Exception {
     assertProblem(send(to(path)), 404);
+  }
+
+  @Test
+  @DisplayName(
+      "Only the full view of the status says busy, because earlier releases refuse the field")
+  void onlyTheFullStatusSaysBusy() throws Exception {
+    StoreConfig config = FreePorts.config();
+    Topology.Node node = config.node("frontend");
+    NodeStatus busy =
+        status("ready").withDetails(NodeDetails.NONE.withBusy(new NodeDetails.Busy(7)));
+    try (NodeServer _ =
+        NodeServer.start(
+            config,
+            node,
+            new NodeRoutes(),
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+            () -> busy)) {
+      assertThat(new StatusClient(config).ask(node, Duration.ofMinutes(1)).status())
+          .isEqualTo(busy);
+      assertThat(send(HttpRequest.newBuilder(URI.create(config.url(node) + "/status"))).body())
+          .contains("\"ready\"")
+          .doesNotContain("busy");
+      assertThat(
+              send(HttpRequest.newBuilder(URI.create(config.observeUrl(node) + "/health")))
+                  .statusCode())
+          .isEqualTo(200);
+    }
   }
 }

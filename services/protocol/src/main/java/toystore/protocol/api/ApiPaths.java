@@ -23,6 +23,9 @@ public final class ApiPaths {
 
   public static final String STATUS = "/status";
 
+  /** The status with all fields. A node of an earlier release ignores the parameter. */
+  public static final String FULL_STATUS = STATUS + "?view=full";
+
   /** The path at which a front end returns the answers of all nodes. */
   public static final String CLUSTER = "/cluster";
 

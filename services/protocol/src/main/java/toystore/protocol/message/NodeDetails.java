@@ -2,6 +2,7 @@ package toystore.protocol.message;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
 
 /**
  * The part of a node's status that is only for people who observe the store. Fields that do not
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     leader
  * @param transferObstacle why this leader does not transfer leadership to the member with the
  *     highest id now; null if this node does not lead or is about to transfer leadership
+ * @param busy null unless the node is a busy front end. Only the full view of a status has this
+ *     field, because older nodes refuse a status with an unknown field
  */
 public record NodeDetails(
     @Nullable String engine,
@@ -23,11 +26,41 @@ public record NodeDetails(
     @Nullable Storage storage,
     @Nullable Cache cache,
     @Nullable Restock restock,
-    @Nullable Purchases purchases) {
+    @Nullable Purchases purchases,
+    @Added @Nullable Busy busy) {
 
   /** A node about which nothing is known. */
   public static final NodeDetails NONE =
       new NodeDetails(null, null, null, null, null, null, null, null);
+
+  /** The details of a node that is not busy. */
+  public NodeDetails(
+      @Nullable String engine,
+      @Nullable Long leaderSinceMs,
+      @Nullable Long heartbeatAgeMs,
+      @Nullable String transferObstacle,
+      @Nullable Storage storage,
+      @Nullable Cache cache,
+      @Nullable Restock restock,
+      @Nullable Purchases purchases) {
+    this(
+        engine,
+        leaderSinceMs,
+        heartbeatAgeMs,
+        transferObstacle,
+        storage,
+        cache,
+        restock,
+        purchases,
+        null);
+  }
+
+  /**
+   * A front end is busy if it is ready and has many sales at once. This is no failure.
+   *
+   * @param waiting the number of sales that wait for their turn to begin
+   */
+  public record Busy(int waiting) {}
 
   /**
    * The disk space of a replica, in bytes.
@@ -73,6 +106,28 @@ public record NodeDetails(
   /** Returns the same details of a catalog, with its last restock. */
   public NodeDetails withRestock(@Nullable Restock last) {
     return new NodeDetails(
-        engine, leaderSinceMs, heartbeatAgeMs, transferObstacle, storage, cache, last, purchases);
+        engine,
+        leaderSinceMs,
+        heartbeatAgeMs,
+        transferObstacle,
+        storage,
+        cache,
+        last,
+        purchases,
+        busy);
+  }
+
+  /** Returns the same details of a node that is busy or, for null, is not. */
+  public NodeDetails withBusy(@Nullable Busy now) {
+    return new NodeDetails(
+        engine,
+        leaderSinceMs,
+        heartbeatAgeMs,
+        transferObstacle,
+        storage,
+        cache,
+        restock,
+        purchases,
+        now);
   }
 }

@@ -130,6 +130,11 @@ public record NodeStatus(
         other);
   }
 
+  /** Returns the same status without the fields that an earlier release would refuse. */
+  public NodeStatus plain() {
+    return withDetails(details.withBusy(null));
+  }
+
   /** Whether the node serves requests. */
   public boolean ready() {
     return state.equals("ready");

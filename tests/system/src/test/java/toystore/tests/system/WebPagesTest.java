@@ -21,6 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -33,6 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.client.StoreClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.frontend.http.CrossOriginReads;
@@ -1044,6 +1050,42 @@ class WebPagesTest {
       TestStore.signal(pid, "CONT");
     }
     assertThat(shop.locator(".verdict")).hasText("You can buy.");
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("In a rush, the console and toyctl status say busy, and the store is healthy")
+  void rushIsShownAsBusy() {
+    Page console = open("/console");
+    assertThat(console.locator("h1")).hasText("People can buy");
+    AtomicBoolean over = new AtomicBoolean();
+    try (ApiHttpClient http = new ApiHttpClient();
+        ExecutorService crowd = Executors.newVirtualThreadPerTaskExecutor()) {
+      StoreClient client = new StoreClient(http, List.of(store.frontEnd()), 0);
+      try {
+        for (int i = 0; i < 1_000; i++) {
+          var _ =
+              crowd.submit(
+                  () -> {
+                    while (!over.get()) {
+                      // Nobody gets this many, so the stock remains for the other tests.
+                      var _ =
+                          client.buy("Tux", 1_000_000, null, Deadline.in(Duration.ofSeconds(10)));
+                    }
+                    return null;
+                  });
+        }
+        poll().until(() -> console.locator(".news").innerText().contains("frontend is busy"));
+        assertThat(console.locator("[data-node=frontend]")).containsText("Busy: ");
+        poll()
+            .until(
+                () -> store.toyctl().run("status"),
+                status -> status.exitCode() == 0 && status.out().contains("frontend is busy"));
+      } finally {
+        over.set(true);
+      }
+    }
+    poll().until(() -> !console.locator(".news").innerText().contains("is busy"));
   }
 
   /** The front end has watched the nodes before, so a new page also knows what happened. */

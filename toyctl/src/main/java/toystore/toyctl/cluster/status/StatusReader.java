@@ -30,10 +30,8 @@ import toystore.toyctl.cluster.process.NodePorts;
 
 /** Reads the run files, the processes and the statuses of all nodes in parallel. */
 public final class StatusReader {
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
-
-  /** The first encrypted connection of a process takes long on a busy machine. */
-  private static final Duration ENCRYPTED_PROBE_TIMEOUT = Duration.ofSeconds(3);
+  /** In a rush, a node that works can be slow for seconds, and so can a first TLS handshake. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** How long an inspection looks again while an election runs, and the pause between two looks. */
   private static final Duration ELECTION = Duration.ofSeconds(2);
@@ -45,7 +43,6 @@ public final class StatusReader {
   private final RunFiles runs;
   private final StatusClient client;
   private final ForeignNodes foreign;
-  private final Duration timeout;
 
   public StatusReader(StoreConfig config, Path data) {
     this.config = config;
@@ -53,7 +50,6 @@ public final class StatusReader {
     this.runs = new RunFiles(data);
     this.client = new StatusClient(config);
     this.foreign = new ForeignNodes(config, data);
-    this.timeout = config.security().encrypted() ? ENCRYPTED_PROBE_TIMEOUT : PROBE_TIMEOUT;
   }
 
   public StatusReport read() throws InterruptedException {
@@ -91,12 +87,12 @@ public final class StatusReader {
     List<Node> answering =
         config.nodes().stream().filter(node -> report.isRunning(node.name())).toList();
     Map<Node, NodeSettings> running = new LinkedHashMap<>();
-    ParallelTasks.forEach(answering, node -> client.settings(node, timeout))
+    ParallelTasks.forEach(answering, node -> client.settings(node, TIMEOUT))
         .forEach((node, answer) -> answer.ifPresent(settings -> running.put(node, settings)));
     List<Finding> certificates = CertificateChecks.run(config, probes, running);
     List<String> warnings = new ArrayList<>(SettingsChecks.differences(config, running));
     certificates.forEach(finding -> warnings.add(finding.details()));
-    foreign.find(timeout).ifPresent(problem -> warnings.add(problem.why()));
+    foreign.find(TIMEOUT).ifPresent(problem -> warnings.add(problem.why()));
     return new Inspection(report.withWarnings(warnings), running, certificates);
   }
 
@@ -110,7 +106,7 @@ public final class StatusReader {
   private NodeObservation observe(Node node) throws InterruptedException {
     RunFile run = runs.read(node.name()).orElse(null);
     boolean alive = run != null && run.process().isPresent();
-    NodeAnswer answer = client.ask(node, timeout);
+    NodeAnswer answer = client.ask(node, TIMEOUT);
     if (answer.result() instanceof ProbeResult.Answered answered
         && foreign.answered(node, answered.status())) {
       answer = new NodeAnswer(node, new ProbeResult.Refused(), answer.answerMs(), null);

@@ -108,6 +108,8 @@ public record StatusReport(
    *     starting or waiting
    * @param clockAheadS how many seconds the wall clock of the node is ahead of the median clock of
    *     all nodes; negative if the wall clock is behind
+   * @param busy whether the node is a front end that is ready and has many sales at once
+   * @param waitingSales the number of sales that wait to begin, or null if the node is not busy
    */
   public record NodeView(
       String node,
@@ -122,11 +124,13 @@ public record StatusReport(
       @Nullable Long uptimeS,
       @Nullable Integer restarts,
       @Nullable String reason,
-      @Nullable Double clockAheadS) {
+      @Nullable Double clockAheadS,
+      boolean busy,
+      @Nullable Integer waitingSales) {
     /**
      * The report lists each clock that differs from the other clocks by more than this limit. A
-     * slow status request cannot cause such a difference, because the time limit of a request is
-     * one second.
+     * slow status request cannot cause such a difference, because it is wrong by at most half of
+     * the time limit of a request.
      */
     private static final double MAX_CLOCK_DIFFERENCE_S = 2;
 
@@ -212,6 +216,14 @@ public record StatusReport(
         .filter(group -> group.leader() != null && !group.preferred().equals(group.leader()))
         .filter(group -> group.transfer().reason() != null && isRunning(group.preferred()))
         .map(group -> "\n" + group.preferred() + " does not lead yet: " + group.transfer().reason())
+        .collect(Collectors.joining());
+  }
+
+  /** One line for each busy front end. Each line begins with a line break. */
+  public String busyNodes() {
+    return nodes.stream()
+        .filter(NodeView::busy)
+        .map(view -> "\n" + view.node + " is busy; sales that wait: " + view.waitingSales)
         .collect(Collectors.joining());
   }
 

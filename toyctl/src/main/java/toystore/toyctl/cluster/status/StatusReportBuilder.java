@@ -12,6 +12,7 @@ import toystore.config.JvmProfile;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.nodes.WaitReason;
@@ -106,8 +107,11 @@ final class StatusReportBuilder {
           null,
           restarts,
           observation.crashReason(),
+          null,
+          false,
           null);
     }
+    NodeDetails.Busy busy = status.details().busy();
     return new NodeView(
         node.name(),
         status.role(),
@@ -121,7 +125,9 @@ final class StatusReportBuilder {
         (long) status.uptimeS(),
         restarts,
         status.ready() ? null : waitReason(node, status),
-        clockAheadS(observation));
+        clockAheadS(observation),
+        busy != null,
+        busy == null ? null : Integer.valueOf(busy.waiting()));
   }
 
   private String waitReason(Node node, NodeStatus status) {
