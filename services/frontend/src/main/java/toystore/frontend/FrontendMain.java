@@ -103,7 +103,6 @@ public final class FrontendMain {
         node.onStop("readiness", new PurchaseReadiness(catalog, orders, entrance::isBusy));
     PurchaseMetrics requests = new PurchaseMetrics(node.metrics());
     CheckoutMetrics steps = new CheckoutMetrics(node.metrics());
-    Entrance entrance = entrance(config);
     BusyState busy = new BusyState(entrance, readiness::ready);
     busy.show(node.metrics());
     ClusterReader nodes = StoreReader.nodes(node.name(), node::config, caller, busy::isBusy);
