@@ -2,6 +2,8 @@ package toystore.frontend;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
@@ -21,6 +23,9 @@ class PurchaseReadinessTest {
   /** The name of the node whose answers do not arrive. */
   private final AtomicReference<String> silent = new AtomicReference<>("");
 
+  private final AtomicInteger lateAnswers = new AtomicInteger();
+  private volatile long delayMs;
+
   @Test
   @DisplayName("A front end is not ready while a leader is silent, although followers name it")
   void notReadyWhileALeaderIsSilent() {
@@ -32,6 +37,19 @@ class PurchaseReadinessTest {
         boolean leads = node.equals("order-3") || node.equals("catalog");
         Awaitility.await("readiness without " + node).until(() -> readiness.ready() != leads);
       }
+    }
+  }
+
+  @Test
+  @DisplayName("A front end in a rush stays ready while its leaders answer late")
+  void readyWhileLeadersAreSlow() {
+    try (PurchaseReadiness readiness =
+        new PurchaseReadiness(
+            client(Role.CATALOG, "catalog"), client(Role.ORDER, "order-3"), () -> true)) {
+      Awaitility.await().until(readiness::ready);
+      delayMs = 400;
+
+      Awaitility.await().failFast(() -> !readiness.ready()).until(() -> lateAnswers.get() >= 3);
     }
   }
 
@@ -48,7 +66,12 @@ class PurchaseReadinessTest {
               NodeStatus.withoutLog(name, "replica", "ready", "toy-store", leader, 1, 1, 1);
           return name.equals(silent.get())
               ? new CompletableFuture<>()
-              : CompletableFuture.completedFuture(new NodeReply(200, Json.toJson(status), null));
+              : CompletableFuture.supplyAsync(
+                  () -> {
+                    lateAnswers.addAndGet(delayMs > 0 && name.equals("order-3") ? 1 : 0);
+                    return new NodeReply(200, Json.toJson(status), null);
+                  },
+                  CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS));
         };
     return new LeaderClient(caller, () -> CONFIG, role, LeaderObserver.NONE);
   }

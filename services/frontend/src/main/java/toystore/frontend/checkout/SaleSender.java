@@ -49,6 +49,11 @@ public final class SaleSender implements AutoCloseable {
   /** A payment is confirmed even while the catalog is down, so it never waits behind a basket. */
   private final Forwarder<SaleRequest, SaleAnswer> logOnly;
 
+  /**
+   * Returns and late payments need the catalog, but do not wait behind the crowd of new baskets.
+   */
+  private final Forwarder<SaleRequest, SaleAnswer> followUps;
+
   /** The bytes that waiting requests may have. The queues limit only their number. */
   private final MemoryBudget memory = new MemoryBudget();
 
@@ -62,6 +67,7 @@ public final class SaleSender implements AutoCloseable {
     this.orders = orders;
     this.timeout = config.http().requestDeadline();
     this.withCatalog = new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+    this.followUps = new Forwarder<>("release-batch", config.batch(), 1, MAX_PAUSE, new Batches());
     this.logOnly = new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches());
   }
 
@@ -83,12 +89,14 @@ public final class SaleSender implements AutoCloseable {
   }
 
   private SaleAnswer forward(SaleRequest request, Deadline deadline) throws InterruptedException {
-    boolean needsNoCatalog =
-        request instanceof SaleRequest.Confirm
-            || request instanceof SaleRequest.Extend
-            || (request instanceof SaleRequest.Cancel cancel && !cancel.restock());
-    return (needsNoCatalog ? logOnly : withCatalog)
-        .decide(request, request instanceof SaleRequest.Keyed, deadline);
+    Forwarder<SaleRequest, SaleAnswer> lane =
+        switch (request) {
+          case SaleRequest.Create _, SaleRequest.Purchase _ -> withCatalog;
+          case SaleRequest.Confirm _, SaleRequest.Extend _ -> logOnly;
+          case SaleRequest.Cancel cancel -> cancel.restock() ? followUps : logOnly;
+          case SaleRequest.Release _, SaleRequest.Retake _ -> followUps;
+        };
+    return lane.decide(request, request instanceof SaleRequest.Keyed, deadline);
   }
 
   /**
@@ -200,5 +208,6 @@ public final class SaleSender implements AutoCloseable {
   public void close() {
     withCatalog.close();
     logOnly.close();
+    followUps.close();
   }
 }

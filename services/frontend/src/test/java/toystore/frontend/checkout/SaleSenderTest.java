@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -257,5 +258,24 @@ class SaleSenderTest {
     }
     assertThat(3 * large.bytes()).isGreaterThan(ByteBudget.BYTES);
     assertThat(received).allSatisfy(call -> assertThat(call).hasSizeLessThan(3));
+  }
+
+  @Test
+  @DisplayName("A release does not wait for a batch of baskets")
+  void releasePassesBaskets() throws Exception {
+    CompletableFuture<NodeReply> slow = new CompletableFuture<>();
+    replies.add(slow);
+    SaleRequest basket =
+        new SaleRequest.Create(
+            Uuids.fresh(), List.of(new Basket.Line("Tux", 1)), null, null, 60, null, false, null);
+    FutureTask<SaleAnswer> buying = new FutureTask<>(() -> sender.decide(basket));
+    Thread.ofVirtual().start(buying);
+    Awaitility.await().until(() -> received.size() == 1);
+
+    assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
+
+    assertThat(buying).isNotDone();
+    slow.complete(answer(FINAL).get());
+    assertThat(buying.get()).isEqualTo(FINAL);
   }
 }

@@ -30,8 +30,6 @@ import toystore.protocol.message.NodeReply;
 public final class LeaderClient {
   private static final Duration SILENCE_BEFORE_PROBE = Duration.ofMillis(250);
 
-  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(250);
-
   /** An answer that is no older saves a probe. */
   private static final Duration FRESH_ANSWER = Duration.ofMillis(500);
 
@@ -53,7 +51,7 @@ public final class LeaderClient {
   private final LeaderObserver observer;
   private final AtomicBoolean probing = new AtomicBoolean();
   private volatile @Nullable Sighting sighting;
-  private volatile Deadline answered = Deadline.in(Duration.ZERO);
+  private volatile long answeredNanos = System.nanoTime() - FRESH_ANSWER.toNanos();
   private volatile GroupTargets group;
   private volatile @Nullable GroupTarget leader;
 
@@ -160,7 +158,7 @@ public final class LeaderClient {
         } else {
           reached(target, begunNanos);
           if (reply.ok()) {
-            answered = Deadline.in(FRESH_ANSWER);
+            answeredNanos = System.nanoTime();
           }
           return reply;
         }
@@ -225,7 +223,7 @@ public final class LeaderClient {
 
   private void probeOthers(GroupTarget silent) {
     try {
-      var _ = search(silent, PROBE_TIMEOUT);
+      var _ = search(silent);
       Thread.sleep(PROBE_PAUSE);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -235,10 +233,9 @@ public final class LeaderClient {
   }
 
   /** See {@link LeaderProbe#find}. The result becomes the known leader. */
-  private @Nullable GroupTarget search(@Nullable GroupTarget except, Duration timeout)
-      throws InterruptedException {
+  private @Nullable GroupTarget search(@Nullable GroupTarget except) throws InterruptedException {
     long askedNanos = System.nanoTime();
-    GroupTarget found = new LeaderProbe(caller, group().all()).find(except, timeout);
+    GroupTarget found = new LeaderProbe(caller, group().all()).find(except);
     if (found != null) {
       leader = found;
       sighting = new Sighting(found, askedNanos);
@@ -277,24 +274,7 @@ public final class LeaderClient {
    * @return whether a node reports that it leads and is ready
    */
   public boolean findLeader() throws InterruptedException {
-    return findLeader(PROBE_TIMEOUT);
-  }
-
-  /**
-   * Whether the leader still serves this node. Unlike {@link #findLeader}, this waits for a leader
-   * that is merely slow. One whose process has ended is noticed at once.
-   */
-  public boolean stillReachesLeader(Duration patience) throws InterruptedException {
-    // During the long wait for a silent node, another one may have been elected.
-    return !answered.passed()
-        || leaderAnswers()
-        || findLeader(patience)
-        || !answered.passed()
-        || findLeader(PROBE_TIMEOUT);
-  }
-
-  private boolean findLeader(Duration timeout) throws InterruptedException {
-    GroupTarget target = search(null, timeout);
+    GroupTarget target = search(null);
     searchFailed = target == null;
     if (target != null) {
       found(target);
@@ -302,12 +282,27 @@ public final class LeaderClient {
     return target != null;
   }
 
+  /**
+   * Whether the leader still serves this node. Unlike {@link #findLeader}, this waits for a leader
+   * that is merely slow. One whose process has ended is noticed at once.
+   */
+  public boolean stillReachesLeader(Duration patience) throws InterruptedException {
+    if (System.nanoTime() - answeredNanos < FRESH_ANSWER.toNanos()) {
+      return true;
+    }
+    long askedNanos = System.nanoTime();
+    GroupTarget known = leader;
+    return (known != null && LeaderProbe.confirms(caller, known, patience))
+        || answeredNanos - askedNanos > 0
+        || findLeader();
+  }
+
   /** Like {@link #findLeader}, but asks the others only if the known leader does not confirm. */
   public boolean leaderAnswers() throws InterruptedException {
     GroupTarget known = leader;
     if (searchFailed
         || known == null
-        || new LeaderProbe(caller, List.of(known)).find(null, PROBE_TIMEOUT) == null) {
+        || new LeaderProbe(caller, List.of(known)).find(null) == null) {
       return findLeader();
     }
     return true;

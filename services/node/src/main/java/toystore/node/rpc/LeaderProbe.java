@@ -9,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.client.http.NodeCaller;
+import toystore.client.http.SilentNodePolicy;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
@@ -17,6 +18,7 @@ import toystore.protocol.message.NodeStatus;
 /** Finds the leader of a group by requesting the status of the group's nodes. */
 final class LeaderProbe {
   private static final System.Logger LOG = System.getLogger(LeaderProbe.class.getName());
+  private static final Duration TIMEOUT = Duration.ofMillis(250);
 
   private final NodeCaller caller;
   private final List<GroupTarget> targets;
@@ -30,21 +32,19 @@ final class LeaderProbe {
    * Requests the status of all nodes at the same time.
    *
    * @param except a node whose status is not requested, or null
-   * @param timeout how long to wait for a silent node
    * @return a node that reports that it leads and is ready, or null if no node reports this
    */
-  @Nullable GroupTarget find(@Nullable GroupTarget except, Duration timeout)
-      throws InterruptedException {
+  @Nullable GroupTarget find(@Nullable GroupTarget except) throws InterruptedException {
     List<GroupTarget> asked = targets.stream().filter(target -> !target.equals(except)).toList();
     BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
     for (GroupTarget target : asked) {
       caller
-          .call(target.url() + ApiPaths.STATUS, null, timeout)
+          .call(target.url() + ApiPaths.STATUS, null, TIMEOUT)
           .whenComplete((reply, _) -> answers.add(new Answer(target, reply)));
     }
     // Takes the answers as they arrive, so that a silent node does not delay the result.
     for (int i = 0; i < asked.size(); i++) {
-      Answer answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      Answer answer = answers.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       if (answer == null) {
         break;
       }
@@ -59,6 +59,22 @@ final class LeaderProbe {
       }
     }
     return null;
+  }
+
+  /**
+   * Whether one node reports within this time that it leads and is ready. The calling thread asks
+   * itself, so that the question waits behind no virtual threads.
+   */
+  static boolean confirms(NodeCaller caller, GroupTarget target, Duration timeout)
+      throws InterruptedException {
+    try {
+      NodeReply reply =
+          caller.send(target.url() + ApiPaths.STATUS, null, timeout, SilentNodePolicy.NONE);
+      return reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class));
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "no status from " + target.name(), e);
+      return false;
+    }
   }
 
   /** The reply of a node, or null if the call has failed. */

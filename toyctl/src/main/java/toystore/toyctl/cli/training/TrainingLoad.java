@@ -84,9 +84,11 @@ final class TrainingLoad {
     threads.add(
         startBench(
             new BenchRun(frontEnds, NAMES, BenchRequest.CHECKOUT, CLIENTS, null, timeout), ending));
-    threads.add(Thread.ofPlatform().start(() -> runOpening(new Crowd(frontEnd, null), ending)));
+
     try {
       work.run();
+      // Earlier, the crowd would take the cores from the nodes that start.
+      threads.add(Thread.ofPlatform().start(() -> runOpening(new Crowd(frontEnd, null), ending)));
       Deadline end = Deadline.in(TIME_AFTER_WORK);
       while (!end.passed()) {
         end.pause(POLL);
