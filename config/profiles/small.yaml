@@ -1,7 +1,8 @@
 # JVM options of nodes on a machine with fewer than four cores. On such a machine, five JVMs and
 # their compilers share the cores. docs/decisions.md explains the choice.
 
-# With less inlining, the second compiler (C2) leaves more of the cores to the requests. The JVM
+# With less inlining, the second compiler (C2) leaves more of the cores to the requests. For the same
+# reason it waits for 16,000 calls of a method that the start-up cache knows, instead of 2,000. The JVM
 # returns freed native memory to the system every 5 s. It writes no file of performance counters,
 # which could delay a garbage collection while the disk is busy. It maps its start-up cache at a
 # fixed address, so that it need not copy the pages. A platform thread polls the sockets: the default
@@ -10,6 +11,7 @@ common: >-
   -XX:+UseSerialGC -Xss512k -XX:TrimNativeHeapInterval=5000 -XX:-UsePerfData
   -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Djdk.pollerMode=1
   -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200
+  -XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=17
 
 # A catalog or order node uses about 25 MB of its heap, and more with Ratis or with 100,000 products.
 # Each node itself starts garbage collections, so that its heap grows no larger than necessary.

@@ -11,8 +11,9 @@ The script measures in phases, and ends with a table of all figures that have a 
   growth  a store with ten times as many orders: its rate, size, memory, `verify` and start
   kills   the longest time without an answered purchase when the leader is killed
   opening new stores that have been idle, and then reservations of one product on new connections:
-          10 s with 500 and with 5,000 connections, the same in a warm store, refused checkouts, and
-          500 TLS connections with one request each to a deployed Ratis store and to nginx
+          10 s with 500 and with 5,000 connections, without and with an `opens_at`, the same in a warm
+          store, refused checkouts, and 500 TLS connections with one request each to a deployed Ratis
+          store and to nginx
 
 docs/performance.md describes the workloads and the method. Compare ratios within one run rather
 than numbers of different runs. The column "steal %" shows how much CPU time the host of a virtual
@@ -74,7 +75,7 @@ class Plan:
     repeats: int = 10
     openings: int = 1
     idle: int = 60
-    opening_warm_up: int = 45
+    opening_warm_up: int = 30
     # No phase begins later than this many seconds after the start.
     time_limit: float = float("inf")
 
@@ -118,11 +119,11 @@ def parse_arguments():
     parser.add_argument("--kills", type=positive, help="kills of the order leader; default 10; the targets are for 300")
     parser.add_argument("--orders", type=positive, help="orders before the warm measurements; default 1000000")
     parser.add_argument("--openings", type=positive,
-                        help="rounds of the opening, of about seven minutes each; default 1; the targets are for 5")
+                        help="rounds of the opening, of about nine minutes each; default 1; the targets are for 5")
     parser.add_argument("--idle", type=positive, metavar="SECONDS",
                         help="time between the start of a store and its opening; default 60")
     parser.add_argument("--opening-warm-up", type=positive, metavar="SECONDS",
-                        help="length of the load between an opening and the warm reservations; default 45")
+                        help="length of the load between an opening and the warm reservations; default 30")
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="also write all results to this file as JSON")
     given = {name: value for name, value in vars(parser.parse_args()).items() if value is not None}
     short, file = given.pop("short"), given.pop("json", None)

@@ -9,6 +9,7 @@ Each case takes a started store, so a script can run one alone, also with anothe
         print(*rush(store, 5000), sep="; ")
 """
 
+import datetime
 import pathlib
 import resource
 import statistics
@@ -57,6 +58,14 @@ def idle(store: Store, seconds: float) -> float:
     before, began = usage.cpu_seconds(pids), time.monotonic()
     time.sleep(seconds / 2)
     return (usage.cpu_seconds(pids) - before) / (time.monotonic() - began)
+
+
+def await_sale(store: Store, seconds: int) -> None:
+    """Tells the store when its sale opens, so that it can rehearse, and waits until then."""
+    opens = int(time.time()) + seconds + 1
+    store.toyctl("product", "set", PRODUCTS[0], "--opens-at",
+                 datetime.datetime.fromtimestamp(opens, datetime.timezone.utc).isoformat())
+    time.sleep(max(0, opens - time.time()))
 
 
 def reserve(store: Store, connections: int, seconds: int) -> Burst:
@@ -116,6 +125,8 @@ def figures(bursts: dict[str, Burst], symptoms: list[Symptoms]) -> dict[str, flo
         "opening, many / few": ratio(f"new, {MANY}", f"new, {FEW}"),
         "warm, many / few": ratio(f"warm, {MANY}", f"warm, {FEW}"),
         "opening / warm": ratio(f"new, {FEW}", f"warm, {FEW}"),
+        "announced, many / few": ratio(f"announced, {MANY}", f"announced, {FEW}"),
+        "announced / warm": ratio(f"announced, {FEW}", f"warm, {FEW}"),
         "TLS, first": bursts["TLS"].first / bursts["nginx"].last,
         "TLS, last": bursts["TLS"].last / bursts["nginx"].last,
         "not ready": sum(each.not_ready for each in symptoms),
@@ -138,10 +149,17 @@ def measure_round(plan: Any, work: pathlib.Path, number: int, results: Results) 
         progress(f"{name}: {text}")
 
     order = in_turn((FEW, MANY), number)
+    # These two stores are idle at the same time, which saves a minute.
+    with (tempfile.TemporaryDirectory(dir=work) as other,
+          started(UnusedStore(pathlib.Path(other))) as second):
+        with started(UnusedStore(work)) as first:
+            idle(first, plan.idle)
+            note(f"new, {order[0]}", *rush(first, order[0]))
+        note(f"new, {order[1]}", *rush(second, order[1]))
     for connections in order:
         with started(UnusedStore(work)) as store:
-            idle(store, plan.idle)
-            note(f"new, {connections}", *rush(store, connections))
+            await_sale(store, plan.idle)
+            note(f"announced, {connections}", *rush(store, connections))
             if connections == order[-1]:
                 reserve(store, FEW, plan.opening_warm_up)
                 for each in order:

@@ -73,6 +73,8 @@ TARGETS = (
     Target("reservations in the first 10 s, 5,000 connections / 500", "opening, many / few", 0.8, 1),
     Target("warm reservations, 5,000 connections / 500", "warm, many / few", 0.8, 1),
     Target("reservations in the first 10 s / warm, 500 connections", "opening / warm", 0.3, 0.8),
+    Target("the first 10 s after `opens_at`, 5,000 connections / 500", "announced, many / few", 0.8, 1),
+    Target("the first 10 s after `opens_at` / warm, 500 connections", "announced / warm", 0.3, 0.8),
     at_most("TLS burst: first answer / nginx's last", "TLS, first", 2, 0.5),
     at_most("TLS burst: last answer / nginx's last", "TLS, last", 5, 2),
     never('"not ready" in the bursts of a round', "not ready"),

@@ -156,11 +156,13 @@ class OpeningTest(unittest.TestCase):
 
     def test_figures_of_a_round(self):
         bursts = {case: Burst(0, 10, (done, done), 0, 0) for case, done in (
-            ("new, 500", 10), ("new, 5000", 4), ("warm, 500", 100), ("warm, 5000", 50))}
+            ("new, 500", 10), ("new, 5000", 4), ("warm, 500", 100), ("warm, 5000", 50),
+            ("announced, 500", 60), ("announced, 5000", 54))}
         bursts.update(TLS=Burst(3, 7, (500,), 0, 0), nginx=Burst(0.1, 0.5, (500,), 0, 0))
         symptoms = [Symptoms(1, 0, [200, 503, None], 3), Symptoms(2, 1, [200], 1)]
         self.assertEqual(opening.figures(bursts, symptoms), {
             "opening, many / few": 0.4, "warm, many / few": 0.5, "opening / warm": 0.1,
+            "announced, many / few": 0.9, "announced / warm": 0.6,
             "TLS, first": 6, "TLS, last": 14, "not ready": 3, "failed health checks": 2,
             "elections": 1, "lost leases": 4})
         self.assertIsNone(opening.figures(bursts, [Symptoms()])["lost leases"])

@@ -54,8 +54,10 @@ final class Rehearsal implements AutoCloseable {
   /** Each attempt leaves a thread of Helidon behind in each node. */
   private static final int ATTEMPTS = 3;
 
-  private static final int BUYERS = 200;
-  private static final Duration BUYERS_PAUSE = Duration.ofMillis(50);
+  /** More would delay the real node's lease and its answers to other nodes. */
+  private static final int BUYERS = 32;
+
+  private static final Duration BUYERS_PAUSE = Duration.ofMillis(5);
 
   /** Above the ports that Linux gives to outgoing connections. */
   private static final int FIRST_PORT_BASE = 61_000;

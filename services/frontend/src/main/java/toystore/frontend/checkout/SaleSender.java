@@ -44,7 +44,7 @@ public final class SaleSender implements AutoCloseable {
 
   private final LeaderClient orders;
   private final Duration timeout;
-  private final Forwarder<SaleRequest, SaleAnswer> withCatalog;
+  private final Forwarder<SaleRequest, SaleAnswer> newSales;
 
   /** A payment is confirmed even while the catalog is down, so it never waits behind a basket. */
   private final Forwarder<SaleRequest, SaleAnswer> logOnly;
@@ -66,7 +66,7 @@ public final class SaleSender implements AutoCloseable {
   public SaleSender(LeaderClient orders, StoreConfig config) {
     this.orders = orders;
     this.timeout = config.http().requestDeadline();
-    this.withCatalog = new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+    this.newSales = new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
     this.followUps = new Forwarder<>("release-batch", config.batch(), 1, MAX_PAUSE, new Batches());
     this.logOnly = new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches());
   }
@@ -91,7 +91,7 @@ public final class SaleSender implements AutoCloseable {
   private SaleAnswer forward(SaleRequest request, Deadline deadline) throws InterruptedException {
     Forwarder<SaleRequest, SaleAnswer> lane =
         switch (request) {
-          case SaleRequest.Create _, SaleRequest.Purchase _ -> withCatalog;
+          case SaleRequest.Create _, SaleRequest.Purchase _ -> newSales;
           case SaleRequest.Confirm _, SaleRequest.Extend _ -> logOnly;
           case SaleRequest.Cancel cancel -> cancel.restock() ? followUps : logOnly;
           case SaleRequest.Release _, SaleRequest.Retake _ -> followUps;
@@ -206,7 +206,7 @@ public final class SaleSender implements AutoCloseable {
 
   @Override
   public void close() {
-    withCatalog.close();
+    newSales.close();
     logOnly.close();
     followUps.close();
   }

@@ -21,7 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,6 +39,9 @@ import toystore.protocol.sale.SaleRequest;
 class SaleSenderTest {
   private static final UUID CHECKOUT = Uuids.fresh();
   private static final SaleRequest RELEASE = new SaleRequest.Release(CHECKOUT);
+  private static final SaleRequest BASKET =
+      new SaleRequest.Create(
+          Uuids.fresh(), List.of(new Basket.Line("Tux", 1)), null, null, 60, null, false, null);
   private static final SaleAnswer FINAL = new SaleAnswer.Ended(Checkout.State.CONFIRMED);
 
   private final List<List<SaleRequest>> received = new CopyOnWriteArrayList<>();
@@ -128,7 +130,7 @@ class SaleSenderTest {
     beforePools = true;
     CompletableFuture<NodeReply> held = new CompletableFuture<>();
     replies.add(held);
-    var _ = start(sender, RELEASE);
+    var _ = start(sender, BASKET);
     await().pollInterval(Duration.ofMillis(1)).until(() -> received.size() == 1);
     SaleRequest waiting =
         new SaleRequest.Create(
@@ -141,14 +143,14 @@ class SaleSenderTest {
             false,
             true);
     FutureTask<SaleAnswer> refused = start(sender, waiting);
-    FutureTask<SaleAnswer> decided = start(sender, RELEASE);
+    FutureTask<SaleAnswer> decided = start(sender, BASKET);
 
     held.complete(answer(FINAL).join());
 
     assertThat(decided.get(1, TimeUnit.MINUTES)).isEqualTo(FINAL);
     assertThatThrownBy(() -> refused.get(1, TimeUnit.MINUTES))
         .hasMessageContaining("needs all replicas upgraded");
-    assertThat(received).containsOnly(List.of(RELEASE));
+    assertThat(received).containsOnly(List.of(BASKET));
 
     beforePools = false;
 
@@ -265,12 +267,8 @@ class SaleSenderTest {
   void releasePassesBaskets() throws Exception {
     CompletableFuture<NodeReply> slow = new CompletableFuture<>();
     replies.add(slow);
-    SaleRequest basket =
-        new SaleRequest.Create(
-            Uuids.fresh(), List.of(new Basket.Line("Tux", 1)), null, null, 60, null, false, null);
-    FutureTask<SaleAnswer> buying = new FutureTask<>(() -> sender.decide(basket));
-    Thread.ofVirtual().start(buying);
-    Awaitility.await().until(() -> received.size() == 1);
+    FutureTask<SaleAnswer> buying = start(sender, BASKET);
+    await().until(() -> received.size() == 1);
 
     assertThat(sender.decide(RELEASE)).isEqualTo(FINAL);
 

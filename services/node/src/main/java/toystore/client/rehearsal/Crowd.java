@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -28,7 +29,7 @@ public final class Crowd {
   private static final int CONNECT_MS = 5_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
-  private static final int VISITS_PER_CONNECTION = 40;
+  private static final int VISITS_PER_CONNECTION = 200;
   private static final String ID = "\"id\":\"";
 
   /** The queue soon runs out, so that its first buyers get turns and the later ones wait. */
@@ -46,6 +47,9 @@ public final class Crowd {
   private final NodeAddress address;
   private final String headers;
   private final LongAdder answers = new LongAdder();
+
+  /** A handshake of a new JVM takes long, and many at once would occupy all cores. */
+  private final Semaphore connecting = new Semaphore(1);
 
   /**
    * @param token null if the store needs none, or the certificate of this process may operate it
@@ -90,7 +94,7 @@ public final class Crowd {
 
   private boolean visit(Duration pause, BooleanSupplier goOn) throws InterruptedException {
     while (goOn.getAsBoolean()) {
-      try (HttpConnection connection = new HttpConnection(address, CONNECT_MS)) {
+      try (HttpConnection connection = connect()) {
         for (int i = 0; i < VISITS_PER_CONNECTION && goOn.getAsBoolean(); i++) {
           Thread.sleep(ThreadLocalRandom.current().nextLong(2 * pause.toMillis() + 1));
           act(connection);
@@ -101,6 +105,15 @@ public final class Crowd {
       }
     }
     return true;
+  }
+
+  private HttpConnection connect() throws IOException, InterruptedException {
+    connecting.acquire();
+    try {
+      return new HttpConnection(address, CONNECT_MS);
+    } finally {
+      connecting.release();
+    }
   }
 
   private void act(HttpConnection connection) throws IOException {

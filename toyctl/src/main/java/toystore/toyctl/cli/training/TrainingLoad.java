@@ -35,7 +35,7 @@ final class TrainingLoad {
   private static final int BUYERS = 24;
 
   /** The number of clients that behave like the buyers at an opening. */
-  private static final int CROWD = 200;
+  private static final int CROWD = 100;
 
   /** The number of clients that only read products. */
   private static final int READERS = 4;
