@@ -50,6 +50,9 @@ final class RaftRpcHandler implements RpcHandler {
    */
   private volatile @Nullable Runnable busyReport;
 
+  /** The same while the leader's connection is not read, because its thread applies entries. */
+  private volatile @Nullable Runnable applyingReport;
+
   RaftRpcHandler(
       MemberState member,
       RaftLog log,
@@ -94,12 +97,13 @@ final class RaftRpcHandler implements RpcHandler {
   }
 
   /**
-   * Informs the leader that this member is busy, if this member is writing the leader's entries.
+   * Informs the leader that this member is busy, if it writes or applies the leader's entries.
    *
-   * @return whether this member is writing entries
+   * @return whether this member is busy
    */
   boolean reportIfBusy() {
-    Runnable report = busyReport;
+    Runnable writing = busyReport;
+    Runnable report = writing != null ? writing : applyingReport;
     if (report == null) {
       return false;
     }
@@ -108,8 +112,13 @@ final class RaftRpcHandler implements RpcHandler {
   }
 
   @Override
-  public void appendEntriesResponseSent() {
-    applier.applyCommitted();
+  public void appendEntriesResponseSent(Runnable reportBusy) {
+    applyingReport = reportBusy;
+    try {
+      applier.applyCommitted();
+    } finally {
+      applyingReport = null;
+    }
   }
 
   @Override

@@ -26,9 +26,13 @@ import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
+import toystore.db.raft.core.AppendEntries;
+import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;
+import toystore.db.raft.transport.RaftConnection;
+import toystore.db.raft.transport.RaftMessageCodec;
 import toystore.tests.conformance.TestGroup;
 import toystore.tests.disk.SimulatedDisk;
 import toystore.tests.ports.TestPorts;
@@ -177,6 +181,40 @@ class ThreadOrderTest {
         commands.mayApply.countDown();
       }
       await().until(() -> commands.applied.size() == 2);
+    }
+  }
+
+  @Test
+  @DisplayName("A follower that takes long for a short entry tells its leader that it is busy")
+  void applyingFollowerIsHeard() throws IOException {
+    Member self = member(1);
+    Member leader = member(2);
+    List<Member> members = List.of(self, leader);
+    commands.mayBlock = false;
+    commands.mayApply = new CountDownLatch(1);
+    started =
+        StartedNode.start(
+            new LogGroup(GROUP, self, members), disk.root().resolve("raft"), SETTINGS, commands);
+    try (RaftClient client =
+            new RaftClient(
+                new LogGroup(GROUP, leader, members),
+                20_000,
+                () -> MemberHistory.of(members),
+                null);
+        RaftConnection follower = client.connect(self)) {
+      List<LogEntry> entries = List.of(LogEntry.of(1, 0, new byte[] {1}));
+      follower.send(
+          RaftConnection.Kind.APPEND_ENTRIES,
+          RaftMessageCodec.encode(
+              new AppendEntries(leader.name(), 1, LogPosition.NONE, 0, entries)));
+      while (follower.receive().kind() == RaftConnection.Kind.BUSY) {
+        // These are about the sync.
+      }
+
+      assertThat(follower.receive().kind()).isEqualTo(RaftConnection.Kind.BUSY);
+      assertThat(commands.applied).isEmpty();
+    } finally {
+      commands.mayApply.countDown();
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,6 +33,9 @@ import toystore.protocol.message.PlacedOrder;
  * order may refer. Entries are applied in memory and written to H2 later.
  */
 public final class OrderLog implements ReplicatedState, LeadershipListener {
+  /** The calls of {@link #betweenEntries}, behind which an entry would wait. */
+  private final AtomicInteger readers = new AtomicInteger();
+
   private final Database database;
   private final WriteBehind<OrderRowChange> writer;
   private final OrderVerification verification;
@@ -105,7 +109,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
 
   @Override
   public boolean applyMayBlock() {
-    return writer.isHalfFull();
+    return writer.isHalfFull() || readers.get() > 0;
   }
 
   @Override
@@ -284,8 +288,15 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /** Runs a read that no entry may interrupt. It can use the views for the log. */
-  public synchronized <T extends @Nullable Object> T betweenEntries(Supplier<T> read) {
-    return read.get();
+  public <T extends @Nullable Object> T betweenEntries(Supplier<T> read) {
+    readers.incrementAndGet();
+    try {
+      synchronized (this) {
+        return read.get();
+      }
+    } finally {
+      readers.decrementAndGet();
+    }
   }
 
   /** Completes when H2 has committed all records of the journal up to this age in milliseconds. */

@@ -998,4 +998,13 @@ class OrderLogTest {
       reads.incrementAndGet();
     }
   }
+
+  @Test
+  @DisplayName("During a read between entries, no thread of a connection applies an entry")
+  void readMayBlockApplying() {
+    OrderLog log = orders().log;
+
+    assertThat(log.betweenEntries(log::applyMayBlock)).isTrue();
+    assertThat(log.applyMayBlock()).isFalse();
+  }
 }

@@ -222,7 +222,7 @@ public final class RaftServer implements Closeable {
         peer.send(
             Kind.APPEND_ENTRIES,
             RaftMessageCodec.encode(handler.handleAppendEntries(append, () -> reportBusy(peer))));
-        handler.appendEntriesResponseSent();
+        handler.appendEntriesResponseSent(() -> reportBusy(peer));
       }
       case INSTALL_STATE -> {
         InstallState install = RaftMessageCodec.decodeInstallState(body);

@@ -23,7 +23,7 @@ public interface RpcHandler {
   AppendEntriesResponse handleAppendEntries(AppendEntries request, Runnable reportBusy);
 
   /** Called after each response to {@link AppendEntries} was sent. */
-  void appendEntriesResponseSent();
+  void appendEntriesResponseSent(Runnable reportBusy);
 
   AppendEntriesResponse handleInstallState(InstallState request);
 
