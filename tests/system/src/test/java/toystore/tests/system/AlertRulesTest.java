@@ -35,7 +35,7 @@ class AlertRulesTest {
     assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts:\n +- exp_labels"))
         .hasSameElementsAs(alerts);
     assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts: \\[]"))
-        .containsExactlyInAnyOrderElementsOf(alerts);
+        .hasSameElementsAs(alerts);
   }
 
   @Test
