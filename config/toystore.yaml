@@ -111,7 +111,7 @@ catalog:
   product-metrics: 100
   # Within this time before an opens_at, an idle store rehearses the sale for up to 90 s, so that its
   # code is compiled when the buyers come. It does so once after each start of a front end, on a
-  # throwaway store inside its processes. The value 0s turns rehearsals off.
+  # throwaway store inside its processes. A value below 20s turns rehearsals off.
   rehearse-before: 10m
 
 storage:
