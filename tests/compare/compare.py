@@ -75,7 +75,7 @@ class Plan:
     repeats: int = 10
     openings: int = 1
     idle: int = 60
-    opening_warm_up: int = 30
+    opening_warm_up: int = 20
     # No phase begins later than this many seconds after the start.
     time_limit: float = float("inf")
 
@@ -119,11 +119,11 @@ def parse_arguments():
     parser.add_argument("--kills", type=positive, help="kills of the order leader; default 10; the targets are for 300")
     parser.add_argument("--orders", type=positive, help="orders before the warm measurements; default 1000000")
     parser.add_argument("--openings", type=positive,
-                        help="rounds of the opening, of about nine minutes each; default 1; the targets are for 5")
+                        help="rounds of the opening, of about eight minutes each; default 1; the targets are for 5")
     parser.add_argument("--idle", type=positive, metavar="SECONDS",
-                        help="time between the start of a store and its opening; default 60")
+                        help="least time between the start of a store and its opening; default 60")
     parser.add_argument("--opening-warm-up", type=positive, metavar="SECONDS",
-                        help="length of the load between an opening and the warm reservations; default 30")
+                        help="length of the load between an opening and the warm reservations; default 20")
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="also write all results to this file as JSON")
     given = {name: value for name, value in vars(parser.parse_args()).items() if value is not None}
     short, file = given.pop("short"), given.pop("json", None)

@@ -149,11 +149,14 @@ def measure_round(plan: Any, work: pathlib.Path, number: int, results: Results) 
         progress(f"{name}: {text}")
 
     order = in_turn((FEW, MANY), number)
-    # These two stores are idle at the same time, which saves a minute.
+    # These three stores are idle at the same time, which saves two minutes.
     with (tempfile.TemporaryDirectory(dir=work) as other,
           started(UnusedStore(pathlib.Path(other))) as second):
         with started(UnusedStore(work)) as first:
-            idle(first, plan.idle)
+            with started(DeployedRatisStore(work)) as deployed:
+                results.add_round("idle cores", idle(deployed, plan.idle))
+                note("TLS", *tls_rush(deployed))
+                note("nginx", nginx_rush(deployed))
             note(f"new, {order[0]}", *rush(first, order[0]))
         note(f"new, {order[1]}", *rush(second, order[1]))
     for connections in order:
@@ -166,10 +169,6 @@ def measure_round(plan: Any, work: pathlib.Path, number: int, results: Results) 
                     usage.rest()
                     note(f"warm, {each}", *rush(store, each))
                 results.add_round("refusals / reservations", refusals_per_reservation(store))
-    with started(DeployedRatisStore(work)) as store:
-        results.add_round("idle cores", idle(store, plan.idle))
-        note("TLS", *tls_rush(store))
-        note("nginx", nginx_rush(store))
     for name, value in figures(bursts, symptoms).items():
         results.add_round(name, value)
 

@@ -31,7 +31,8 @@ final class RatisWrites implements HungDiskDetector.LogWrites {
     if (ended.isDone()) {
       CompletableFuture<Void> next = new CompletableFuture<>();
       // Each of these steps can block forever, so they need a thread that nobody waits for.
-      Thread.ofVirtual().name("ratis-disk-probe").start(() -> awaitEnd(next));
+      // A virtual one could wait behind others for so long that the disk would seem to hang.
+      Thread.ofPlatform().daemon().name("ratis-disk-probe").start(() -> awaitEnd(next));
       ended = next;
     }
     try {
