@@ -22,7 +22,7 @@ common: >-
 catalog: -Xms44m -Xmx320m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
 order: -Xms44m -Xmx128m -Xmn24m -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
 
-# A front end needs its largest heap only while thousands of connections are open. The young
-# generation and its survivor spaces have room for the sales in progress. Otherwise, the heap would
-# fill with old garbage under load. After a rush, the heap shrinks at once.
-frontend: -Xms72m -Xmx544m -XX:NewSize=48m -XX:SurvivorRatio=4 -XX:-ShrinkHeapInSteps
+# A front end needs its largest heap only while thousands of connections are open. Large survivor
+# spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill
+# with old garbage under load. After a rush, the heap shrinks in one step.
+frontend: -Xms44m -Xmx544m -XX:NewRatio=3 -XX:SurvivorRatio=4 -XX:-ShrinkHeapInSteps

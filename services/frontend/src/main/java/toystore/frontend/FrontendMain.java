@@ -75,7 +75,7 @@ public final class FrontendMain {
   private static void assemble(Node node) throws GeneralSecurityException {
     StoreConfig config = node.config();
     Entrance entrance = entrance(config);
-    node.limitHeap(() -> HeapGrowthLimit.startExcept(entrance::isBusy));
+    node.limitHeap(() -> HeapGrowthLimit.startWith(entrance));
     SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, leaderMetrics);
@@ -172,11 +172,11 @@ public final class FrontendMain {
     }
   }
 
-  /** The places let one batch fill while another is decided. */
+  /** With more places, a store sells no more, and all other requests wait longer. */
   private static Entrance entrance(StoreConfig config) {
     return new Entrance(
         Set.of(ApiPaths.ORDERS, ApiPaths.CHECKOUTS),
-        Math.max(MIN_PLACES, 2 * config.batch().maxSize()),
+        Math.max(MIN_PLACES, config.batch().maxSize()),
         config.http().requestDeadline().dividedBy(2),
         System::nanoTime);
   }

@@ -77,9 +77,8 @@ public final class LeaseRenewer implements AutoCloseable {
       // The cache reads the clock before the first attempt. If the call is repeated, the lease ends
       // earlier here than necessary, but never too late.
       ProductCache.PendingRenewal renewal = cache.beginRenewal(url);
-      // A call that ends without an answer also ends its connection. During a rush, the next call
-      // would
-      // then spend its time on a handshake. So the call waits as long as the answer can be of use.
+      // A call that ends without an answer also ends its connection. During a rush, the next one
+      // would need a handshake. So the call waits as long as the answer can be of use.
       NodeReply reply =
           catalog.call(ApiPaths.LEASE, MessageCodec.toCbor(renewal.message()), Deadline.in(lease));
       if (reply.ok()) {

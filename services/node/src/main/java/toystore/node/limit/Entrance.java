@@ -35,6 +35,7 @@ public final class Entrance {
 
   private long refusals;
   private long busyUntil;
+  private Runnable rushBegins = () -> {};
 
   /** How many can wait and still get a place in time, at the pace of the last second. */
   private long room;
@@ -54,6 +55,11 @@ public final class Entrance {
     this.patience = patience;
     this.clock = clock;
     this.busyUntil = clock.getAsLong();
+  }
+
+  /** The task must not block. */
+  synchronized void whenRushBegins(Runnable task) {
+    rushBegins = task;
   }
 
   boolean guards(String path) {
@@ -81,7 +87,10 @@ public final class Entrance {
   synchronized CompletableFuture<Boolean> ask() {
     long now = clock.getAsLong();
 
-    if (inside >= places / 4) {
+    if (inside >= places / 2) {
+      if (now - busyUntil >= 0) {
+        rushBegins.run();
+      }
       busyUntil = now + BUSY_NANOS;
     }
     if (inside < places) {
@@ -128,7 +137,7 @@ public final class Entrance {
     next.complete(true);
   }
 
-  /** Whether sales wait, or a quarter of the places was taken in the last seconds. */
+  /** Whether sales wait, or half of the places were taken in the last seconds. */
   public synchronized boolean isBusy() {
     return !waiting.isEmpty() || clock.getAsLong() - busyUntil < 0;
   }

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -53,15 +54,20 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * Checks the heap of this process every second until the result is closed. With another garbage
    * collector than the serial one, the check does nothing.
    *
-   * @param rush whether to skip a check. With thousands of connections, a collection finds little
-   *     garbage and can outlast the lease of the cache
+   * <p>During a rush at this entrance, the heap is large instead ({@link RushHeap}).
    */
-  public static HeapGrowthLimit startExcept(BooleanSupplier rush) {
-    return start(() -> 0, rush);
+  public static HeapGrowthLimit startWith(Entrance entrance) {
+    boolean serial =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .anyMatch(pool -> pool.getName().equals(OLD_GENERATION));
+    RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
+    HeapGrowthLimit limit = start(() -> 0, rush::check);
+    entrance.whenRushBegins(() -> limit.timer.execute(rush::check));
+    return limit;
   }
 
   /**
-   * Like {@link #startExcept}, but the heap may grow twice as large while the process is busy. On
+   * Like {@link #startWith}, but the heap may grow twice as large while the process is busy. On
    * saturated cores, a full collection can stop a replica for as long as an election timeout.
    */
   public static HeapGrowthLimit startForReplica() {
@@ -74,6 +80,7 @@ public final class HeapGrowthLimit implements AutoCloseable {
   private static HeapGrowthLimit start(LongSupplier collections, BooleanSupplier rush) {
     HeapGrowthLimit limit =
         new HeapGrowthLimit(HeapGrowthLimit::oldGenerationBytes, collections, System::gc);
+    limit.timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     limit.timer.scheduleWithFixedDelay(
         () -> {
           if (!rush.getAsBoolean()) {
