@@ -34,8 +34,7 @@ class AlertRulesTest {
     assertThat(alerts).isNotEmpty();
     assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts:\n +- exp_labels"))
         .hasSameElementsAs(alerts);
-    assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts: \\[]"))
-        .hasSameElementsAs(alerts);
+    assertThat(find(TESTS, "alertname: (\\w+)\n +exp_alerts: \\[]")).hasSameElementsAs(alerts);
   }
 
   @Test
