@@ -164,14 +164,9 @@ public class CacheSessions {
 
   /** Begins an invalidation, and returns the sessions that have to acknowledge it. */
   synchronized List<Recipient> beginInvalidation() {
+    List<Recipient> recipients = recipients();
     long now = ticker.read();
-    removeExpired(now);
-    List<Recipient> recipients = new ArrayList<>();
-    sessions.forEach(
-        (id, session) -> {
-          session.invalidationSent(now);
-          recipients.add(new Recipient(id, session.url));
-        });
+    sessions.values().forEach(session -> session.invalidationSent(now));
     return recipients;
   }
 
