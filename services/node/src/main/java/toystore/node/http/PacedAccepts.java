@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
@@ -16,7 +17,8 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  * have begun go first. The others wait in the kernel, where they cost nothing. The options of a
  * socket are the only code of ours that Helidon runs on the thread that accepts.
  */
-record PacedAccepts(SocketOptions options, LongSupplier waitingThreads) implements SocketOptions {
+record PacedAccepts(SocketOptions options, LongSupplier waitingThreads, LongConsumer pause)
+    implements SocketOptions {
   private static final int MANY_THREADS = 64;
 
   /** However busy the node is, it accepts about 1,000 connections in a second. */
@@ -25,13 +27,14 @@ record PacedAccepts(SocketOptions options, LongSupplier waitingThreads) implemen
   static SocketOptions of(SocketOptions options) {
     VirtualThreadSchedulerMXBean scheduler =
         ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-    return new PacedAccepts(options, scheduler::getQueuedVirtualThreadCount);
+    return new PacedAccepts(
+        options, scheduler::getQueuedVirtualThreadCount, LockSupport::parkNanos);
   }
 
   @Override
   public void configureSocket(SocketChannel accepted) {
     if (waitingThreads.getAsLong() > MANY_THREADS) {
-      LockSupport.parkNanos(PAUSE_NANOS);
+      pause.accept(PAUSE_NANOS);
     }
     options.configureSocket(accepted);
   }

@@ -30,8 +30,8 @@ public final class HostChecks {
   /** Each purchase waits for a sync, so a slower disk is the main part of its latency. */
   private static final double SLOW_SYNC_MS = 20;
 
-  /** A node needs descriptors for its files and for one socket for each connection. */
-  private static final long OPEN_FILES = 4_096;
+  /** A front end uses half of the limit for connections, and an opening brings thousands. */
+  private static final long OPEN_FILES = 16_384;
 
   private final StoreConfig config;
   private final Path data;
