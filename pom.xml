@@ -30,6 +30,10 @@
     <!-- A build of the same sources gives the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
+    <!-- The oldest Java that runs the main code of a module. Tests always have java.release. -->
+    <main.release>${java.release}</main.release>
+    <!-- The same for the modules that a shop has on its class path. -->
+    <client.release>17</client.release>
 
     <helidon.version>4.5.0</helidon.version>
     <!-- 2.5.x only when TornCommitTest passes on it. -->
@@ -207,7 +211,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <release>${java.release}</release>
+          <release>${main.release}</release>
+          <testRelease>${java.release}</testRelease>
           <parameters>true</parameters>
           <fork>true</fork>
           <showWarnings>true</showWarnings>

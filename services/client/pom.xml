@@ -4,6 +4,7 @@
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.1.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-client</artifactId>
   <description>The client of the public API, for programs that use a store.</description>
+  <properties><main.release>${client.release}</main.release></properties>
   <dependencies>
     <dependency>
       <groupId>toystore</groupId>

@@ -4,6 +4,7 @@
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.1.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>toystore-protocol</artifactId>
   <description>The types of the public API, the messages between nodes, the files of backups, and their encodings.</description>
+  <properties><main.release>${client.release}</main.release></properties>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

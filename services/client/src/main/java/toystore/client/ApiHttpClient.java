@@ -11,7 +11,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +31,8 @@ import toystore.protocol.codec.Json;
  * byte of the response.
  */
 public final class ApiHttpClient implements AutoCloseable {
+  private static final String LOST = "the connection was lost";
+
   /**
    * The JDK's client for addresses that begin with "http:". This class creates each client on first
    * use, because the creation takes a fifth of the time of a short {@code toyctl} command.
@@ -38,6 +43,10 @@ public final class ApiHttpClient implements AutoCloseable {
   private @Nullable HttpClient encrypted;
 
   private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** The requests that {@link #close} must end. */
+  private final Set<CompletableFuture<?>> inProgress = ConcurrentHashMap.newKeySet();
+
   private final @Nullable StoreAccess access;
   private final @Nullable SilentHostCheck silence;
 
@@ -79,7 +88,7 @@ public final class ApiHttpClient implements AutoCloseable {
         if (message.isTextual()) {
           return message.textValue();
         }
-      } catch (IOException _) {
+      } catch (IOException e) {
         // The body is not JSON.
       }
       return "HTTP status " + status;
@@ -146,6 +155,7 @@ public final class ApiHttpClient implements AutoCloseable {
    * @throws ConnectException if no connection was made; the request was not sent
    * @throws HttpTimeoutException if the whole response does not arrive within the limit
    */
+  @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
   public Response send(HttpRequest.Builder request, Duration limit)
       throws IOException, InterruptedException {
     // A time limit in the HttpRequest would end when the response headers arrive. A node that
@@ -157,7 +167,12 @@ public final class ApiHttpClient implements AutoCloseable {
     Deadline deadline = Deadline.in(limit);
     CompletableFuture<HttpResponse<byte[]>> sent =
         client.sendAsync(built, HttpResponse.BodyHandlers.ofByteArray());
+    inProgress.add(sent);
     try {
+      if (closed.getCount() == 0) {
+        // close() may have looked for requests just before this one was added.
+        sent.cancel(true);
+      }
       if (silence != null
           && limit.compareTo(SilentHostCheck.PATIENCE) > 0
           && !isDoneWithin(sent, SilentHostCheck.PATIENCE)) {
@@ -184,7 +199,11 @@ public final class ApiHttpClient implements AutoCloseable {
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure && !isLibraryMessage(failure)
           ? failure
-          : new IOException("the connection was lost", e);
+          : new IOException(LOST, e);
+    } catch (CancellationException e) {
+      throw new IOException(LOST, e);
+    } finally {
+      inProgress.remove(sent);
     }
   }
 
@@ -198,16 +217,19 @@ public final class ApiHttpClient implements AutoCloseable {
 
   private CompletableFuture<?> head(HttpClient client, URI page) {
     return client.sendAsync(
-        authorized(HttpRequest.newBuilder(page).HEAD().timeout(SilentHostCheck.PROBE_LIMIT)),
+        authorized(
+            HttpRequest.newBuilder(page)
+                .method("HEAD", HttpRequest.BodyPublishers.noBody())
+                .timeout(SilentHostCheck.PROBE_LIMIT)),
         HttpResponse.BodyHandlers.discarding());
   }
 
   private static boolean isDoneWithin(CompletableFuture<?> future, Duration time)
       throws InterruptedException, ExecutionException {
     try {
-      var _ = future.get(time.toNanos(), TimeUnit.NANOSECONDS);
+      future.get(time.toNanos(), TimeUnit.NANOSECONDS);
       return true;
-    } catch (TimeoutException _) {
+    } catch (TimeoutException e) {
       return false;
     }
   }
@@ -226,15 +248,28 @@ public final class ApiHttpClient implements AutoCloseable {
     return closed.await(time.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Closes the client without waiting for requests in progress. */
+  /**
+   * Closes the client without waiting for requests in progress, which fail. Before Java 21, idle
+   * connections and some daemon threads remain until a later garbage collection.
+   */
   @Override
   public synchronized void close() {
     closed.countDown();
-    if (plain != null) {
-      plain.shutdownNow();
-    }
-    if (encrypted != null) {
-      encrypted.shutdownNow();
+    inProgress.forEach(request -> request.cancel(true));
+    shutDown(plain);
+    shutDown(encrypted);
+    // Before Java 21, the JDK's client stops only when nothing refers to it.
+    plain = null;
+    encrypted = null;
+  }
+
+  private static void shutDown(@Nullable HttpClient client) {
+    if (client != null && Runtime.version().feature() >= 21) {
+      try {
+        HttpClient.class.getMethod("shutdownNow").invoke(client);
+      } catch (ReflectiveOperationException e) {
+        throw new LinkageError("every JDK since 21 has HttpClient.shutdownNow", e);
+      }
     }
   }
 }

@@ -44,7 +44,8 @@ public record Deadline(long nanoTime, Duration length) {
 
   /** Sleeps for the given time, but not past the deadline. */
   public void pause(Duration pause) throws InterruptedException {
-    Thread.sleep(atMost(pause));
+    long nanos = Math.max(0, atMost(pause).toNanos());
+    Thread.sleep(nanos / 1_000_000, (int) (nanos % 1_000_000));
   }
 
   /** The length of the operation as messages show it, such as "10 s". */

@@ -56,15 +56,7 @@ final class FrontEndSelector {
       response = send.to(frontEnds.get(used));
     } catch (IOException e) {
       moveFrom(used);
-      return new StoreResult.Unanswered<>(
-          switch (e) {
-            case ConnectException _ -> StoreResult.Reason.UNREACHABLE;
-            case IOException _ when FailureText.isRefusedCertificate(e) ->
-                StoreResult.Reason.UNREACHABLE;
-            case HttpTimeoutException _ -> StoreResult.Reason.TIMED_OUT;
-            default -> StoreResult.Reason.CONNECTION_LOST;
-          },
-          e);
+      return new StoreResult.Unanswered<>(reason(e), e);
     }
     if (response.status() == 502 || response.status() == 504) {
       // Only a proxy sends these statuses. Its front end may have received the request.
@@ -92,6 +84,15 @@ final class FrontEndSelector {
     } catch (IOException e) {
       return new StoreResult.Unanswered<>(StoreResult.Reason.MALFORMED, e);
     }
+  }
+
+  private static StoreResult.Reason reason(IOException e) {
+    if (e instanceof ConnectException || FailureText.isRefusedCertificate(e)) {
+      return StoreResult.Reason.UNREACHABLE;
+    }
+    return e instanceof HttpTimeoutException
+        ? StoreResult.Reason.TIMED_OUT
+        : StoreResult.Reason.CONNECTION_LOST;
   }
 
   /** Selects the next front end, unless another thread has already done so. */

@@ -23,10 +23,16 @@ final class OverdueWaits {
   private static final AtomicLong EARLIEST = new AtomicLong(Long.MAX_VALUE);
 
   private static volatile boolean parked;
-  private static final Thread THREAD =
-      Thread.ofPlatform().daemon().name("overdue").start(OverdueWaits::run);
+  private static final Thread THREAD = start();
 
   private OverdueWaits() {}
+
+  private static Thread start() {
+    Thread thread = new Thread(OverdueWaits::run, "overdue");
+    thread.setDaemon(true);
+    thread.start();
+    return thread;
+  }
 
   static <T> T await(CompletableFuture<T> future, Deadline deadline)
       throws InterruptedException, ExecutionException, TimeoutException {

@@ -118,7 +118,7 @@ public final class Sales {
 
   /** A random pause, so that those who entered together do not ask together. */
   private static Duration pauseBehind(@Nullable Long ahead) {
-    long ms = ahead == null ? 2_000 : Math.clamp(10 * ahead, 400, 5_000);
+    long ms = ahead == null ? 2_000 : Math.max(400, Math.min(10 * ahead, 5_000));
     return Duration.ofMillis(ThreadLocalRandom.current().nextLong(ms / 2, ms));
   }
 
@@ -266,7 +266,7 @@ public final class Sales {
     List<T> all = new ArrayList<>();
     Page<T> page;
     do {
-      String after = all.isEmpty() ? null : name.apply(all.getLast());
+      String after = all.isEmpty() ? null : name.apply(all.get(all.size() - 1));
       page = get(ApiPaths.withQuery(path, given("view", view, "after", after)), page(type));
       all.addAll(page.items());
     } while (page.items().size() == ApiPaths.PRODUCT_PAGE
@@ -383,8 +383,8 @@ public final class Sales {
         body == null && !waitForStart
             ? client.readWithFailover(request, end)
             : client.sendUntilAnswered(request, end, waitForStart);
-    if (result instanceof StoreResult.Answered<T>(T value)) {
-      return value;
+    if (result instanceof StoreResult.Answered<T> answered) {
+      return answered.value();
     }
     StoreResult.Failed<T> failure = (StoreResult.Failed<T>) result;
     String text = ToyStore.text(path, failure);

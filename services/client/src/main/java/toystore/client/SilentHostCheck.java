@@ -47,7 +47,7 @@ final class SilentHostCheck {
     CompletableFuture<Boolean> silent =
         send.apply(page)
             .handle(
-                (_, failure) ->
+                (response, failure) ->
                     failure != null && failure.getCause() instanceof HttpTimeoutException);
     last = new Probe(page, System.nanoTime(), silent);
     return silent;

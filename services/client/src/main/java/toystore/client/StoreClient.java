@@ -97,17 +97,14 @@ public final class StoreClient {
   public StoreResult<List<Product>> products(Deadline deadline) throws InterruptedException {
     List<Product> all = new ArrayList<>();
     while (true) {
-      String last = all.isEmpty() ? null : all.getLast().name();
-      switch (products(last, ApiPaths.PRODUCT_PAGE, deadline)) {
-        case StoreResult.Answered<List<Product>>(List<Product> page) -> {
-          all.addAll(page);
-          if (page.size() < ApiPaths.PRODUCT_PAGE) {
-            return new StoreResult.Answered<>(all);
-          }
-        }
-        case StoreResult.Failed<List<Product>> failed -> {
-          return failed;
-        }
+      String last = all.isEmpty() ? null : all.get(all.size() - 1).name();
+      StoreResult<List<Product>> result = products(last, ApiPaths.PRODUCT_PAGE, deadline);
+      if (!(result instanceof StoreResult.Answered<List<Product>> page)) {
+        return result;
+      }
+      all.addAll(page.value());
+      if (page.value().size() < ApiPaths.PRODUCT_PAGE) {
+        return new StoreResult.Answered<>(all);
       }
     }
   }
@@ -291,7 +288,7 @@ public final class StoreClient {
   public PurchaseOutcome buyUntilDecided(
       String name, long quantity, String key, Deadline deadline, BooleanSupplier worthWaiting)
       throws InterruptedException {
-    return buyUntilDecided(name, quantity, key, deadline, worthWaiting, _ -> {});
+    return buyUntilDecided(name, quantity, key, deadline, worthWaiting, refusal -> {});
   }
 
   /** Also passes on the refusal of each answer with status 409, or null if it has none. */
@@ -309,28 +306,27 @@ public final class StoreClient {
     boolean lost = false;
     StoreResult.Failed<Purchase> untrusted = null;
     for (int attempt = 1; ; attempt++) {
-      StoreResult.Failed<Purchase> failure;
-      switch (exchange(
-          ApiPaths.ORDERS, body, key, retries.nextAttempt(), StoreClient::purchase, onConflict)) {
-        case StoreResult.Answered<Purchase>(Purchase purchase) -> {
-          return new PurchaseOutcome.Placed(purchase, attempt);
-        }
-        case StoreResult.Failed<Purchase> failed -> failure = failed;
+      StoreResult<Purchase> result =
+          exchange(
+              ApiPaths.ORDERS, body, key, retries.nextAttempt(), StoreClient::purchase, onConflict);
+      if (result instanceof StoreResult.Answered<Purchase> answered) {
+        return new PurchaseOutcome.Placed(answered.value(), attempt);
       }
+      StoreResult.Failed<Purchase> failure = (StoreResult.Failed<Purchase>) result;
       if (!failure.temporary()) {
         // A front end that did not answer may still be working on the purchase. If the product is
         // restocked, this purchase succeeds although another front end had no stock for it.
         return lost
-                && failure instanceof StoreResult.Refused<Purchase>(int status, _, _)
-                && status == 409
+                && failure instanceof StoreResult.Refused<Purchase> refused
+                && refused.status() == 409
             ? new PurchaseOutcome.Undecided(failure)
             : new PurchaseOutcome.Failed(failure);
       }
       boolean unreachable = isUnreachable(failure);
       sent |= !unreachable;
       lost |= !unreachable && failure instanceof StoreResult.Unanswered;
-      if (failure instanceof StoreResult.Unanswered<Purchase>(_, IOException cause)
-          && FailureText.isRefusedCertificate(cause)) {
+      if (failure instanceof StoreResult.Unanswered<Purchase> unanswered
+          && FailureText.isRefusedCertificate(unanswered.cause())) {
         untrusted = failure;
       }
       if (attempt >= frontEnds.count() && !sent && untrusted != null) {
@@ -371,7 +367,7 @@ public final class StoreClient {
   private static @Nullable Refusal refusalIn(ApiHttpClient.Response response) {
     try {
       return Refusal.in(Json.tree(response.body()).path("error"));
-    } catch (IOException _) {
+    } catch (IOException e) {
       return null;
     }
   }

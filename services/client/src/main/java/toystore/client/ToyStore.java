@@ -158,7 +158,7 @@ public final class ToyStore implements AutoCloseable {
         }
       }
       if (knownMs == beforeMs) {
-        long last = page.isEmpty() ? after : page.getLast().number();
+        long last = page.isEmpty() ? after : page.get(page.size() - 1).number();
         return new FollowedOrders(restored, page, new FollowedOrders.Position(last, knownMs));
       }
     }
@@ -171,11 +171,15 @@ public final class ToyStore implements AutoCloseable {
 
   private <T> Optional<T> read(String what, StoreClient.Request<T> read)
       throws InterruptedException {
-    return switch (client.sendUntilAnswered(read, Deadline.in(timeLimit), true)) {
-      case StoreResult.Answered<T>(T value) -> Optional.of(value);
-      case StoreResult.Refused<T> refused when refused.status() == NOT_FOUND -> Optional.empty();
-      case StoreResult.Failed<T> failure -> throw new StoreException(text(what, failure), failure);
-    };
+    StoreResult<T> result = client.sendUntilAnswered(read, Deadline.in(timeLimit), true);
+    if (result instanceof StoreResult.Answered<T> answered) {
+      return Optional.of(answered.value());
+    }
+    if (result instanceof StoreResult.Refused<T> refused && refused.status() == NOT_FOUND) {
+      return Optional.empty();
+    }
+    StoreResult.Failed<T> failure = (StoreResult.Failed<T>) result;
+    throw new StoreException(text(what, failure), failure);
   }
 
   /**
@@ -199,15 +203,20 @@ public final class ToyStore implements AutoCloseable {
       throws InterruptedException {
     String what = "the purchase of " + quantity + " " + name;
     AtomicReference<@Nullable Refusal> refusal = new AtomicReference<>();
-    return switch (client.buyUntilDecided(
-        name, quantity, key, Deadline.in(timeLimit), () -> true, refusal::set)) {
-      case PurchaseOutcome.Placed placed -> placed.purchase();
-      case PurchaseOutcome.Failed(var failure)
-          when failure instanceof StoreResult.Refused<?> refused && refused.status() < 500 ->
-          throw new StoreException(text(what, failure), failure, refusal.get());
-      case PurchaseOutcome.Failed(var failure) -> throw undecided(what, key, failure);
-      case PurchaseOutcome.Undecided(var failure) -> throw undecided(what, key, failure);
-    };
+    PurchaseOutcome outcome =
+        client.buyUntilDecided(
+            name, quantity, key, Deadline.in(timeLimit), () -> true, refusal::set);
+    if (outcome instanceof PurchaseOutcome.Placed placed) {
+      return placed.purchase();
+    }
+    if (outcome instanceof PurchaseOutcome.Undecided unknown) {
+      throw undecided(what, key, unknown.last());
+    }
+    StoreResult.Failed<?> failure = ((PurchaseOutcome.Failed) outcome).failure();
+    if (failure instanceof StoreResult.Refused<?> refused && refused.status() < 500) {
+      throw new StoreException(text(what, failure), failure, refusal.get());
+    }
+    throw undecided(what, key, failure);
   }
 
   private static UndecidedPurchaseException undecided(
@@ -219,13 +228,12 @@ public final class ToyStore implements AutoCloseable {
   static String text(String what, StoreResult.Failed<?> failure) {
     return what
         + ": "
-        + switch (failure) {
-          case StoreResult.Refused<?> refused -> refused.message();
-          case StoreResult.Unanswered<?> unanswered -> unanswered.message();
-        };
+        + (failure instanceof StoreResult.Refused<?> refused
+            ? refused.message()
+            : ((StoreResult.Unanswered<?>) failure).message());
   }
 
-  /** Ends all requests in progress, and closes the connections. */
+  /** Ends all requests in progress, and closes the connections; see {@link ApiHttpClient#close}. */
   @Override
   public void close() {
     http.close();

@@ -46,31 +46,50 @@ public final class FailureText {
 
   /** Describes in one line why an operation failed, without the path of the file concerned. */
   public static String reason(Throwable e) {
-    return switch (e) {
-      case ConnectException _ -> "nothing listens at this address";
-      case HttpTimeoutException _ -> "no answer in time";
-      case SocketTimeoutException _ -> "no answer in time";
-      case UnknownHostException _ -> "the name of the host cannot be resolved";
-      case ClosedByInterruptException _ -> "interrupted";
-      case SSLException _ when hasCause(e, CertificateExpiredException.class) ->
-          "its certificate has expired";
-      case SSLException _ when hasCause(e, CertificateNotYetValidException.class) ->
-          "its certificate is not valid yet, or a clock is wrong";
-      case SSLException _ -> "the encrypted connection was refused, or a certificate is invalid";
-      case SocketException _, ClosedChannelException _ -> "the connection was lost";
-      case NoSuchFileException _ -> "there is no such file";
-      case AccessDeniedException _ -> "permission denied";
-      case FileAlreadyExistsException _ -> "the path is a file, not a directory";
-      case FileSystemException file -> systemReason(file.getReason());
-      case FileNotFoundException file -> systemReason(splitMessage(file, 2));
-      case JsonProcessingException _ -> "the content is not valid JSON";
-      case CharacterCodingException _ -> "the content is not UTF-8 text";
-      case EOFException _ -> "the data ended too early";
-      case UncheckedIOException _, ExecutionException _, CompletionException _
-          when e.getCause() != null ->
-          reason(e.getCause());
-      default -> isForUsers(e) ? firstLine(e) : UNEXPECTED;
-    };
+    if (e instanceof ConnectException) {
+      return "nothing listens at this address";
+    } else if (e instanceof HttpTimeoutException || e instanceof SocketTimeoutException) {
+      return "no answer in time";
+    } else if (e instanceof UnknownHostException) {
+      return "the name of the host cannot be resolved";
+    } else if (e instanceof ClosedByInterruptException) {
+      return "interrupted";
+    } else if (e instanceof SSLException) {
+      return encryptionReason(e);
+    } else if (e instanceof SocketException || e instanceof ClosedChannelException) {
+      return "the connection was lost";
+    } else if (e instanceof NoSuchFileException) {
+      return "there is no such file";
+    } else if (e instanceof AccessDeniedException) {
+      return "permission denied";
+    } else if (e instanceof FileAlreadyExistsException) {
+      return "the path is a file, not a directory";
+    } else if (e instanceof FileSystemException file) {
+      return systemReason(file.getReason());
+    } else if (e instanceof FileNotFoundException file) {
+      return systemReason(splitMessage(file, 2));
+    } else if (e instanceof JsonProcessingException) {
+      return "the content is not valid JSON";
+    } else if (e instanceof CharacterCodingException) {
+      return "the content is not UTF-8 text";
+    } else if (e instanceof EOFException) {
+      return "the data ended too early";
+    } else if ((e instanceof UncheckedIOException
+            || e instanceof ExecutionException
+            || e instanceof CompletionException)
+        && e.getCause() != null) {
+      return reason(e.getCause());
+    }
+    return isForUsers(e) ? firstLine(e) : UNEXPECTED;
+  }
+
+  private static String encryptionReason(Throwable e) {
+    if (hasCause(e, CertificateExpiredException.class)) {
+      return "its certificate has expired";
+    }
+    return hasCause(e, CertificateNotYetValidException.class)
+        ? "its certificate is not valid yet, or a clock is wrong"
+        : "the encrypted connection was refused, or a certificate is invalid";
   }
 
   /** Whether this side has refused the certificate of the other side, and so has sent nothing. */
@@ -87,12 +106,12 @@ public final class FailureText {
     if (e instanceof UncheckedIOException && e.getCause() != null) {
       return reasonWithPath(e.getCause());
     }
-    String path =
-        switch (e) {
-          case FileSystemException file -> file.getFile();
-          case FileNotFoundException file -> splitMessage(file, 1);
-          default -> null;
-        };
+    String path = null;
+    if (e instanceof FileSystemException file) {
+      path = file.getFile();
+    } else if (e instanceof FileNotFoundException file) {
+      path = splitMessage(file, 1);
+    }
     return path == null ? reason(e) : path + ": " + reason(e);
   }
 

@@ -40,7 +40,7 @@ public final class InputLimits {
   public static UUID checkoutId(String text) {
     try {
       return UUID.fromString(text);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       throw new ApiException(404, "checkout not found");
     }
   }

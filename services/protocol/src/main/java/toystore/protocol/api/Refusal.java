@@ -46,7 +46,7 @@ public record Refusal(
   public static @Nullable Refusal in(JsonNode error) {
     try {
       return error.hasNonNull("reason") ? Json.lenient(error, Refusal.class) : null;
-    } catch (IOException _) {
+    } catch (IOException e) {
       return null;
     }
   }

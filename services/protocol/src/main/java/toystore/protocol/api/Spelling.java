@@ -19,7 +19,7 @@ public final class Spelling {
     String typed = word.toLowerCase(Locale.ROOT);
     long letters = letters(typed);
     String best = null;
-    int fewest = Math.clamp(typed.length() / 2, 1, MOST_EDITS) + 1;
+    int fewest = Math.max(1, Math.min(typed.length() / 2, MOST_EDITS)) + 1;
     for (String name : names) {
       String candidate = name.toLowerCase(Locale.ROOT);
       // One edit removes at most one letter and adds at most one letter. Therefore, most names can

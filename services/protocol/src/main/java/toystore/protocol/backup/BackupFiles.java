@@ -190,7 +190,7 @@ public final class BackupFiles {
   private static <T> String write(Path file, List<T> rows, BackupCsv<T> format) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (SequenceWriter writer = format.write(bytes)) {
-      var _ = writer.writeAll(rows);
+      writer.writeAll(rows);
     }
     Files.write(file, bytes.toByteArray());
     return hex(update(sha256(), bytes.toByteArray()));

@@ -51,8 +51,8 @@ public final class ChangesFile implements Closeable {
                 new BufferedOutputStream(new DigestOutputStream(file, digest)))) {
       for (var page = pages.after(-1);
           !page.isEmpty();
-          page = pages.after(page.getLast().number())) {
-        var _ = writer.writeAll(page);
+          page = pages.after(page.get(page.size() - 1).number())) {
+        writer.writeAll(page);
         count += page.size();
       }
     }
@@ -71,7 +71,7 @@ public final class ChangesFile implements Closeable {
   /** Reads the rest of the file, and fails if a line is no change. */
   public void check() throws IOException {
     while (rows.hasNextValue()) {
-      var _ = rows.nextValue();
+      rows.nextValue();
     }
   }
 

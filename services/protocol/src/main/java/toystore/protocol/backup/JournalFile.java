@@ -98,7 +98,7 @@ public final class JournalFile implements Closeable {
    */
   public List<JournalRecord> nextPage() throws IOException {
     List<JournalRecord> page = new ArrayList<>();
-    for (long bytes = 0; bytes < ByteBudget.BYTES; bytes += page.getLast().bytes()) {
+    for (long bytes = 0; bytes < ByteBudget.BYTES; bytes += page.get(page.size() - 1).bytes()) {
       String line = lines.readLine();
       if (line == null) {
         if (chain.next() != stated.count() || !chain.hash().equals(stated.hash())) {
@@ -107,7 +107,7 @@ public final class JournalFile implements Closeable {
         break;
       }
       page.add(JournalRecord.fromJson(line));
-      chain.add(page.getLast());
+      chain.add(page.get(page.size() - 1));
     }
     return page;
   }

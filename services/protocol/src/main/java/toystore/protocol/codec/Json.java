@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Executable;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -107,42 +108,48 @@ public final class Json {
   }
 
   private static IOException explain(JsonMappingException e) {
-    String field =
-        e.getPath().stream()
-            .map(JsonMappingException.Reference::getFieldName)
-            .filter(Objects::nonNull)
-            .reduce("the content", (_, name) -> "field '" + name + "'");
-    // Jackson has no classes of exceptions for the cases that its message tells apart here.
-    String original = String.valueOf(e.getOriginalMessage());
-    String message =
-        switch (e) {
-          case UnrecognizedPropertyException _ -> "unknown " + field;
-          case MismatchedInputException _ when original.startsWith("Missing") ->
-              field + " is missing";
-          case MismatchedInputException _ when original.startsWith("Trailing") ->
-              "unexpected content after the JSON value";
-          case InvalidNullException _ -> field + " must not be null";
-          case MismatchedInputException wrong when wrong.getTargetType() != null -> {
-            boolean element = !e.getPath().isEmpty() && e.getPath().getLast().getIndex() >= 0;
-            yield (element ? "each element of " : "")
-                + field
-                + " must be "
-                + kind(wrong.getTargetType());
-          }
-          default ->
-              e.getCause() instanceof InputCoercionException ? field + " is out of range" : null;
-        };
+    String message = message(e);
     return message == null ? e : new IOException(message, e);
   }
 
+  private static @Nullable String message(JsonMappingException e) {
+    List<JsonMappingException.Reference> path = e.getPath();
+    String field =
+        path.stream()
+            .map(JsonMappingException.Reference::getFieldName)
+            .filter(Objects::nonNull)
+            .reduce("the content", (outer, name) -> "field '" + name + "'");
+    // Jackson has no classes of exceptions for the cases that its message tells apart here.
+    String original = String.valueOf(e.getOriginalMessage());
+    if (e instanceof UnrecognizedPropertyException) {
+      return "unknown " + field;
+    } else if (e instanceof MismatchedInputException && original.startsWith("Missing")) {
+      return field + " is missing";
+    } else if (e instanceof MismatchedInputException && original.startsWith("Trailing")) {
+      return "unexpected content after the JSON value";
+    } else if (e instanceof InvalidNullException) {
+      return field + " must not be null";
+    } else if (e instanceof MismatchedInputException wrong && wrong.getTargetType() != null) {
+      boolean element = !path.isEmpty() && path.get(path.size() - 1).getIndex() >= 0;
+      return (element ? "each element of " : "")
+          + field
+          + " must be "
+          + kind(wrong.getTargetType());
+    }
+    return e.getCause() instanceof InputCoercionException ? field + " is out of range" : null;
+  }
+
   private static String kind(Class<?> type) {
+    if (type.isEnum()) {
+      return "one of " + MAPPER.valueToTree(type.getEnumConstants());
+    }
     return switch (type.getSimpleName()) {
       case "int", "long", "Integer", "Long" -> "a whole number";
       case "double", "Double", "BigDecimal" -> "a number";
       case "boolean", "Boolean" -> "true or false";
       case "String" -> "a string";
       case "List", "ArrayList" -> "a list";
-      case String _ when type.isEnum() -> "one of " + MAPPER.valueToTree(type.getEnumConstants());
+
       default -> type.isRecord() ? "an object" : "a valid " + type.getSimpleName();
     };
   }

@@ -76,7 +76,7 @@ public final class RecordCodec {
   public static <T> T readTagged(CborReader in, Class<T> sealed) throws IOException {
     return in.array(
         2,
-        _ -> {
+        elements -> {
           CborDecoder<T> decoder = decoder(sealed, in.intNumber());
           if (decoder == null) {
             throw in.failure("a known kind of " + sealed.getSimpleName());
@@ -174,39 +174,43 @@ public final class RecordCodec {
   }
 
   private static ValueCodec codec(Type type) {
-    return switch (type) {
-      case Class<?> c when c == long.class || c == Long.class ->
-          new ValueCodec((out, value) -> out.number((Long) value), CborReader::number);
-      case Class<?> c when c == int.class || c == Integer.class ->
-          new ValueCodec((out, value) -> out.number((Integer) value), CborReader::intNumber);
-      case Class<?> c when c == boolean.class || c == Boolean.class ->
-          new ValueCodec((out, value) -> out.flag((Boolean) value), CborReader::flag);
-      case Class<?> c when c == String.class ->
-          new ValueCodec((out, value) -> out.text((String) value), CborReader::text);
-      case Class<?> c when c == UUID.class ->
-          new ValueCodec((out, value) -> out.id((UUID) value), CborReader::id);
-      case Class<?> c when Coded.class.isAssignableFrom(c) ->
-          new ValueCodec(
-              (out, value) -> out.number(((Coded) value).code()),
-              in ->
-                  Coded.of(c, in.intNumber())
-                      .orElseThrow(() -> in.failure("a known " + c.getSimpleName())));
-      case Class<?> c when c.isSealed() ->
-          new ValueCodec(RecordCodec::writeTagged, in -> readTagged(in, c));
-      case Class<?> c
-          when CborValue.class.isAssignableFrom(c) && !CborRecord.class.isAssignableFrom(c) ->
-          new ValueCodec((out, value) -> ((CborValue) value).write(out), ownDecoder(c));
-      case Class<?> c when c.isRecord() -> {
-        RecordCodec nested = CODECS.get(c);
-        yield new ValueCodec((out, value) -> nested.writeFrom(0, out, value), nested::readFields);
-      }
-      case ParameterizedType list when list.getRawType().equals(List.class) -> {
-        ValueCodec element = codec(list.getActualTypeArguments()[0]);
-        yield new ValueCodec(
-            (out, value) -> out.list((List<?>) value, element.writer()),
-            in -> in.list(element.reader()));
-      }
-      default -> throw new IllegalStateException("a field of " + type + " has no encoding");
-    };
+    if (type instanceof ParameterizedType list && list.getRawType().equals(List.class)) {
+      ValueCodec element = codec(list.getActualTypeArguments()[0]);
+      return new ValueCodec(
+          (out, value) -> out.list((List<?>) value, element.writer()),
+          in -> in.list(element.reader()));
+    }
+    if (!(type instanceof Class<?> c)) {
+      throw noEncoding(type);
+    }
+    if (c == long.class || c == Long.class) {
+      return new ValueCodec((out, value) -> out.number((Long) value), CborReader::number);
+    } else if (c == int.class || c == Integer.class) {
+      return new ValueCodec((out, value) -> out.number((Integer) value), CborReader::intNumber);
+    } else if (c == boolean.class || c == Boolean.class) {
+      return new ValueCodec((out, value) -> out.flag((Boolean) value), CborReader::flag);
+    } else if (c == String.class) {
+      return new ValueCodec((out, value) -> out.text((String) value), CborReader::text);
+    } else if (c == UUID.class) {
+      return new ValueCodec((out, value) -> out.id((UUID) value), CborReader::id);
+    } else if (Coded.class.isAssignableFrom(c)) {
+      return new ValueCodec(
+          (out, value) -> out.number(((Coded) value).code()),
+          in ->
+              Coded.of(c, in.intNumber())
+                  .orElseThrow(() -> in.failure("a known " + c.getSimpleName())));
+    } else if (c.isSealed()) {
+      return new ValueCodec(RecordCodec::writeTagged, in -> readTagged(in, c));
+    } else if (CborValue.class.isAssignableFrom(c) && !CborRecord.class.isAssignableFrom(c)) {
+      return new ValueCodec((out, value) -> ((CborValue) value).write(out), ownDecoder(c));
+    } else if (c.isRecord()) {
+      RecordCodec nested = CODECS.get(c);
+      return new ValueCodec((out, value) -> nested.writeFrom(0, out, value), nested::readFields);
+    }
+    throw noEncoding(type);
+  }
+
+  private static IllegalStateException noEncoding(Type type) {
+    return new IllegalStateException("a field of " + type + " has no encoding");
   }
 }

@@ -9,8 +9,8 @@ import toystore.protocol.token.TokenTable;
 public record TokensChanged(TokenChange change) implements JournalEntry {
   /** The tokens after any record. */
   public static TokenTable after(TokenTable before, JournalRecord record) {
-    return record.entry() instanceof TokensChanged(TokenChange made)
-        ? before.after(made, record.stamp().wallMs(), record.orders(), record.hash())
+    return record.entry() instanceof TokensChanged made
+        ? before.after(made.change(), record.stamp().wallMs(), record.orders(), record.hash())
         : before;
   }
 

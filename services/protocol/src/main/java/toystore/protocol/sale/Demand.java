@@ -54,7 +54,7 @@ public final class Demand {
       }
       for (PoolUse use : product.saleTerms().uses()) {
         parts
-            .computeIfAbsent(use.name(), _ -> new ArrayList<>())
+            .computeIfAbsent(use.name(), name -> new ArrayList<>())
             .add(new PoolShare.Part(needs.size(), use.quantity()));
       }
       needs.add(new Need(product, line.quantity()));

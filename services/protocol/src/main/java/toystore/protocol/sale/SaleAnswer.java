@@ -107,13 +107,15 @@ public sealed interface SaleAnswer extends CborRecord {
 
   /** This refusal of a purchase without a customer, as the answer to that purchase has it. */
   default PurchaseRequest.Why toPurchase() {
-    return switch (this) {
-      case OutOfStock(var lines) -> new PurchaseRequest.Why(lines, null, null, null, null);
-      case Barred(var reason, String name, Long opensAtMs) ->
-          new PurchaseRequest.Why(List.of(), reason, name, opensAtMs, null);
-      case Failed(var problem) -> new PurchaseRequest.Why(List.of(), null, null, null, problem);
-      default -> throw new IllegalStateException("no purchase without a customer gets " + this);
-    };
+    if (this instanceof OutOfStock lacking) {
+      return new PurchaseRequest.Why(lacking.lines(), null, null, null, null);
+    } else if (this instanceof Barred barred) {
+      return new PurchaseRequest.Why(
+          List.of(), barred.reason(), barred.name(), barred.opensAtMs(), null);
+    } else if (this instanceof Failed failed) {
+      return new PurchaseRequest.Why(List.of(), null, null, null, failed.problem());
+    }
+    throw new IllegalStateException("no purchase without a customer gets " + this);
   }
 
   /** The reverse of {@link #toPurchase}. */
@@ -129,16 +131,18 @@ public sealed interface SaleAnswer extends CborRecord {
 
   /** This answer in a form that a front end from before pools can read. */
   default SaleAnswer withoutPools() {
-    return switch (this) {
-      case Done done when done.checkout().state() == Checkout.State.WAITING ->
-          new Failed(
+    if (this instanceof Done done) {
+      return done.checkout().state() == Checkout.State.WAITING
+          ? new Failed(
               new ApiProblem(
-                  503, "this checkout waits in a queue, which needs an upgraded front end"));
-      case Done done -> new Done(done.checkout().shown(), done.nowMs(), done.replayed());
-      case Ended ended -> new Ended(ended.state());
-      case Barred barred -> new Failed(barred.problem());
-      default -> this;
-    };
+                  503, "this checkout waits in a queue, which needs an upgraded front end"))
+          : new Done(done.checkout().shown(), done.nowMs(), done.replayed());
+    } else if (this instanceof Ended ended) {
+      return new Ended(ended.state());
+    } else if (this instanceof Barred barred) {
+      return new Failed(barred.problem());
+    }
+    return this;
   }
 
   /** One answer for each request of a batch. */
