@@ -30,11 +30,14 @@ import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.api.SalesRow;
 import toystore.protocol.api.UnsendableTextException;
 import toystore.protocol.codec.Json;
 
 /**
- * Checkouts, pools, cancellations, the full views and the feed; see {@link ToyStore#sales}.
+ * Checkouts, pools, cancellations, the full views, the feed and the report; see {@link
+ * ToyStore#sales}.
  *
  * <p>Each method repeats its request until a front end answers or the time limit has passed. It
  * throws a {@link StoreException} if the store refuses ({@link StoreException#refusal}) or does not
@@ -322,6 +325,26 @@ public final class Sales {
   /** The place after the newest event, from which {@link #events} returns only new ones. */
   public String endOfFeed() throws InterruptedException {
     return requireNonNull(get(ApiPaths.EVENTS + "?after=now", page(JsonNode.class)).next());
+  }
+
+  /**
+   * The report of sales, in the order of day and name. The status of a {@link StoreException} is
+   * 410 if the range reaches into archived orders, and 400 if there would be too many rows. The
+   * message then names the first or the last day that can be had.
+   */
+  public List<SalesRow> report(SalesQuery query) throws InterruptedException {
+    String path = ApiPaths.withQuery(ApiPaths.SALES_REPORT, query.parameters());
+    Deadline end = Deadline.in(timeLimit);
+    // A first report can take seconds, and the next front end would begin again. So each attempt
+    // gets all the time that is left.
+    StoreResult<List<SalesRow>> result =
+        client.sendUntilAnswered(
+            (store, attempt) -> store.salesReport(path, end), end, waitForStart);
+    if (result instanceof StoreResult.Answered<List<SalesRow>> answered) {
+      return answered.value();
+    }
+    StoreResult.Failed<List<SalesRow>> failure = (StoreResult.Failed<List<SalesRow>>) result;
+    throw new StoreException(ToyStore.text(path, failure), failure);
   }
 
   /** Makes a map of alternating names and values, without the values that are null. */

@@ -18,6 +18,7 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Restore;
+import toystore.protocol.api.SalesRow;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.ProductChanges;
 
@@ -362,6 +363,11 @@ public final class StoreClient {
           return response;
         },
         content);
+  }
+
+  StoreResult<List<SalesRow>> salesReport(String path, Deadline deadline)
+      throws InterruptedException {
+    return get(path, new TypeReference<Data<List<SalesRow>>>() {}, deadline);
   }
 
   private static @Nullable Refusal refusalIn(ApiHttpClient.Response response) {

@@ -38,6 +38,8 @@ import toystore.frontend.purchase.PurchaseMetrics;
 import toystore.frontend.purchase.PurchaseRoute;
 import toystore.frontend.purchase.PurchaseSender;
 import toystore.frontend.purchase.RestoreReader;
+import toystore.frontend.report.SalesReportRoute;
+import toystore.frontend.report.SalesReports;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.token.TokenPoller;
 import toystore.node.Node;
@@ -135,6 +137,7 @@ public final class FrontendMain {
                 new CheckoutRoutes(sales, refusals, new LongBodies(timeout), maxBodyBytes),
                 new CheckoutQueries(new JournalQueries(orderReader)),
                 new FeedRoutes(orderReader),
+                new SalesReportRoute(new SalesReports(orderReader, timeout)),
                 new ProductQueries(products, catalogReader),
                 new PoolQueries(catalogReader.pages()),
                 new ProductChangesRoute(catalog, config.http()),

@@ -38,6 +38,7 @@ record FrontendRoutes(
     CheckoutRoutes sales,
     CheckoutQueries checkouts,
     FeedRoutes feed,
+    Handler report,
     ProductQueries products,
     PoolQueries pools,
     ProductChangesRoute changes,
@@ -70,6 +71,7 @@ record FrontendRoutes(
         .get(READ, ApiPaths.CANCELLED_UNITS, checkouts::cancelledUnits)
         .get(SELL, ApiPaths.EVENTS, feed::page)
         .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, feed.stream(streams))
+        .get(SELL, ApiPaths.SALES_REPORT, report)
         .get(READ, ApiPaths.RESTORES, orders::restores)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)

@@ -38,6 +38,7 @@ tags:
       One event for each change of a checkout or an order, in the same sequence everywhere. Only the
       full view has the field `time`, draws, and the events of checkouts that never had their turn.
       The id of an event is valid in both views.
+  - name: reports
   - name: nodes
     description: The state of the nodes, for people and programs that observe the store.
 
@@ -478,7 +479,7 @@ paths:
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
-          description: The order, which never changes.
+          description: The order. Only its `cancelled` ever changes.
           headers:
             ETag: {$ref: "#/components/headers/ContentTag"}
             X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
@@ -925,6 +926,65 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
+  /reports/sales:
+    get:
+      operationId: getSalesReport
+      tags: [reports]
+      summary: Returns the sold and the cancelled units with their money.
+      description: |
+        Units and money count on the day on which they happened, at the price that was paid. So a
+        cancellation counts on its own day, also if its order is before `from` or archived. The
+        report shows one moment, and has everything that was acknowledged before the request.
+
+        The first request for a range and a zone reads all orders, and a repetition at the same front
+        end only the new ones. After status 503, a repetition continues the work. A report with more
+        than 200,000 rows gets status 400 with `last_day`. Needs the role `sell`.
+      parameters:
+        - name: by
+          in: query
+          description: Whether a row is one product on one day, or one product on all days.
+          schema: {enum: [day, product], default: day}
+        - name: from
+          in: query
+          description: The first day. Without it, the report begins with the first order.
+          schema: {$ref: "#/components/schemas/Day"}
+        - name: to
+          in: query
+          description: The last day. Without it, the report ends now.
+          schema: {$ref: "#/components/schemas/Day"}
+        - name: zone
+          in: query
+          description: The name of the IANA time zone whose days count.
+          schema: {type: string, default: UTC}
+          example: Europe/Berlin
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: |
+            All rows in which something was sold or cancelled, in the order of the day and then of the
+            code points of the name. There are no pages.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            ETag:
+              description: Changes with every change of the orders and the checkouts.
+              required: true
+              schema: {type: string}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/SalesRow"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "410": {$ref: "#/components/responses/DaysArchived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
   /cluster:
     get:
       operationId: getCluster
@@ -1309,6 +1369,17 @@ components:
           schema: {$ref: "#/components/schemas/Error"}
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
+    DaysArchived:
+      description: |
+        The range reaches into archived orders. `first_day` is the earliest `from` that does not.
+      headers:
+        Vary: {$ref: "#/components/headers/VaryByAccept"}
+        X-Request-Id: {$ref: "#/components/headers/RequestId"}
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Error"}
+        application/problem+json:
+          schema: {$ref: "#/components/schemas/Problem"}
     TooLarge:
       description: The body is longer than 64 KiB, or than 2 MiB for a new checkout.
       headers:
@@ -1580,6 +1651,29 @@ components:
         checkout: {$ref: "#/components/schemas/CheckoutId"}
         customer: {$ref: "#/components/schemas/Customer"}
         reference: {$ref: "#/components/schemas/Reference"}
+        cancelled:
+          description: |
+            The units that are cancelled by now. Events and streams lack this field, and so do the
+            answers of older nodes during an upgrade.
+          type: integer
+          minimum: 0
+    Day: {type: string, format: date, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"}
+    SalesRow:
+      description: Only a report by day has `day`. Money is exact, with two decimal places.
+      type: object
+      required: [name, sold, cancelled, revenue, refunded, net]
+      properties:
+        day: {$ref: "#/components/schemas/Day"}
+        name: {$ref: "#/components/schemas/Name"}
+        sold: {description: "The ordered units, also those cancelled later.", type: integer, minimum: 0}
+        cancelled: {description: "The cancelled units, restocked or not.", type: integer, minimum: 0}
+        revenue: {description: The price of the sold units., type: number, minimum: 0, multipleOf: 0.01}
+        refunded:
+          description: The price that was paid for the cancelled units.
+          type: number
+          minimum: 0
+          multipleOf: 0.01
+        net: {description: The revenue less the refunds. It can be negative., type: number, multipleOf: 0.01}
 
     CheckoutId: {description: A random text. Whoever knows it can use the checkout., type: string}
     CheckoutState: {enum: [reserved, confirmed, released, expired, waiting]}
@@ -1935,6 +2029,8 @@ components:
             remaining: {$ref: "#/components/schemas/Remaining"}
             opens_at: {$ref: "#/components/schemas/SaleTime"}
             cause: {$ref: "#/components/schemas/Cause"}
+            first_day: {$ref: "#/components/schemas/Day"}
+            last_day: {$ref: "#/components/schemas/Day"}
             requested:
               description: The name, number, path or field in question.
               type: string
@@ -1964,6 +2060,8 @@ components:
         remaining: {$ref: "#/components/schemas/Remaining"}
         opens_at: {$ref: "#/components/schemas/SaleTime"}
         cause: {$ref: "#/components/schemas/Cause"}
+        first_day: {$ref: "#/components/schemas/Day"}
+        last_day: {$ref: "#/components/schemas/Day"}
         requested:
           description: The name, number, path or field in question.
           type: string

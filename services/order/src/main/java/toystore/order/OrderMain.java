@@ -25,6 +25,7 @@ import toystore.node.rpc.LeaderObserver;
 import toystore.order.archive.ArchiveRoutes;
 import toystore.order.checkout.BasketClient;
 import toystore.order.checkout.CheckoutFeature;
+import toystore.order.checkout.SaleBook;
 import toystore.order.checkout.SaleMaintenance;
 import toystore.order.checkout.SaleMetrics;
 import toystore.order.checkout.SaleRoutes;
@@ -57,6 +58,7 @@ import toystore.order.queue.QueueFeature;
 import toystore.order.queue.QueueMetrics;
 import toystore.order.queue.QueueService;
 import toystore.order.queue.SharedRows;
+import toystore.order.report.SalesPageRoutes;
 import toystore.order.token.ClientKeys;
 import toystore.order.token.TokenFeature;
 import toystore.order.token.TokenRoutes;
@@ -171,13 +173,15 @@ public final class OrderMain {
     FeedGaps gaps = node.onStop("feed gaps", new FeedGaps(log.journal()));
     gaps.start();
     JournalReads reads = new JournalReads(replica, timeout);
-    new OrderRoutes(replica, proposer, histories, timeout).addTo(routes);
+    SaleBook book = log.feature(CheckoutFeature.class).book();
+    new OrderRoutes(replica, proposer, histories, book::cancelled, timeout).addTo(routes);
     new PurchaseRoutes(replica, buying, proposer).addTo(routes);
     new SaleRoutes(
             replica, selling, log.feature(QueueFeature.class).room(), upgrade, reads, timeout)
         .addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads, upgrade, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
+    new SalesPageRoutes(replica, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
     reads.addTo(routes);
     node.serve(

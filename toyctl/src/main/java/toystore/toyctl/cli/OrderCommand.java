@@ -94,7 +94,8 @@ final class OrderCommand {
                     "UNIT PRICE",
                     "PLACED AT",
                     "CUSTOMER",
-                    "REFERENCE")
+                    "REFERENCE",
+                    "CANCELLED")
                 .row(
                     number,
                     full.name(),
@@ -102,7 +103,8 @@ final class OrderCommand {
                     full.unitPrice().amount(),
                     full.placedAt(),
                     full.customer(),
-                    full.reference());
+                    full.reference(),
+                    full.cancelled());
         context.output().data(full, table::render);
         return ExitCode.OK;
       }
@@ -165,7 +167,7 @@ final class OrderCommand {
       description = {
         "Prints all orders that are not archived, as comma-separated values unless --output"
             + " selects another format.",
-        "Quantities include cancelled units; toyctl feed has the cancellations.",
+        "Quantities include cancelled units; --full shows how many these are.",
         "The time limit of --timeout applies to each 1000 orders."
       })
   static final class ExportCommand implements Callable<Integer> {
@@ -179,7 +181,8 @@ final class OrderCommand {
 
     @Option(
         names = "--full",
-        description = "Add the price, the time, the checkout, the customer and the reference.")
+        description =
+            "Add the price, the time, the checkout, the customer, the reference and the cancelled units.")
     private boolean full;
 
     /** Every order has all columns, because the first page determines the header. */
@@ -191,7 +194,8 @@ final class OrderCommand {
         String placedAt,
         @Nullable String checkout,
         @Nullable String customer,
-        @Nullable String reference) {
+        @Nullable String reference,
+        @Nullable Integer cancelled) {
       static Row of(FullOrder o) {
         return new Row(
             o.number(),
@@ -201,7 +205,8 @@ final class OrderCommand {
             o.placedAt(),
             o.checkout(),
             o.customer(),
-            o.reference());
+            o.reference(),
+            o.cancelled());
       }
     }
 

@@ -194,6 +194,7 @@ public final class ToyctlMain {
     commands.put("logs", () -> new LogsCommand(context));
     commands.put("checkout", () -> CheckoutCommand.withSubcommands(context));
     commands.put("feed", () -> new FeedCommand(context));
+    commands.put("report", () -> new ReportCommand(context));
     commands.put(
         "product",
         () ->

@@ -28,4 +28,12 @@ public enum OrderView {
       case WITH_BUYERS -> FULL.path(rest) + (rest.contains("?") ? "&" : "?") + "buyers=true";
     };
   }
+
+  /** Like {@link #path}, but a full order also has its cancelled units, which no event has. */
+  public String pathWithCancelled(String rest) {
+    String path = path(rest);
+    return this == PLAIN
+        ? path
+        : path + (path.contains("?") ? "&" : "?") + SalePaths.WITH_CANCELLED + "=true";
+  }
 }

@@ -59,7 +59,8 @@ public final class OrderReader {
   /** Otherwise each of the costly reads that wait would spend its turn on a silent replica. */
   private final Map<String, Deadline> avoided = new ConcurrentHashMap<>();
 
-  private record Answer(String replica, NodeReply reply) {}
+  /** A reply, and the address of the replica that has sent it. */
+  public record Answer(String replica, NodeReply reply) {}
 
   /**
    * @param settings returns the present settings, whose order replicas can change
@@ -108,6 +109,22 @@ public final class OrderReader {
    */
   public NodeReply get(String path) throws InterruptedException {
     return get(path, nextUrls(null), Deadline.in(timeout), false).reply();
+  }
+
+  /**
+   * Like {@link #get}, for a path that older replicas lack. Their 404 is the answer only if all
+   * replicas give it.
+   *
+   * @param preferred the address of the replica to ask first, or null
+   */
+  public Answer getFromUpgraded(String path, @Nullable String preferred, Deadline deadline)
+      throws InterruptedException {
+    List<String> urls = nextUrls(preferred);
+    Answer answer;
+    do {
+      answer = get(path, urls, deadline, false);
+    } while (answer.reply().status() == 404 && urls.remove(answer.replica()) && !urls.isEmpty());
+    return answer;
   }
 
   private Answer get(String path, List<String> urls, Deadline deadline, boolean limited)

@@ -49,7 +49,9 @@ public record OrderQueries(
     ApiResponses.sendTagged(
         request,
         response,
-        view == OrderView.WITH_BUYERS ? read(request, rest) : orders.read(view.path(rest)));
+        view == OrderView.WITH_BUYERS
+            ? read(request, rest)
+            : orders.read(view.pathWithCancelled(rest)));
   }
 
   public void orders(ServerRequest request, ServerResponse response) throws Exception {
@@ -66,7 +68,8 @@ public record OrderQueries(
     int limit = RequestParameters.limit(request, MAX_ORDERS);
     // Without a position, a replica begins with the first order that is not archived.
     String path =
-        OrderView.of(request).path("?limit=" + limit + (after < 0 ? "" : "&after=" + after));
+        OrderView.of(request)
+            .pathWithCancelled("?limit=" + limit + (after < 0 ? "" : "&after=" + after));
     Linked page = orders.readInTurn(path, json -> new Linked(json, nextPage(json, limit)));
     for (Restore restore : after < 0 ? List.<Restore>of() : restoreReader.all()) {
       if (restore.concerns(after)) {
@@ -125,6 +128,6 @@ public record OrderQueries(
   private record Numbered(long number) {}
 
   private byte[] read(ServerRequest request, String rest) throws Exception {
-    return orders.readInTurn(OrderView.of(request).path(rest), page -> page);
+    return orders.readInTurn(OrderView.of(request).pathWithCancelled(rest), page -> page);
   }
 }

@@ -1,5 +1,7 @@
 package toystore.node.failure;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.helidon.http.HttpException;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger.Level;
@@ -35,14 +37,14 @@ public final class ErrorResponses {
     return problem;
   }
 
-  /** Adds the fields of an error's {@link Refusal}, if it has one, to a body of either format. */
+  /** Adds an error's {@link Refusal} or its further fields to a body of either format. */
   public static byte[] withRefusal(byte[] body, @Nullable Throwable error) {
-    Refusal refusal = error instanceof ApiException refused ? refused.refusal() : null;
-    if (refusal == null) {
+    if (!(error instanceof ApiException known)
+        || (known.refusal() == null && known.fields().isEmpty())) {
       return body;
     }
     // Both formats end with the object "error". That of RFC 9457 has the fields outside it too.
-    byte[] object = Json.toJson(refusal);
+    byte[] object = Json.toJson(requireNonNullElse(known.refusal(), known.fields()));
     int copies = Arrays.equals(body, 0, PLAIN.length, PLAIN, 0, PLAIN.length) ? 1 : 2;
     ByteArrayOutputStream out = new ByteArrayOutputStream(body.length + copies * object.length);
     out.write(body, 0, body.length - 2);

@@ -1,12 +1,19 @@
 package toystore.node.http;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Method;
 import io.helidon.http.Status;
+import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.node.failure.ErrorResponses;
 import toystore.node.failure.OverloadedException;
@@ -24,6 +31,8 @@ public final class ApiResponses {
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/cbor");
 
   private static final String NO_MEMORY = "too many long answers are being sent";
+
+  private static final int ITEMS_PER_TURN = 1_000;
 
   private ApiResponses() {}
 
@@ -66,6 +75,49 @@ public final class ApiResponses {
   public static void sendTagged(ServerRequest request, ServerResponse response, byte[] json) {
     response.header(HeaderNames.ETAG, ContentTag.of(json));
     sendLarge(request, response, json);
+  }
+
+  /**
+   * Sends a list that is too long to be encoded at once, as the field {@code data}. The caller
+   * reserves the memory of the list, and sets the tag.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // the JVM never preempts a virtual thread
+  public static <T> void sendList(
+      ServerRequest request, ServerResponse response, List<T> items, Function<T, ?> view) {
+    if (!Conditions.areMet(
+        request, response, response.headers().value(HeaderNames.ETAG).orElse(null))) {
+      return;
+    }
+    response.header(JSON);
+    if (Visit.current().shouldMakeRoom()) {
+      response.header(HeaderValues.CONNECTION_CLOSE);
+    }
+    if (Method.HEAD.equals(request.prologue().method())) {
+      response.send();
+      return;
+    }
+    try {
+      // After a failure, closing would make the part that was sent look complete.
+      JsonGenerator out = Json.mapper().createGenerator(response.outputStream());
+      ObjectWriter writer =
+          Json.mapper().writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+      out.writeStartObject();
+      out.writeArrayFieldStart("data");
+      int count = 0;
+      for (T item : items) {
+        writer.writeValue(out, view.apply(item));
+        if (++count % ITEMS_PER_TURN == 0) {
+
+          Thread.yield();
+        }
+      }
+      out.writeEndArray();
+      out.writeEndObject();
+      out.close();
+    } catch (IOException | RuntimeException e) {
+      // Usually the client has closed the connection. An error response is no longer possible.
+      throw new CloseConnectionException("a list has ended early", e);
+    }
   }
 
   /** Sends a successful response to another node, with a body in CBOR. */

@@ -81,7 +81,12 @@ public interface SaleBook {
 
   /** The units that an order has left. */
   default int remaining(OrdersSince.Sale order) {
-    return order.quantity() - (int) journal().value(SaleIndex.cancellationsOf(order.number()));
+    return order.quantity() - cancelled(order.number());
+  }
+
+  /** The cancelled units of the order with this number. */
+  default int cancelled(long order) {
+    return (int) journal().value(SaleIndex.cancellationsOf(order));
   }
 
   /** The answer to a request whose key has been used, or null for any other request. */

@@ -211,8 +211,7 @@ public final class SaleRoutes {
   private Found cancelledUnits(ServerRequest request) {
     return new Found(
         RequestParameters.orderNumbers(request).stream()
-            .map(
-                order -> new CancelledUnits(order, journal.value(SaleIndex.cancellationsOf(order))))
+            .map(order -> new CancelledUnits(order, book.cancelled(order)))
             .filter(units -> units.quantity() > 0)
             .toList(),
         null);

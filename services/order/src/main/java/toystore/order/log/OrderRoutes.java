@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongToIntFunction;
 import toystore.db.log.ReplicatedLog;
 import toystore.node.access.Access;
 import toystore.node.http.ApiResponses;
@@ -17,6 +18,7 @@ import toystore.node.limit.Bulkhead;
 import toystore.node.replica.Replica;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.FullOrder;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrdersSince;
@@ -35,6 +37,7 @@ public final class OrderRoutes {
   private final OrderLog log;
   private final OrderProposer proposer;
   private final OrderHistoryReader histories;
+  private final LongToIntFunction cancelledUnits;
   private final Duration timeout;
   private final Bulkhead listings = new Bulkhead(MAX_LISTINGS, "listings");
 
@@ -42,11 +45,13 @@ public final class OrderRoutes {
       Replica<OrderLog> replica,
       OrderProposer proposer,
       OrderHistoryReader histories,
+      LongToIntFunction cancelledUnits,
       Duration timeout) {
     this.replica = replica;
     this.log = replica.state();
     this.proposer = proposer;
     this.histories = histories;
+    this.cancelledUnits = cancelledUnits;
     this.timeout = timeout;
   }
 
@@ -73,9 +78,13 @@ public final class OrderRoutes {
     if (!request.path().path().startsWith(SalePaths.FULL)) {
       return LoggedOrder::order;
     }
-    return request.query().contains("buyers")
-        ? new FullOrders(log.journal())::withBuyer
-        : FullOrders::withoutBuyer;
+    Function<LoggedOrder, FullOrder> full =
+        request.query().contains("buyers")
+            ? new FullOrders(log.journal())::withBuyer
+            : FullOrders::withoutBuyer;
+    return request.query().contains(SalePaths.WITH_CANCELLED)
+        ? row -> full.apply(row).withCancelled(cancelledUnits.applyAsInt(row.number()))
+        : full::apply;
   }
 
   /** Committed orders, sorted by number, so that the catalog can check its stock. */
@@ -124,6 +133,10 @@ public final class OrderRoutes {
    */
   private void order(ServerRequest request, ServerResponse response) throws Exception {
     long number = RequestParameters.orderNumber(request);
+    if (request.query().contains(SalePaths.WITH_CANCELLED)) {
+      // Unlike the order, its cancelled units change.
+      replica.readGuard().awaitAllCommitted(timeout);
+    }
     LoggedOrder row =
         replica.readGuard().findImmutable(() -> log.lookup().byNumber(number), timeout);
     log.lookup().requireKept(number);

@@ -1,5 +1,6 @@
 package toystore.protocol.api;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An error response to a client, which consists of an HTTP status and a message. */
@@ -8,6 +9,7 @@ public final class ApiException extends RuntimeException {
 
   private final transient ApiProblem problem;
   private transient @Nullable Refusal refusal;
+  private transient Map<String, String> fields = Map.of();
 
   public ApiException(int status, String message) {
     this(status, message, null);
@@ -45,6 +47,18 @@ public final class ApiException extends RuntimeException {
   public static ApiException refused(ApiProblem problem, @Nullable Refusal refusal) {
     ApiException error = new ApiException(problem);
     error.refusal = refusal;
+    return error;
+  }
+
+  /** The further fields of an error that is no refusal, by their names in JSON. */
+  public Map<String, String> fields() {
+    return fields;
+  }
+
+  /** An error with one further field. */
+  public static ApiException withField(int status, String message, String name, String value) {
+    ApiException error = new ApiException(status, message);
+    error.fields = Map.of(name, value);
     return error;
   }
 

@@ -17,6 +17,7 @@ public final class ApiPaths {
   public static final String EVENTS = "/events";
   public static final String CANCELLED_UNITS = "/cancelled-units";
   public static final String RESTORES = "/restores";
+  public static final String SALES_REPORT = "/reports/sales";
 
   /** Follows the path of an order. */
   public static final String CANCELLATIONS = "/cancellations";

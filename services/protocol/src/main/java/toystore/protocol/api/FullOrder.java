@@ -4,9 +4,12 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Added;
 
 /**
- * An order with {@code view=full}. Only a client that may sell gets the last three fields.
+ * An order with {@code view=full}. Only a client that may sell gets its checkout, customer and
+ * reference.
  *
  * @param placedAt in UTC, for example {@code 2026-12-23T04:10:05.120Z}
+ * @param cancelled the units that are cancelled by now; null in an event, and if a node of an older
+ *     release has answered
  */
 public record FullOrder(
     long number,
@@ -16,4 +19,24 @@ public record FullOrder(
     String placedAt,
     @Added @Nullable String checkout,
     @Added @Nullable String customer,
-    @Added @Nullable String reference) {}
+    @Added @Nullable String reference,
+    @Added @Nullable Integer cancelled) {
+  /** An order as events show it. */
+  public FullOrder(
+      long number,
+      String name,
+      int quantity,
+      Price unitPrice,
+      String placedAt,
+      @Nullable String checkout,
+      @Nullable String customer,
+      @Nullable String reference) {
+    this(number, name, quantity, unitPrice, placedAt, checkout, customer, reference, null);
+  }
+
+  /** This order with the units that are cancelled. */
+  public FullOrder withCancelled(int units) {
+    return new FullOrder(
+        number, name, quantity, unitPrice, placedAt, checkout, customer, reference, units);
+  }
+}

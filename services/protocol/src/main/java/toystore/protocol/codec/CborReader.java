@@ -48,6 +48,18 @@ public final class CborReader {
     return value;
   }
 
+  /** Reads one number of an array, and decodes nothing else. */
+  public static long numberAt(byte[] array, int index) throws IOException {
+    CborReader in = new CborReader(array, 0);
+    if (in.size() <= index) {
+      throw in.failure("an array of more than " + index);
+    }
+    for (int i = 0; i < index; i++) {
+      in.skip();
+    }
+    return in.number();
+  }
+
   /** Reads an array with a given number of elements. The decoder must read all of them. */
   public <T> T array(int elements, CborDecoder<T> decoder) throws IOException {
     int size = size();

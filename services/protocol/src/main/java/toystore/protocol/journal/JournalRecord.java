@@ -16,6 +16,7 @@ import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.Json;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.sale.ByteBudget;
 import toystore.protocol.sale.CheckoutRow;
 import toystore.protocol.sale.SaleIds;
 import toystore.protocol.sale.StockMove;
@@ -46,6 +47,11 @@ public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry 
   /** Reads what {@link #write} wrote. */
   public static JournalRecord read(CborReader in) throws IOException {
     return in.record(StoredRecord.class).record();
+  }
+
+  /** Whether {@link #read} would find an {@link OrderCancelled}. This takes far less time. */
+  public static boolean isCancellation(byte[] encoded) throws IOException {
+    return StoredRecord.isCancellation(encoded);
   }
 
   /** The line of this record in a backup. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.codec.Added;
+import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
 import toystore.protocol.sale.BoughtOrder;
@@ -52,6 +53,12 @@ record StoredRecord(
   }
 
   record Cancelled(BoughtOrder from, Cancellation cancellation) {}
+
+  /** Looks only at the kind, which is the fourth field. */
+  static boolean isCancellation(byte[] encoded) throws IOException {
+    long kind = CborReader.numberAt(encoded, 3);
+    return kind == Kind.RETURNED.code() || kind == Kind.WRITTEN_OFF.code();
+  }
 
   static StoredRecord of(JournalRecord record) {
     JournalEntry entry = record.entry();

@@ -26,11 +26,17 @@ public final class SalePaths {
   /** Every order replica returns the records that it has. */
   public static final String JOURNAL = "/journal";
 
+  /** Every order replica returns a {@link SalesPage}. */
+  public static final String SALES = "/sales-pages";
+
   /** Every replica answers with the highest feature level that it knows, or {@code true} for 1. */
   public static final String KNOWN = "/knows-checkouts";
 
   /** Comes before a public path to request its full view. Older nodes would ignore a parameter. */
   public static final String FULL = "/full";
+
+  /** The parameter that adds the cancelled units to full orders. Older replicas ignore it. */
+  public static final String WITH_CANCELLED = "cancelled";
 
   /** The status with which a node says that not all replicas are upgraded. Nobody retries it. */
   public static final int NOT_UPGRADED = 501;

@@ -208,6 +208,11 @@ class ApiContractTest {
       GET /cancelled-units 200 | /cancelled-units?orders=0,$ORDER,987654321
       GET /cancelled-units 400 | /cancelled-units
       GET /cancelled-units 400 | /cancelled-units?orders=1,,2
+      GET /orders/{number} 200 | /orders/$ORDER?view=full
+      GET /reports/sales 200 | /reports/sales
+      GET /reports/sales 200 | /reports/sales?by=product&from=2001-01-01&zone=Asia/Kathmandu
+      GET /reports/sales 304 | /reports/sales | If-None-Match: *
+      GET /reports/sales 400 | /reports/sales?zone=Berlin
       GET /checkouts 400 | /checkouts?state=confirmed
       GET /checkouts 404 | /checkouts?customer=gil&after=none
       GET /checkouts/{id} 400 | /checkouts/$ID?view=full
@@ -433,7 +438,8 @@ class ApiContractTest {
     }
     untested.removeIf(response -> response.endsWith(" 503"));
     // Other tests need the orders of this store, so ArchiveTest checks these responses.
-    untested.removeIf(response -> response.matches("(GET .*/orders.*|POST .*/cancellations) 410"));
+    untested.removeIf(
+        response -> response.matches("(GET .*/(orders|reports).*|POST .*/cancellations) 410"));
     Stream.of(Refusal.Reason.values()).forEach(reason -> untested.add("409 " + reason));
     // The first is only a cause, and the second needs a million checkouts.
     untested.removeAll(Set.of("409 retired", "409 queue_full"));

@@ -43,6 +43,11 @@ public final class CommandOutput {
     return options.output == OutputFormat.CSV;
   }
 
+  /** Whether the format is one with text and tables. */
+  public boolean isForPeople() {
+    return options.output.isForPeople();
+  }
+
   public boolean isQuiet() {
     return options.quiet;
   }

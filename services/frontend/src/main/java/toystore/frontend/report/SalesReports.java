@@ -1,0 +1,152 @@
+package toystore.frontend.report;
+
+import static java.util.Objects.requireNonNullElseGet;
+
+import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.frontend.leader.NodeErrors;
+import toystore.frontend.leader.OrderReader;
+import toystore.node.limit.Cost;
+import toystore.node.limit.CostlyWork;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.sale.SalePaths;
+import toystore.protocol.sale.SalesPage;
+
+/**
+ * Adds up reports, and keeps the latest ones. A repeated request then reads only what has happened
+ * since, and one that has run out of time continues where it was.
+ */
+public final class SalesReports {
+  /** Twice the products of a store, so a report by product and that of one day always fit. */
+  static final int MAX_ROWS = 200_000;
+
+  static final int MAX_KEPT = 16;
+
+  /** The rows of all kept reports. Each takes about 200 bytes. */
+  private static final int MAX_KEPT_ROWS = 300_000;
+
+  /** A report that a request has begun. Its monitor guards the totals. */
+  private static final class Kept {
+    final SalesTotals totals = new SalesTotals(MAX_ROWS);
+    volatile int rows;
+    volatile boolean wasComplete;
+  }
+
+  private final OrderReader replicas;
+  private final Duration timeout;
+
+  /** New reports take turns. So do the others, which therefore wait for no whole pass. */
+  private final CostlyWork firstPasses = new CostlyWork(1, "reports");
+
+  private final CostlyWork updates = new CostlyWork(1, "reports");
+
+  /** Guarded by this, least recently used first. A rush of buyers may take the memory. */
+  private final SequencedMap<SalesQuery, SoftReference<Kept>> kept = new LinkedHashMap<>();
+
+  /** The replica that has answered last. Its code for reports is compiled already. */
+  private volatile @Nullable String replica;
+
+  public SalesReports(OrderReader replicas, Duration timeout) {
+    this.replicas = replicas;
+    this.timeout = timeout;
+  }
+
+  /**
+   * Brings a report up to a moment after this call began.
+   *
+   * @param use gets the totals, while no other thread changes them
+   */
+  <T> T read(SalesQuery query, Function<SalesTotals, T> use) throws Exception {
+    Deadline deadline = Deadline.in(timeout);
+    return (wasComplete(query) ? updates : firstPasses)
+        .run(
+            new Cost(query, ByteBudget.BYTES),
+            deadline,
+            () -> {
+              Kept report = findOrBegin(query);
+              synchronized (report) {
+                catchUp(query, report, deadline);
+                return use.apply(report.totals);
+              }
+            });
+  }
+
+  private void catchUp(SalesQuery query, Kept report, Deadline deadline) throws Exception {
+    SalesPage page = null;
+    while (page == null || !page.last()) {
+      try {
+        page = next(query, report.totals.place(), deadline);
+      } catch (ApiException e) {
+        throw page != null && deadline.passed()
+            ? new ApiException(
+                503, "the report is not ready yet; a repetition at this front end continues it", e)
+            : e;
+      }
+      report.totals.add(page);
+      report.rows = report.totals.size();
+      report.wasComplete = page.last();
+      keep(query, report);
+    }
+  }
+
+  private SalesPage next(SalesQuery query, @Nullable String place, Deadline deadline)
+      throws IOException, InterruptedException {
+    Map<String, String> parameters = query.parameters();
+    if (place != null) {
+      parameters.put(SalesPage.AFTER, place);
+    }
+    String path = ApiPaths.withQuery(SalePaths.SALES, parameters);
+    OrderReader.Answer answer = replicas.getFromUpgraded(path, replica, deadline);
+    replica = answer.replica();
+    SalesPage page =
+        MessageCodec.fromCbor(NodeErrors.bodyOfGet(path, answer.reply()), SalesPage.class);
+    String first = page.firstDay();
+    if (first != null) {
+      throw ApiException.withField(
+          410,
+          "this range reaches into archived orders; the first day that can be had is " + first,
+          "first_day",
+          first);
+    }
+    return page;
+  }
+
+  private synchronized boolean wasComplete(SalesQuery query) {
+    Kept report = find(query);
+    return report != null && report.wasComplete;
+  }
+
+  private synchronized Kept findOrBegin(SalesQuery query) {
+    return requireNonNullElseGet(find(query), Kept::new);
+  }
+
+  private @Nullable Kept find(SalesQuery query) {
+    SoftReference<Kept> reference = kept.get(query);
+    return reference == null ? null : reference.get();
+  }
+
+  private synchronized void keep(SalesQuery query, Kept report) {
+    kept.putLast(query, new SoftReference<>(report));
+    while (kept.size() > MAX_KEPT || keptRows() > MAX_KEPT_ROWS) {
+      kept.pollFirstEntry();
+    }
+  }
+
+  private int keptRows() {
+    return kept.values().stream()
+        .map(SoftReference::get)
+        .mapToInt(report -> report == null ? 0 : report.rows)
+        .sum();
+  }
+}

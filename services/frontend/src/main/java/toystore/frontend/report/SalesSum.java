@@ -1,0 +1,95 @@
+package toystore.frontend.report;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.LocalDate;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.api.SalesRow;
+import toystore.protocol.sale.SalesPage;
+
+/**
+ * The units and the money of one row of a report. Money has 128 bits, because 9,224 of the largest
+ * orders overflow a long.
+ */
+final class SalesSum implements Comparable<SalesSum> {
+  /** About what a copy takes of the heap, with its place in a list. */
+  static final int BYTES = 80;
+
+  private final long day;
+  private final String name;
+  private long sold;
+  private long cancelled;
+  private long revenueHigh;
+  private long revenueLow;
+  private long refundedHigh;
+  private long refundedLow;
+
+  SalesSum(long day, String name) {
+    this.day = day;
+    this.name = name;
+  }
+
+  long day() {
+    return day;
+  }
+
+  String name() {
+    return name;
+  }
+
+  void add(SalesPage.Line line) {
+    long price = line.unitPriceCents();
+    sold += line.sold();
+    revenueHigh += carry(revenueLow, price, line.sold());
+    revenueLow += price * line.sold();
+    cancelled += line.cancelled();
+    refundedHigh += carry(refundedLow, price, line.cancelled());
+    refundedLow += price * line.cancelled();
+  }
+
+  /** The upper 64 bits of {@code low + price * units}, where {@code low} is unsigned. */
+  private static long carry(long low, long price, long units) {
+    return Math.multiplyHigh(price, units)
+        + (Long.compareUnsigned(low + price * units, low) < 0 ? 1 : 0);
+  }
+
+  SalesSum copy() {
+    SalesSum copy = new SalesSum(day, name);
+    copy.sold = sold;
+    copy.cancelled = cancelled;
+    copy.revenueHigh = revenueHigh;
+    copy.revenueLow = revenueLow;
+    copy.refundedHigh = refundedHigh;
+    copy.refundedLow = refundedLow;
+    return copy;
+  }
+
+  SalesRow row(SalesQuery.By by) {
+    BigDecimal revenue = money(revenueHigh, revenueLow);
+    BigDecimal refunded = money(refundedHigh, refundedLow);
+    String date = by == SalesQuery.By.DAY ? LocalDate.ofEpochDay(day).toString() : null;
+    return new SalesRow(date, name, sold, cancelled, revenue, refunded, revenue.subtract(refunded));
+  }
+
+  private static BigDecimal money(long high, long low) {
+    return high == 0 && low >= 0
+        ? BigDecimal.valueOf(low, 2)
+        : new BigDecimal(
+            new BigInteger(ByteBuffer.allocate(16).putLong(high).putLong(low).array()), 2);
+  }
+
+  /** By day, and then by the code points of the name, which is the order of its bytes in UTF-8. */
+  @Override
+  public int compareTo(SalesSum other) {
+    if (day != other.day) {
+      return Long.compare(day, other.day);
+    }
+    for (int i = 0; i < Math.min(name.length(), other.name.length()); i++) {
+      if (name.charAt(i) != other.name.charAt(i)) {
+        return Integer.compare(name.codePointAt(i), other.name.codePointAt(i));
+      }
+    }
+    return Integer.compare(name.length(), other.name.length());
+  }
+}

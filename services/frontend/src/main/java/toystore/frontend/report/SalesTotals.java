@@ -1,0 +1,89 @@
+package toystore.frontend.report;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.sale.SalesPage;
+
+/** The rows of one report, up to a place in the order log. Not thread-safe. */
+final class SalesTotals {
+  private record Key(long day, String name) {}
+
+  private final int maxRows;
+  private final Map<Key, SalesSum> byKey = new HashMap<>();
+
+  /** Stays nearly sorted, so that sorting it again is cheap. */
+  private final List<SalesSum> rows = new ArrayList<>();
+
+  /** This day and all later ones are left out, because they would make too many rows. */
+  private long droppedFrom = Long.MAX_VALUE;
+
+  private @Nullable String place;
+
+  SalesTotals(int maxRows) {
+    this.maxRows = maxRows;
+  }
+
+  /** Where the next page begins, or null before the first one. */
+  @Nullable String place() {
+    return place;
+  }
+
+  int size() {
+    return rows.size();
+  }
+
+  void add(SalesPage page) {
+    if (page.begins()) {
+      byKey.clear();
+      rows.clear();
+      droppedFrom = Long.MAX_VALUE;
+    }
+    for (SalesPage.Line line : page.lines()) {
+      if (line.day() < droppedFrom) {
+        byKey.computeIfAbsent(new Key(line.day(), line.name()), this::newRow).add(line);
+      }
+    }
+    if (rows.size() > maxRows) {
+      Collections.sort(rows);
+      droppedFrom = rows.get(maxRows).day();
+      while (!rows.isEmpty() && rows.getLast().day() >= droppedFrom) {
+        SalesSum last = rows.removeLast();
+        byKey.remove(new Key(last.day(), last.name()));
+      }
+    }
+    place = page.place();
+  }
+
+  private SalesSum newRow(Key key) {
+    rows.add(new SalesSum(key.day(), key.name()));
+    return rows.getLast();
+  }
+
+  /**
+   * A copy of the rows, in the order of day and name.
+   *
+   * @throws ApiException with status 400 if there are too many
+   */
+  List<SalesSum> sortedRows() {
+    if (droppedFrom != Long.MAX_VALUE) {
+      String last = LocalDate.ofEpochDay(droppedFrom - 1).toString();
+      throw ApiException.withField(
+          400,
+          "this report would have more than "
+              + maxRows
+              + " rows; ask for the days up to "
+              + last
+              + " and then for the later ones, or for a report by product",
+          "last_day",
+          last);
+    }
+    Collections.sort(rows);
+    return rows.stream().map(SalesSum::copy).toList();
+  }
+}

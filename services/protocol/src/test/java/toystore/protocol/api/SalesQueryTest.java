@@ -1,0 +1,61 @@
+package toystore.protocol.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SalesQueryTest {
+  @Test
+  @DisplayName(
+      "Without parameters a report is by day in UTC, and parameters survive their encoding")
+  void defaultsAndRoundTrip() {
+    LocalDate day = LocalDate.of(2028, 2, 29);
+    var query = new SalesQuery(SalesQuery.By.PRODUCT, day, day, ZoneId.of("Etc/GMT+5"));
+
+    assertThat(SalesQuery.parse(_ -> null))
+        .isEqualTo(new SalesQuery(SalesQuery.By.DAY, null, null, ZoneOffset.UTC));
+    assertThat(SalesQuery.parse(_ -> null).parameters())
+        .isEqualTo(Map.of("by", "day", "zone", "UTC"));
+    assertThat(SalesQuery.parse(query.parameters()::get)).isEqualTo(query);
+  }
+
+  @ParameterizedTest
+  @DisplayName("An invalid parameter gets 400, and a message that names it")
+  @CsvSource({
+    "by, week, by must be day or product,",
+    "by, '', by must be day or product,",
+    "from, '', from must be a date such as,",
+    "from, 2027-1-8, from must be a date such as,",
+    "from, +12027-01-08, from must be a date such as,",
+    "from, 2027-01-08T00:00Z, from must be a date such as,",
+    "to, 2027-02-29, to must be a day that the calendar has,",
+    "from, 2027-01-09, from (2027-01-09) must not be after to (2027-01-08),",
+    "zone, +01:00, zone must be the name of an IANA time zone,",
+    "zone, UTC+01:00, zone must be the name of an IANA time zone,",
+    "zone, europe/berlin, zone must be the name of an IANA time zone, Europe/Berlin",
+    "zone, Asia/Tokio, zone must be the name of an IANA time zone, Asia/Tokyo"
+  })
+  void refuses(String name, String value, String message, @Nullable String suggestion) {
+    Map<String, String> parameters = new HashMap<>(Map.of("to", "2027-01-08"));
+    parameters.put(name, value);
+
+    assertThatThrownBy(() -> SalesQuery.parse(parameters::get))
+        .hasMessageStartingWith(message)
+        .isInstanceOfSatisfying(
+            ApiException.class,
+            e ->
+                assertThat(e.problem())
+                    .returns(400, ApiProblem::code)
+                    .returns(suggestion, ApiProblem::suggestion));
+  }
+}
