@@ -2,8 +2,8 @@
 """Checks the JavaScript, Python and shell files of the Git repository in the current directory.
 
 ESLint, flake8 and ShellCheck check all files; tsc and mypy check all files except tests. The files
-in exempt.txt are not checked. shop.ts must compile with the types that are generated from
-openapi.yaml. The script needs npm, flake8, mypy and shellcheck.
+in exempt.txt are not checked. The JavaScript in clients/typescript needs that package's
+dependencies, so .ci/check-typescript checks it. The script needs npm, flake8, mypy and shellcheck.
 
 Exit codes: 0: no finding. 1: a finding. 2: a program is missing.
 """
@@ -62,15 +62,6 @@ def passes_tsc(files: list[str]) -> bool:
     return not own and not crashed
 
 
-def passes_generated_client(files: list[str]) -> bool:
-    types = NODE_MODULES / ".cache/api.ts"
-    return all(
-        passes([file], NODE_MODULES / ".bin/openapi-typescript", "--output", types)
-        and passes([str(HERE / "shop.ts")], NODE_MODULES / ".bin/tsc", "--noEmit", "--strict",
-                   "--target", "es2023", "--module", "preserve")
-        for file in files if Path(file).name == "openapi.yaml")
-
-
 def main() -> int:
     missing = [name for name in ("npm", "flake8", "mypy", "shellcheck") if not shutil.which(name)]
     if missing:
@@ -82,13 +73,13 @@ def main() -> int:
         print("lint: npm could not install ESLint and TypeScript", file=sys.stderr)
         return 2
     files = files_to_check()
-    javascript = written_in(files, (".js", ".mjs", ".cjs"), b"node")
+    javascript = [file for file in written_in(files, (".js", ".mjs", ".cjs"), b"node")
+                  if not file.startswith("clients/typescript/")]
     python = written_in(files, (".py",), b"python3?")
     results = [
         passes(javascript, NODE_MODULES / ".bin/eslint", "--max-warnings=0",
                "--config", HERE / "eslint.config.mjs"),
         passes_tsc(without_tests(javascript)),
-        passes_generated_client(files),
         passes(python, "flake8", "--max-line-length=100"),
         # A new file may import an exempt one, which has no types.
         passes(without_tests(python), "mypy", "--strict", "--allow-untyped-calls",

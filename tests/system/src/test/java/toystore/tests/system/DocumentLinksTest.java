@@ -24,8 +24,8 @@ class DocumentLinksTest {
 
   private static final Pattern SOURCE =
       Pattern.compile(
-          "(bin|config|grafana)/.*|(db|services|tests|toyctl)/.*"
-              + "\\.(java|js|html|py|sql|tla|txt|xml|yaml)|pom\\.xml");
+          "(bin|config|grafana)/.*|(clients|db|services|tests|toyctl)/.*"
+              + "\\.(java|js|html|py|sql|tla|ts|txt|xml|yaml)|pom\\.xml");
 
   /** Files of earlier releases point at the documents of their time. */
   private static final String TEST_DATA = "/src/test/resources/";

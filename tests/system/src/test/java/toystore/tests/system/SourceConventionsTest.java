@@ -34,6 +34,7 @@ class SourceConventionsTest {
           "LICENSE",
           "README.md",
           "bin",
+          "clients",
           "config",
           "db",
           "docs",

@@ -17,6 +17,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -29,6 +30,10 @@ final class SourceTree {
 
   private static final Set<String> TEST_ANNOTATIONS =
       Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
+
+  /** The directories that Maven and npm fill. */
+  private static final Pattern BUILT =
+      Pattern.compile("(.*/)?(target|node_modules)|clients/typescript/(build|dist)");
 
   private SourceTree() {}
 
@@ -51,7 +56,9 @@ final class SourceTree {
           public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
             String name = String.valueOf(directory.getFileName());
             boolean skipped =
-                !directory.equals(HOME) && (name.equals("target") || name.startsWith("."));
+                !directory.equals(HOME)
+                    && (name.startsWith(".")
+                        || BUILT.matcher(relative(directory).toString()).matches());
             return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
           }
 

@@ -1,0 +1,121 @@
+import { Connections } from './connections.js';
+import { read, write, type Parts } from './request.js';
+import { Retries, type Reply } from './retries.js';
+import { serverEvents } from './server-events.js';
+import type * as T from './types.js';
+
+export interface ClientOptions {
+  /** The content of the store's `ca.pem`. The client then trusts no other authority. */
+  ca?: string | Uint8Array | undefined;
+  /** The secret that `toyctl token create` has printed. */
+  token?: string | undefined;
+  /** How long a call may take with all its retries. The default is 15,000. */
+  timeoutMs?: number | undefined;
+}
+
+/**
+ * Every route of the API by its path, with the types of `openapi.yaml`.
+ *
+ * Each call repeats its request until a front end answers or the time is up. It throws a
+ * `StoreError` unless the status is 200, and a `TypeError` for an argument that it cannot send.
+ */
+export class Api {
+  readonly #retries: Retries;
+
+  /**
+   * Opens connections only when they are needed.
+   *
+   * @param addresses the front ends, such as `http://127.0.0.1:12503`. The address of a proxy can
+   *   have a path, which ends with a slash
+   */
+  constructor(addresses: string | readonly string[], options: ClientOptions = {}) {
+    const connections = new Connections([addresses].flat(), options.ca, options.token);
+    this.#retries = new Retries(connections, options.timeoutMs ?? 15_000);
+  }
+
+  async get<P extends T.GetPath>(
+    route: P,
+    ...[options]: T.GetArguments<P>
+  ): Promise<T.Answer<T.GetBody<P>>> {
+    const parts = (options ?? {}) as Parts;
+    return answer(await this.#retries.send(read(route, parts), parts));
+  }
+
+  /** Like {@link get}, but returns nothing if the answer would still have this `ETag`. */
+  async getIfChanged<P extends T.GetPath>(
+    route: P,
+    etag: string,
+    ...[options]: T.GetArguments<P>
+  ): Promise<T.Answer<T.GetBody<P>> | undefined> {
+    const parts = (options ?? {}) as Parts;
+    const reply = await this.#retries.send(read(route, parts, { 'If-None-Match': etag }), parts);
+    return reply.response.statusCode === 304 ? undefined : answer(reply);
+  }
+
+  /** All attempts have the same key, so the write happens at most once. */
+  async post<P extends T.PostPath>(
+    route: P,
+    options: T.PostOptions<P>,
+  ): Promise<T.Answer<T.PostBody<P>>> {
+    const parts = options as Parts;
+    return answer(await this.#retries.send(write(route, parts), parts));
+  }
+
+  /** The items of all pages of a list. The time limit applies to each page. */
+  async *list<P extends T.ListPath>(
+    route: P,
+    ...[options]: T.GetArguments<P>
+  ): AsyncGenerator<T.ListItem<P>, void> {
+    let parts = (options ?? {}) as Parts;
+    for (;;) {
+      const reply = await this.#retries.send(read(route, parts), parts);
+      const page = answer<{ data: T.ListItem<P>[] }>(reply);
+      yield* page.body.data;
+      if (page.next === undefined) {
+        return;
+      }
+      parts = { ...parts, query: { ...parts.query, after: page.next } };
+    }
+  }
+
+  /**
+   * The events of one connection to a stream, up to the event `end`. If the connection breaks, it
+   * throws an `UnavailableError` and does not resume. The time limit applies to the opening.
+   */
+  async *stream<P extends T.StreamPath>(
+    route: P,
+    ...[options]: T.GetArguments<P>
+  ): AsyncGenerator<T.StreamEvent, void> {
+    const parts = (options ?? {}) as Parts;
+    const request = read(route, parts, { Accept: 'text/event-stream' });
+    const { response } = await this.#retries.send(request, parts);
+    const { signal, release } = this.#retries.endedBy(parts.signal);
+    try {
+      yield* serverEvents(response, signal);
+    } finally {
+      release();
+    }
+  }
+
+  /** Ends all calls, and closes the connections. Idle connections keep no program alive. */
+  close(): void {
+    this.#retries.close();
+  }
+
+  protected get timeoutMs(): number {
+    return this.#retries.timeoutMs;
+  }
+
+  protected pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
+    return this.#retries.pause(ms, signal);
+  }
+}
+
+function answer<Body>({ response: { headers }, body }: Reply): T.Answer<Body> {
+  const query = /\?([^>]*)>; rel="next"/.exec(String(headers.link))?.[1];
+  return {
+    body: body as Body,
+    headers,
+    next: new URLSearchParams(query).get('after') ?? undefined,
+  };
+}

@@ -1,0 +1,67 @@
+import type { ErrorDetails, Refusal, Restore } from './types.js';
+
+interface Facts {
+  status?: number | undefined;
+  details?: ErrorDetails | undefined;
+  cause?: unknown;
+}
+
+/** The store did not do what a call asked for. Each subclass needs its own reaction. */
+export class StoreError extends Error {
+  override readonly name: string = 'StoreError';
+  /** The HTTP status, if an answer has decided the call. */
+  readonly status: number | undefined;
+  /** The field `error` of that answer. */
+  readonly details: ErrorDetails | undefined;
+
+  constructor(message: string, facts: Facts = {}) {
+    super(message, 'cause' in facts ? { cause: facts.cause } : {});
+    this.status = facts.status;
+    this.details = facts.details;
+  }
+}
+
+/** Status 409 with a reason. */
+export class RefusedError extends StoreError {
+  override readonly name = 'RefusedError';
+  readonly refusal: Refusal;
+
+  constructor(message: string, details: ErrorDetails) {
+    super(message, { status: 409, details });
+    this.refusal = details as Refusal;
+  }
+}
+
+/** No front end has answered in time, and the call has had no effect. */
+export class UnavailableError extends StoreError {
+  override readonly name = 'UnavailableError';
+}
+
+/** A write may have happened, or may still happen. Repeat it with the same key and body. */
+export class UnknownOutcomeError extends StoreError {
+  override readonly name = 'UnknownOutcomeError';
+
+  constructor(
+    message: string,
+    readonly key: string,
+    cause: unknown,
+  ) {
+    super(`${message}; the outcome is unknown, so repeat the request with its key`, { cause });
+  }
+}
+
+/** The reader's place in the feed is gone. Read it all again, and compare with your records. */
+export class PlaceLostError extends StoreError {
+  override readonly name = 'PlaceLostError';
+
+  /**
+   * @param restore the last restore, if a restore has lost the place. Otherwise the orders after it
+   *   are archived, or it belongs to another store
+   */
+  constructor(
+    gone: StoreError,
+    readonly restore: Restore | undefined,
+  ) {
+    super(gone.message, { status: gone.status, details: gone.details });
+  }
+}

@@ -1,0 +1,2620 @@
+// Generated from openapi.yaml by "npm run generate". Do not edit.
+
+import type { Money } from './money.js';
+
+export const moneyFields: ReadonlySet<string> = new Set(["expected_total","net","price","refunded","revenue","total","unit_price"]);
+
+export interface paths {
+    "/products": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns one page of products, in the order of the catalog. */
+        get: operations["listProducts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/products/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example Tux */
+                name: components["schemas"]["Name"];
+            };
+            cookie?: never;
+        };
+        /** Returns the current state of a product. */
+        get: operations["getProduct"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/pools": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns one page of pools, in the order of the catalog. */
+        get: operations["listPools"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/pools/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example Hall */
+                name: components["schemas"]["Name"];
+            };
+            cookie?: never;
+        };
+        /** Returns the current state of a pool. */
+        get: operations["getPool"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/product-changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns one page of the record of all changes, oldest change first.
+         * @description Only the full view lists the changes of pools.
+         */
+        get: operations["listProductChanges"];
+        put?: never;
+        /**
+         * Changes products and pools.
+         * @description The store makes either all changes of a request or none. Send an `Idempotency-Key`, so that
+         *     a repeated request has no further effect. A change can use a pool that an earlier change of
+         *     the same request adds.
+         */
+        post: operations["changeProducts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns one page of orders, sorted by number.
+         * @description Orders never change, and their numbers have no gaps. To read all orders, begin without
+         *     parameters and follow the links with the relation `next`.
+         *     Orders cannot be searched by `customer` or `reference`; `GET /checkouts` can.
+         */
+        get: operations["listOrders"];
+        put?: never;
+        /**
+         * Buys a product.
+         * @description Send an `Idempotency-Key` with each purchase. Then it is safe to repeat the request at any
+         *     front end until the outcome is known, and the purchase happens at most once.
+         */
+        post: operations["buy"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/orders/{number}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        /** Returns an order. */
+        get: operations["getOrder"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/orders/{number}/origin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        /** Returns which replica placed an order, and where the order is in the Raft log. */
+        get: operations["getOrderOrigin"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/orders/{number}/cancellations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        /**
+         * Returns one page of the cancellations of an order, oldest first.
+         * @description Cancellations remain when their order is archived. Needs the role `sell`.
+         */
+        get: operations["listCancellations"];
+        put?: never;
+        /**
+         * Takes back some units of an order.
+         * @description The order itself does not change. The reason of a refusal is `too_many`. Needs the role
+         *     `sell`.
+         */
+        post: operations["cancelOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/cancelled-units": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns how many units of some orders are cancelled.
+         * @description Unlike the list of cancellations, this needs only the role `read`.
+         */
+        get: operations["listCancelledUnits"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/checkouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns one page of checkouts, oldest first.
+         * @description Give at least one of `customer`, `reference`, `state=reserved` and `state=waiting`. Only the
+         *     last one and the full view list checkouts that never had their turn. Needs the role `sell`.
+         */
+        get: operations["listCheckouts"];
+        put?: never;
+        /**
+         * Reserves the units of all lines, or of none.
+         * @description The reason of a refusal is `out_of_stock`, `limit_exceeded`, `price_changed`, `not_open`,
+         *     `closed`, `others_waiting`, `already_waiting` or `queue_full`. The products of all lines can
+         *     use at most 250 pools. Needs the role `buy`.
+         */
+        post: operations["createCheckout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/checkouts/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        /**
+         * Returns the current state of a checkout.
+         * @description Nobody has seen a newer state before this request began. Needs the role `buy`.
+         */
+        get: operations["getCheckout"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/checkouts/{id}/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Places one order for each line, with consecutive numbers.
+         * @description A repeat gets the same orders, and needs no key. The reason of a refusal is `released`,
+         *     `expired` or `waiting`. The first two are final, so the shop can refund the payment. Needs
+         *     the role `buy`.
+         */
+        post: operations["confirmCheckout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/checkouts/{id}/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Returns the reserved units to the stock, or gives up the place in a queue.
+         * @description A repeat has no further effect, and needs no key. The reason of a refusal is `confirmed` or
+         *     `expired`. After the refusal `expired`, no confirm can succeed. Needs the role `buy`.
+         */
+        post: operations["releaseCheckout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/checkouts/{id}/extend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Moves the deadline of a reserved checkout.
+         * @description A reservation never gets shorter, and lasts at most 24 hours in all. A checkout can be
+         *     extended 2,000 times; a request without effect counts, a repeated key does not. The reason
+         *     of a refusal is `confirmed`, `released`, `expired`, `waiting` or `too_many`. Needs the role
+         *     `buy`.
+         */
+        post: operations["extendCheckout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns one page of the feed.
+         * @description The feed has no gaps and no repeats. Needs the role `sell`.
+         */
+        get: operations["listEvents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/reports/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the sold and the cancelled units with their money.
+         * @description Units and money count on the day on which they happened, at the price that was paid. So a
+         *     cancellation counts on its own day, also if its order is before `from` or archived. The
+         *     report shows one moment, and has everything that was acknowledged before the request.
+         *
+         *     The first request for a range and a zone reads all orders, and a repetition at the same front
+         *     end only the new ones. After status 503, a repetition continues the work. A report with more
+         *     than 200,000 rows gets status 400 with `last_day`. Needs the role `sell`.
+         */
+        get: operations["getSalesReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/cluster": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the state of all nodes, as the nodes themselves report it. */
+        get: operations["getCluster"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the state of the node that answers. Every node has this path.
+         * @description In the full view, a busy front end has `details.busy.waiting`, the sales that wait.
+         */
+        get: operations["getStatus"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/streams": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Sends what a page shows, for as long as the client reads. */
+        get: operations["streamForPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/restores": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the restores of the store, oldest first. */
+        get: operations["listRestores"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/streams/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Sends each new order exactly once, for as long as the client reads.
+         * @description A client that resumes at or after the `first_order` of a `Restore` first gets it as the event
+         *     `restored`. The event `start` has the time of the last restore in `restored_ms`.
+         */
+        get: operations["streamOrders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/streams/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Sends the feed, for as long as the client reads.
+         * @description The data of each server-sent event is a `FeedEvent`, whose `id` and `type` are also the id
+         *     and the name of the event. Needs the role `sell`.
+         */
+        get: operations["streamEvents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/streams/products": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Sends the state of the products whenever it changes, for as long as the client reads. */
+        get: operations["streamProducts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/streams/cluster": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Sends the state of the nodes and what happens to them, for as long as the client reads. */
+        get: operations["streamCluster"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/openapi": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns this document, in JSON if `Accept` names JSON, and otherwise in YAML. */
+        get: operations["getDescription"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+}
+export type webhooks = Record<string, never>;
+export interface components {
+    schemas: {
+        /** @description Orders from `first_order` on that a client has read before this time are lost. */
+        Restore: {
+            first_order: components["schemas"]["OrderNumber"];
+            /** @description When the restored store began to run. */
+            time_ms: number;
+        };
+        /**
+         * @description The name of a product or pool, which share one set of names. Names are compared in the
+         *     normalization form C of Unicode.
+         */
+        Name: string;
+        Price: Money;
+        /**
+         * @description `add` adds a product, or sells a retired product again and adds to its old stock.
+         *     `restock` adds units to the stock.
+         *     `retire` ends the sale of a product. `set` changes the settings that it has.
+         *     `adjust` corrects the stock by a difference, and `count` sets it; neither takes reserved or
+         *     sold units. `add-pool` adds a pool, and all actions but `add` and `price` change one.
+         * @enum {unknown}
+         */
+        Action: "add" | "price" | "restock" | "retire" | "set" | "adjust" | "count" | "add-pool";
+        ProductChange: {
+            action: components["schemas"]["Action"];
+            name: components["schemas"]["Name"];
+            /** @description The new price. Required for `add` and `price`, and not allowed otherwise. */
+            price?: components["schemas"]["Price"];
+            /**
+             * @description The additional units for `add`, `add-pool`, `restock` and `adjust`, or the own units on
+             *     hand after `count`. Required for these actions, and not allowed otherwise.
+             */
+            quantity?: number | unknown | unknown;
+            /**
+             * @description Only for `add` and `set` of a product. A new product has `auto` unless this is given. One
+             *     that uses a pool has `never`.
+             */
+            restock?: components["schemas"]["Restock"];
+            /** @description Only for `add`, `add-pool` and `set`. */
+            limit?: components["schemas"]["Limit"];
+            /** @description Only for `add` and `set` of a product. An empty list removes all pools. */
+            uses?: components["schemas"]["Uses"];
+            /** @description Only for `add`, `add-pool` and `set`. */
+            opens_at?: components["schemas"]["NewSaleTime"];
+            /** @description Only for `add`, `add-pool` and `set`. It must be after the opening. */
+            closes_at?: components["schemas"]["NewSaleTime"];
+            /** @description Only for `add-pool` and `set` of a pool. */
+            queue?: components["schemas"]["Queue"];
+            /** @description Only for `add-pool` and `set` of a pool. */
+            pace?: components["schemas"]["Pace"];
+            /** @description The `own_version` that was counted. Required for `count`, and only allowed there. */
+            if_version?: number;
+            /** @description Only for `adjust` and `count`. */
+            reason?: components["schemas"]["Note"];
+        };
+        /**
+         * @description Whether a product that is sold out refills itself.
+         * @enum {unknown}
+         */
+        Restock: "auto" | "never";
+        /**
+         * @description The most units that one customer may have reserved or bought, less the cancelled ones. 0
+         *     means no limit.
+         */
+        Limit: number;
+        /**
+         * @description The units of each pool that one unit of the product takes. No pool occurs twice, and at most
+         *     one has a queue.
+         */
+        Uses: {
+            name: components["schemas"]["Name"];
+            quantity: components["schemas"]["Quantity"];
+        }[];
+        /** @description The product's own stock, without its pools. */
+        OwnQuantity: number;
+        /** @description The version of the own stock, for `if_version`. */
+        OwnVersion: number;
+        /** @description An RFC 3339 time with an offset, or `none`, which removes the time. */
+        NewSaleTime: string;
+        /**
+         * Format: date-time
+         * @description A time in UTC. Absent if none is set.
+         */
+        SaleTime: string;
+        /**
+         * @description A sale is open from its opening up to, but not including, its close. A product is open while
+         *     it and all its pools are.
+         * @enum {unknown}
+         */
+        SaleState: "upcoming" | "open" | "closed";
+        /** @description Whether checkouts can wait for the pool. */
+        Queue: boolean;
+        /** @description The most turns in a minute, evenly spread. 0 means no limit. */
+        Pace: number;
+        /** @description Its `reserved`, `sold` and `waiting` can lag by 2 seconds. */
+        Pool: {
+            name: components["schemas"]["Name"];
+            /** @description The free units. */
+            quantity: number;
+            /** @description The units in reserved checkouts. */
+            reserved: number;
+            /** @description The units that were ordered and not returned. */
+            sold: number;
+            limit: components["schemas"]["Limit"];
+            opens_at?: components["schemas"]["SaleTime"];
+            closes_at?: components["schemas"]["SaleTime"];
+            state: components["schemas"]["SaleState"];
+            queue: components["schemas"]["Queue"];
+            pace: components["schemas"]["Pace"];
+            /** @description The checkouts in the queue. */
+            waiting: number;
+            version: number;
+        };
+        /** @description A text for people. */
+        Note: string;
+        Quantity: number;
+        /** @description The orders of a store have the numbers 0, 1, 2 and so on, without a gap. */
+        OrderNumber: number;
+        RequestId: string;
+        /** @description Only the full view has the optional fields. Its `reserved` and `sold` can lag by 2 seconds. */
+        Product: {
+            name: components["schemas"]["Name"];
+            price: components["schemas"]["Price"];
+            /**
+             * @description The units that are left: the least of the own stock and of what the pools allow, whatever
+             *     sale times and queues say. It includes neither the units that checkouts have reserved nor
+             *     those that the store holds for undecided requests.
+             */
+            quantity: number;
+            /** @description The units in reserved checkouts. */
+            reserved?: number;
+            /** @description The units that were ordered and not returned. */
+            sold?: number;
+            restock?: components["schemas"]["Restock"];
+            limit?: components["schemas"]["Limit"];
+            /** @description The number in the `ETag` of the plain view. */
+            version?: number;
+            own_quantity?: components["schemas"]["OwnQuantity"];
+            own_version?: components["schemas"]["OwnVersion"];
+            uses?: components["schemas"]["Uses"];
+            opens_at?: components["schemas"]["SaleTime"];
+            closes_at?: components["schemas"]["SaleTime"];
+            state?: components["schemas"]["SaleState"];
+        };
+        /**
+         * @description Only the full view has the optional fields. It has `checkout`, `customer` and `reference` if
+         *     they exist and the client has the role `sell`.
+         */
+        Order: {
+            number: components["schemas"]["OrderNumber"];
+            name: components["schemas"]["Name"];
+            quantity: components["schemas"]["Quantity"];
+            unit_price?: components["schemas"]["Price"];
+            /** Format: date-time */
+            placed_at?: string;
+            checkout?: components["schemas"]["CheckoutId"];
+            customer?: components["schemas"]["Customer"];
+            reference?: components["schemas"]["Reference"];
+            /**
+             * @description The units that are cancelled by now. Events and streams lack this field, and so do the
+             *     answers of older nodes during an upgrade.
+             */
+            cancelled?: number;
+        };
+        /** Format: date */
+        Day: string;
+        /** @description Only a report by day has `day`. Money is exact, with two decimal places. */
+        SalesRow: {
+            day?: components["schemas"]["Day"];
+            name: components["schemas"]["Name"];
+            /** @description The ordered units, also those cancelled later. */
+            sold: number;
+            /** @description The cancelled units, restocked or not. */
+            cancelled: number;
+            /** @description The price of the sold units. */
+            revenue: Money;
+            /** @description The price that was paid for the cancelled units. */
+            refunded: Money;
+            /** @description The revenue less the refunds. It can be negative. */
+            net: Money;
+        };
+        /** @description A random text. Whoever knows it can use the checkout. */
+        CheckoutId: string;
+        /** @enum {unknown} */
+        CheckoutState: "reserved" | "confirmed" | "released" | "expired" | "waiting";
+        /** @description The shop's name for the buyer. Required where a product or pool has a limit. */
+        Customer: string;
+        /** @description The shop's name for a checkout, such as the number of a cart. */
+        Reference: string;
+        /** @description The seconds from now, or from the turn in a queue, for which the units stay reserved. */
+        Lifetime: number;
+        /** @description The exact price of all lines. */
+        Total: Money;
+        /** @description The units of the order that are not cancelled. */
+        Remaining: number;
+        Checkout: {
+            id: components["schemas"]["CheckoutId"];
+            state: components["schemas"]["CheckoutState"];
+            customer?: components["schemas"]["Customer"];
+            reference?: components["schemas"]["Reference"];
+            /** @description The whole seconds that remain. Present while the checkout is reserved. */
+            expires_in?: number;
+            /**
+             * @description At most this many checkouts wait before this one. Present while the checkout waits and
+             *     has a place. It never grows.
+             */
+            ahead?: number;
+            total: components["schemas"]["Total"];
+            /** @description One line for each product, in the order of their first mention. */
+            lines: {
+                name: components["schemas"]["Name"];
+                quantity: components["schemas"]["Quantity"];
+                unit_price: components["schemas"]["Price"];
+                /** @description Present if the checkout is confirmed. */
+                order_number?: components["schemas"]["OrderNumber"];
+            }[];
+        };
+        /** @description Only the full view of the feed has the optional fields, which describe the order. */
+        Cancellation: {
+            order_number: components["schemas"]["OrderNumber"];
+            quantity: components["schemas"]["Quantity"];
+            restock: boolean;
+            reason: string | null;
+            remaining: components["schemas"]["Remaining"];
+            name?: components["schemas"]["Name"];
+            unit_price?: components["schemas"]["Price"];
+            checkout?: components["schemas"]["CheckoutId"];
+            customer?: components["schemas"]["Customer"];
+        };
+        /**
+         * Format: date-time
+         * @description By the wall clock of the leader, in UTC. Only in the full view.
+         */
+        EventTime: string;
+        /** @description An opaque text for `after` and `Last-Event-ID`. */
+        FeedEventId: string;
+        FeedEvent: components["schemas"]["CheckoutChanged"] | components["schemas"]["OrderPlaced"] | components["schemas"]["OrderCancelled"] | components["schemas"]["PoolDrawn"];
+        /** @description The data are the checkout after the change. */
+        CheckoutChanged: {
+            id: components["schemas"]["FeedEventId"];
+            time?: components["schemas"]["EventTime"];
+            /** @enum {unknown} */
+            type: "checkout.reserved" | "checkout.extended" | "checkout.confirmed" | "checkout.released" | "checkout.expired" | "checkout.waiting";
+            data: components["schemas"]["Checkout"];
+        };
+        /** @description The data are the full view of the order. */
+        OrderPlaced: {
+            id: components["schemas"]["FeedEventId"];
+            time?: components["schemas"]["EventTime"];
+            /** @constant */
+            type: "order.placed";
+            data: components["schemas"]["Order"];
+        };
+        /** @description The data are the cancellation. */
+        OrderCancelled: {
+            id: components["schemas"]["FeedEventId"];
+            time?: components["schemas"]["EventTime"];
+            /** @constant */
+            type: "order.cancelled";
+            data: components["schemas"]["Cancellation"];
+        };
+        /**
+         * @description A draw has ordered the checkouts that came before the opening by the SHA-256 of the text
+         *     `SEED:ID`, ascending. Only in the full view.
+         */
+        PoolDrawn: {
+            id: components["schemas"]["FeedEventId"];
+            time: components["schemas"]["EventTime"];
+            /** @constant */
+            type: "pool.drawn";
+            data: {
+                name: components["schemas"]["Name"];
+                seed: string;
+                /** @description The checkouts in the draw. */
+                entries: number;
+            };
+        };
+        /**
+         * @description A server-sent event, after its `data` were parsed as JSON. Clients must ignore events whose
+         *     names they do not know.
+         */
+        StreamEvent: {
+            id?: string;
+            /** @constant */
+            event: "start";
+            data: {
+                after: number;
+                /** @description The `time_ms` of the last restore. */
+                restored_ms?: number;
+            };
+        } | {
+            id?: string;
+            /** @constant */
+            event: "restored";
+            data: components["schemas"]["Restore"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "order";
+            data: components["schemas"]["Order"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "products";
+            data: {
+                all: boolean;
+                products: {
+                    name: components["schemas"]["Name"];
+                    price: components["schemas"]["Price"];
+                    quantity: number;
+                    version: number;
+                }[];
+            };
+        } | {
+            id?: string;
+            /** @constant */
+            event: "orders";
+            data: {
+                time_ms: components["schemas"]["Time"];
+                count: number;
+                latest: components["schemas"]["Order"][];
+            };
+        } | {
+            id?: string;
+            /** @constant */
+            event: "verdict";
+            data: components["schemas"]["Verdict"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "cluster";
+            data: components["schemas"]["Cluster"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "history";
+            data: {
+                samples: {
+                    time_ms: components["schemas"]["Time"];
+                    orders: number;
+                    purchases: {
+                        count: number;
+                        total_ms: number;
+                    } | null;
+                    checkouts?: components["schemas"]["CheckoutCounters"];
+                }[];
+            };
+        } | {
+            id?: string;
+            /** @constant */
+            event: "changes";
+            data: {
+                all: boolean;
+                changes: {
+                    time_ms: components["schemas"]["Time"];
+                    /** @enum {unknown} */
+                    kind: "leader" | "no-leader" | "unreachable" | "starting" | "ready" | "restock";
+                    node: string;
+                    text: string;
+                }[];
+            };
+        } | {
+            id?: string;
+            /** @enum {unknown} */
+            event: "checkout.reserved" | "checkout.extended" | "checkout.confirmed" | "checkout.released" | "checkout.expired" | "checkout.waiting";
+            data: components["schemas"]["CheckoutChanged"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "order.placed";
+            data: components["schemas"]["OrderPlaced"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "order.cancelled";
+            data: components["schemas"]["OrderCancelled"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "pool.drawn";
+            data: components["schemas"]["PoolDrawn"];
+        } | {
+            id?: string;
+            /** @constant */
+            event: "alive";
+            data: Record<string, never>;
+        } | {
+            id?: string;
+            /** @constant */
+            event: "end";
+            data: {
+                /** @enum {unknown} */
+                code: "slow" | "archived" | "restored" | "stopping" | "unavailable";
+                message: string;
+            };
+        };
+        /**
+         * @description Why the status is 409.
+         *
+         *     - `out_of_stock`: the `lines` of the error lack stock.
+         *     - `limit_exceeded`: the customer would pass the limits of the `lines`.
+         *     - `price_changed`: the `total` differs from `expected_total`.
+         *     - `confirmed`, `released`, `expired`: the checkout has ended in this way.
+         *     - `too_many`: the order has only `remaining` units left to cancel, or the checkout has no
+         *       extension left.
+         *     - `below_zero`: `adjust` would take more units than can be bought.
+         *     - `version_changed`: the product no longer has the version in `if_version`.
+         *     - `not_open`: the sale opens at `opens_at`.
+         *     - `closed`: the sale has closed.
+         *     - `others_waiting`: checkouts in a queue come first.
+         *     - `already_waiting`: the customer has a place in this queue.
+         *     - `queue_full`: the store has no room for another waiting checkout.
+         *     - `waiting`: the checkout has not had its turn yet.
+         *     - `in_use`: a product on sale uses the pool that would be retired.
+         * @enum {unknown}
+         */
+        RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use";
+        /**
+         * @description With the reason `expired`, why a late payment could not take the units again.
+         * @enum {unknown}
+         */
+        Cause: "out_of_stock" | "limit_exceeded" | "price_changed" | "not_open" | "closed" | "others_waiting" | "retired";
+        /** @description Every product and pool of which more units are wanted than stock or a limit allow. */
+        ShortLines: {
+            name: components["schemas"]["Name"];
+            wanted: components["schemas"]["Quantity"] | number;
+            available: number;
+        }[];
+        /** @description The body of an error response, unless `Accept` names `application/problem+json`. */
+        Error: {
+            error: {
+                /** @description The HTTP status. */
+                code: number;
+                message: string;
+                reason?: components["schemas"]["RefusalReason"];
+                lines?: components["schemas"]["ShortLines"];
+                total?: components["schemas"]["Total"];
+                remaining?: components["schemas"]["Remaining"];
+                opens_at?: components["schemas"]["SaleTime"];
+                cause?: components["schemas"]["Cause"];
+                first_day?: components["schemas"]["Day"];
+                last_day?: components["schemas"]["Day"];
+                /** @description The name, number, path or field in question. */
+                requested?: string;
+                /** @description A similar name or path that exists. */
+                suggestion?: string;
+                request_id: components["schemas"]["RequestId"];
+            };
+        };
+        /**
+         * @description The body of an error response in the format of RFC 9457. It also has the field of the other
+         *     format, so that a client can read `error` in both.
+         */
+        Problem: {
+            error: {
+                /** @description The HTTP status. */
+                code: number;
+                message: string;
+                reason?: components["schemas"]["RefusalReason"];
+                lines?: components["schemas"]["ShortLines"];
+                total?: components["schemas"]["Total"];
+                remaining?: components["schemas"]["Remaining"];
+                opens_at?: components["schemas"]["SaleTime"];
+                cause?: components["schemas"]["Cause"];
+                first_day?: components["schemas"]["Day"];
+                last_day?: components["schemas"]["Day"];
+                /** @description The name, number, path or field in question. */
+                requested?: string;
+                /** @description A similar name or path that exists. */
+                suggestion?: string;
+                request_id: components["schemas"]["RequestId"];
+            };
+            /** @constant */
+            type: "about:blank";
+            /** @description The name of the HTTP status. */
+            title: string;
+            /** @description The HTTP status. */
+            status: number;
+            detail: string;
+            reason?: components["schemas"]["RefusalReason"];
+            lines?: components["schemas"]["ShortLines"];
+            total?: components["schemas"]["Total"];
+            remaining?: components["schemas"]["Remaining"];
+            opens_at?: components["schemas"]["SaleTime"];
+            cause?: components["schemas"]["Cause"];
+            first_day?: components["schemas"]["Day"];
+            last_day?: components["schemas"]["Day"];
+            /** @description The name, number, path or field in question. */
+            requested?: string;
+            /** @description A similar name or path that exists. */
+            suggestion?: string;
+            request_id: components["schemas"]["RequestId"];
+        };
+        /** @description Whether a purchase can succeed now. */
+        Verdict: {
+            can_buy: boolean;
+            /** @description What is missing, or null if people can buy. */
+            reason: string | null;
+        };
+        /**
+         * @description The new checkouts and confirms that have succeeded at this front end since its start, and
+         *     the sum of their times.
+         */
+        CheckoutCounters: {
+            count: number;
+            total_ms: number;
+        };
+        Cluster: {
+            /** @description The name of the store. */
+            cluster: string;
+            /** @description The node that asked all nodes. */
+            observer: string;
+            checkouts?: components["schemas"]["CheckoutCounters"];
+            time_ms: components["schemas"]["Time"];
+            verdict: components["schemas"]["Verdict"];
+            /**
+             * @description `degraded` means that people can buy although a node is not ready. With `no-quorum`,
+             *     nobody can buy, because the order replicas or the catalog have no leader that is ready.
+             * @enum {unknown}
+             */
+            health: "healthy" | "degraded" | "no-quorum";
+            /** @description The order replicas and the catalog replicas. */
+            groups: {
+                /** @enum {unknown} */
+                group: "order" | "catalog";
+                /** @description The node that claims to lead in the highest term. */
+                leader: string | null;
+                term: number | null;
+                /** @description The member that leads while it is up to date. */
+                preferred: string;
+                /** @description Whether all members that answered name this leader in this term. */
+                agreed: boolean;
+                /** @description Whether the leader would transfer leadership to the preferred member. */
+                transfer: {
+                    possible: boolean;
+                    reason: string | null;
+                };
+            }[];
+            nodes: {
+                node: string;
+                /** @enum {unknown} */
+                group: "order" | "catalog" | "frontend";
+                /** Format: uri */
+                url: string;
+                /** @enum {unknown} */
+                state: "ready" | "starting" | "waiting" | "unreachable";
+                /** @description Whether the node has not answered yet, so that its facts are old. */
+                late: boolean;
+                /** @description Why the node did not answer. */
+                error: string | null;
+                answer_ms: number;
+                clock_ahead_ms: number | null;
+                /** @description The number of committed log entries that the node lacks. */
+                lag: number | null;
+                /** @description What the node had when it last answered. Null while it answers in time. */
+                last_answer: {
+                    time_ms: components["schemas"]["Time"];
+                    applied_index: number | null;
+                    orders: number | null;
+                } | null;
+                status: components["schemas"]["NodeStatus"] | null;
+            }[];
+        };
+        /** @description What a node says about itself. Fields that do not apply to the node are null. */
+        NodeStatus: {
+            node: string;
+            /** @enum {unknown} */
+            role: "leader" | "follower" | "catalog" | "frontend";
+            /**
+             * @description A node is `waiting` if it has been ready, and now waits for a leader.
+             * @enum {unknown}
+             */
+            state: "ready" | "starting" | "waiting";
+            cluster: string;
+            leader: string | null;
+            term: number | null;
+            commit_index: number | null;
+            applied_index: number | null;
+            /** @description The number of orders of this replica. */
+            orders: number | null;
+            /** @description The running hash of the order log. */
+            hash: string | null;
+            /** @description Which orders the replica had missed when it started. */
+            missed: string | null;
+            /** @description The followers, as their leader sees them. */
+            peers: {
+                node: string;
+                lag: number | null;
+                answer_age_ms: number | null;
+                round_trip_ms: number | null;
+            }[] | null;
+            pid: number;
+            uptime_s: number;
+            clock_ms: components["schemas"]["Time"];
+            /** @description Facts for people who observe the store. They can change with each version. */
+            details: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A wall-clock time in milliseconds since 1970. */
+        Time: number;
+    };
+    responses: {
+        /** @description The checkout after the request. */
+        ChangedCheckout: {
+            headers: {
+                "Idempotent-Replayed": components["headers"]["Replayed"];
+                "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": {
+                    data: components["schemas"]["Checkout"];
+                };
+            };
+        };
+        /** @description The resource still has the tag in `If-None-Match`. */
+        NotModified: {
+            headers: {
+                /** @description The tag of the resource. */
+                ETag: string;
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
+        /** @description The request is malformed, or a value is out of range. */
+        Invalid: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description There is no such product, pool, order, checkout or path. */
+        NotFound: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description A stream is sent as `text/event-stream`, which `Accept` excludes. */
+        NotAcceptable: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /**
+         * @description Stock, a limit, a sale time or a queue refuses the purchase. A later request with the same
+         *     key can succeed. The error has a `reason` if the request has a `customer`, and if a pool or
+         *     a sale time refuses.
+         */
+        NotEnoughStock: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /**
+         * @description A product to add exists or looks like another one, the catalog is full, or the store refuses
+         *     a change with the reason `below_zero`, `version_changed` or `in_use`. Nothing has changed.
+         */
+        ProductExists: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The store refuses the request. The field `reason` tells a program why. */
+        Refused: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The orders after this event are archived, or a restore has lost the event. */
+        EventGone: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The product or pool is retired. Its orders remain. */
+        Retired: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /**
+         * @description An operator has archived the order, or the first order that the request asks for. The
+         *     message names the first order that the store still has.
+         */
+        Archived: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The range reaches into archived orders. `first_day` is the earliest `from` that does not. */
+        DaysArchived: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The body is longer than 64 KiB, or than 2 MiB for a new checkout. */
+        TooLarge: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The body is not declared as JSON, or it is compressed. */
+        NotJson: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                /** @description Present if the body has a `Content-Encoding`, which the store does not support. */
+                "Accept-Encoding"?: "identity";
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description An earlier request with the same `Idempotency-Key` had another body. */
+        KeyReused: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /**
+         * @description The store cannot answer now. A purchase may have happened nevertheless. It is safe to repeat
+         *     the request with the same `Idempotency-Key`.
+         *
+         *     In a rush, `POST /orders` and `POST /checkouts` can get the message "too many buyers wait".
+         *     Such a request had no effect, and its `Retry-After` is 1 to 5 s at random. From the third
+         *     refusal in a row on one connection, each within a second of the one before, such a response
+         *     comes a second late, and so does one with the status 429.
+         */
+        Unavailable: {
+            headers: {
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                "Retry-After": components["headers"]["RetryAfter"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /**
+         * @description Any other error of HTTP, such as 401 (no valid token), 405 (wrong method), 412 (`If-Match`)
+         *     or 429 (too many requests).
+         */
+        Error: {
+            headers: {
+                /** @description Present twice if the status is 401, for `Basic` and for `Bearer`. */
+                "WWW-Authenticate"?: string;
+                /** @description The number of seconds to wait. Present if the status is 429. */
+                "Retry-After"?: number;
+                Vary: components["headers"]["VaryByAccept"];
+                "X-Request-Id": components["headers"]["RequestId"];
+                Allow: components["headers"]["Allow"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Error"];
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /**
+         * @description Server-sent events; the schema describes one of them. The stream ends only if the client is
+         *     too slow, if its next order is archived, or if the front end stops. Below `/streams/`, a
+         *     browser's `EventSource` gets the event `end` with the code `unavailable` in place of status
+         *     429 or 5xx.
+         */
+        Events: {
+            headers: {
+                /** @description Tells nginx to pass each event on at once. */
+                "X-Accel-Buffering"?: "no";
+                /** @description Forbids caches to store the stream. */
+                "Cache-Control": "no-store";
+                "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "text/event-stream": components["schemas"]["StreamEvent"];
+            };
+        };
+    };
+    parameters: {
+        /** @example 0 */
+        OrderNumber: components["schemas"]["OrderNumber"];
+        CheckoutId: components["schemas"]["CheckoutId"];
+        /**
+         * @description A key belongs to one client and one path. The store remembers it for ever, but only after a
+         *     success. A repeat with the same body changes nothing, and returns the current state. Keys
+         *     are compared as sent, quotes included.
+         */
+        IdempotencyKey: string;
+        /** @description Selects the full view, which has further fields. */
+        View: "full";
+        /**
+         * @description The id of the last event that the client has, or `now` for new events only. Without it, the
+         *     feed begins at the first order that is not archived.
+         */
+        AfterEvent: string;
+        /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+        IfNoneMatch: string;
+    };
+    requestBodies: never;
+    headers: {
+        /** @description A text in quotes that changes whenever the body changes. */
+        ContentTag: string;
+        /** @description The address of the next page. A short page can have one too. */
+        NextPage: string;
+        /** @description Forbids caches to store the response. */
+        NoStore: "no-store";
+        /** @description Present if the request has a key, and an earlier request has made the change. */
+        Replayed: "true";
+        /** @description The request header on which the format of the body depends. */
+        VaryByAccept: "Accept";
+        /** @description The number of seconds after which the client can repeat the request. */
+        RetryAfter: number;
+        /** @description The methods that the path allows. Present if the status is 405. */
+        Allow: string;
+        /**
+         * @description The id of the request, which is also in the log of the front end if the status is 5xx. It is
+         *     the id that the client sent, if that has 1 to 128 letters, digits or characters of
+         *     `-._~+/=:@`. Otherwise the front end creates an id.
+         */
+        RequestId: components["schemas"]["RequestId"];
+        /** @description The id of the request. Present if the request has this header. */
+        RepeatedRequestId: components["schemas"]["RequestId"];
+    };
+    pathItems: never;
+}
+export type $defs = Record<string, never>;
+export interface operations {
+    listProducts: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The name of the last product before the page. Without it, the first page.
+                 * @example Tux
+                 */
+                after?: components["schemas"]["Name"];
+                /** @description The largest number of products in the page. */
+                limit?: number;
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of products. If it has fewer products than `limit`, it is the last page. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    Link: components["headers"]["NextPage"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Product"][];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getProduct: {
+        parameters: {
+            query?: {
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path: {
+                /** @example Tux */
+                name: components["schemas"]["Name"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /**
+             * @description The product. Nobody has seen a newer state before this request began, unless the header
+             *     `Age` is present.
+             */
+            200: {
+                headers: {
+                    /** @description The version of the product in quotes. Each change increases the version. */
+                    ETag: string | unknown | unknown;
+                    /**
+                     * @description The number of seconds since this state was last known to be current. Present only
+                     *     while the catalog is down, and only if the store allows such answers
+                     *     (`cache.serve-stale`).
+                     */
+                    Age?: number;
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Product"];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Retired"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listPools: {
+        parameters: {
+            query?: {
+                /** @description The name of the last pool before the page. Without it, the first page. */
+                after?: components["schemas"]["Name"];
+                /** @description The largest number of pools in the page. */
+                limit?: number;
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of pools. If it has fewer pools than `limit`, it is the last page. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    Link: components["headers"]["NextPage"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Pool"][];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getPool: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path: {
+                /** @example Hall */
+                name: components["schemas"]["Name"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The pool. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Pool"];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Retired"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listProductChanges: {
+        parameters: {
+            query?: {
+                /** @description The number of the last change before the page. Without it, the first page. */
+                after?: number;
+                /** @description The largest number of changes in the page. */
+                limit?: number;
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of changes. If it has fewer changes than `limit`, it is the last page. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description The first change has number 0. */
+                            number: number;
+                            time_ms: components["schemas"]["Time"];
+                            user: string;
+                            action: components["schemas"]["Action"];
+                            name: components["schemas"]["Name"];
+                            price?: components["schemas"]["Price"];
+                            quantity?: number | unknown | unknown;
+                            restock?: components["schemas"]["Restock"];
+                            limit?: components["schemas"]["Limit"];
+                            uses?: components["schemas"]["Uses"];
+                            opens_at?: components["schemas"]["NewSaleTime"];
+                            closes_at?: components["schemas"]["NewSaleTime"];
+                            queue?: components["schemas"]["Queue"];
+                            pace?: components["schemas"]["Pace"];
+                            /**
+                             * @description Present for a change of a pool.
+                             * @constant
+                             */
+                            pool?: true;
+                            if_version?: number;
+                            reason?: components["schemas"]["Note"];
+                            /**
+                             * @description Whether this is an automatic restock. Only the full view has this field,
+                             *     and lists such restocks.
+                             */
+                            automatic?: boolean;
+                            /** @description The id of the request. Only in the full view. */
+                            change_id?: string;
+                            /** @description The own version of the product or pool after the change. */
+                            version: number;
+                        }[];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    changeProducts: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A text that no other request has, for example a random UUID. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "user": "ada",
+                 *       "changes": [
+                 *         {
+                 *           "action": "price",
+                 *           "name": "Tux",
+                 *           "price": 17.99
+                 *         }
+                 *       ]
+                 *     }
+                 */
+                "application/json": {
+                    /** @description The person or program that requests the changes. */
+                    user: string;
+                    changes: components["schemas"]["ProductChange"][];
+                };
+            };
+        };
+        responses: {
+            /** @description The changes are made, and every front end shows them. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The states of the changed products and pools. A pool has the price 0. */
+                        data: {
+                            name: components["schemas"]["Name"];
+                            price: components["schemas"]["Price"];
+                            quantity: number;
+                            version: number;
+                            /** @description Whether the product is no longer sold. */
+                            retired: boolean;
+                            own_quantity?: components["schemas"]["OwnQuantity"];
+                            own_version?: components["schemas"]["OwnVersion"];
+                            /**
+                             * @description Present for a pool.
+                             * @constant
+                             */
+                            pool?: true;
+                        }[];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["ProductExists"];
+            410: components["responses"]["Retired"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listOrders: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The number of the last order before the page. Without it, or with -1, the page begins
+                 *     with the first order that is not archived.
+                 * @example 99
+                 */
+                after?: number;
+                /** @description The largest number of orders in the page. */
+                limit?: number;
+                /**
+                 * @description Selects this number of the newest orders, oldest first. Cannot be combined with other
+                 *     parameters.
+                 */
+                newest?: number;
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of orders. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    /**
+                     * @description The address of the next page. Absent if the page has fewer orders than `limit`, and
+                     *     if the request has the parameter `newest`.
+                     */
+                    Link?: string | unknown | unknown | unknown;
+                    /** @description One header for each restore whose `first_order` is at most `after`; see `GET /restores`. */
+                    Restored?: string;
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Order"][];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    buy: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description A text that no other purchase has, for example a random UUID. Requests with the same key
+                 *     and the same body are the same purchase. Keys are compared as sent, quotes included.
+                 * @example 8c2f7a4e-6d0b-4f6f-9a53-0d1f6f1f2a77
+                 */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "name": "Tux",
+                 *       "quantity": 10
+                 *     }
+                 */
+                "application/json": {
+                    name: components["schemas"]["Name"];
+                    quantity: components["schemas"]["Quantity"];
+                    customer?: components["schemas"]["Customer"];
+                };
+            };
+        };
+        responses: {
+            /** @description The order is stored on a majority of the order replicas. */
+            200: {
+                headers: {
+                    /**
+                     * @description The version of the product after this purchase. A product with a lower version in
+                     *     its `ETag` is older than the purchase.
+                     */
+                    "Product-Version": number;
+                    /** @description Present if an earlier request with the same key placed the order. */
+                    "Idempotent-Replayed"?: "true";
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            order_number: components["schemas"]["OrderNumber"];
+                        };
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["NotEnoughStock"];
+            410: components["responses"]["Retired"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getOrder: {
+        parameters: {
+            query?: {
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The order. Only its `cancelled` ever changes. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Order"];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getOrderOrigin: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The origin of the order. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            number: components["schemas"]["OrderNumber"];
+                            log_index: number;
+                            /** @description The Raft term of the log entry, or null if unknown. */
+                            term: number | null;
+                            /** @description The replica that led in this term, or null if unknown. */
+                            leader: string | null;
+                        };
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listCancellations: {
+        parameters: {
+            query?: {
+                /** @description The position from the header `Link`. Without it, the first page. */
+                after?: number;
+                /** @description The largest number of cancellations in the page. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of cancellations. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    Link: components["headers"]["NextPage"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Cancellation"][];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    cancelOrder: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description A key belongs to one client and one path. The store remembers it for ever, but only after a
+                 *     success. A repeat with the same body changes nothing, and returns the current state. Keys
+                 *     are compared as sent, quotes included.
+                 */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    quantity: components["schemas"]["Quantity"];
+                    /** @description Whether the units can be bought again. */
+                    restock: boolean;
+                    reason?: components["schemas"]["Note"];
+                };
+            };
+        };
+        responses: {
+            /** @description The cancellation is stored, and every front end shows the restocked units. */
+            200: {
+                headers: {
+                    "Idempotent-Replayed": components["headers"]["Replayed"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Cancellation"];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            410: components["responses"]["Archived"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listCancelledUnits: {
+        parameters: {
+            query: {
+                /** @description The numbers of the orders, separated by commas. */
+                orders: components["schemas"]["OrderNumber"][];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One item for each of these orders that has cancellations. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            order_number: components["schemas"]["OrderNumber"];
+                            quantity: components["schemas"]["Quantity"];
+                        }[];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listCheckouts: {
+        parameters: {
+            query?: {
+                customer?: components["schemas"]["Customer"];
+                reference?: components["schemas"]["Reference"];
+                state?: components["schemas"]["CheckoutState"];
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+                /** @description The id of the last checkout before the page. Without it, the first page. */
+                after?: components["schemas"]["CheckoutId"];
+                /** @description The largest number of checkouts in the page. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of checkouts. Only a page without `Link` is the last one. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    Link: components["headers"]["NextPage"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Checkout"][];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    createCheckout: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description A key belongs to one client and one path. The store remembers it for ever, but only after a
+                 *     success. A repeat with the same body changes nothing, and returns the current state. Keys
+                 *     are compared as sent, quotes included.
+                 */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "lines": [
+                 *         {
+                 *           "name": "Tux",
+                 *           "quantity": 2
+                 *         },
+                 *         {
+                 *           "name": "Whale",
+                 *           "quantity": 1
+                 *         }
+                 *       ],
+                 *       "customer": "c-17"
+                 *     }
+                 */
+                "application/json": {
+                    /** @description Lines of the same product are added up, to at most 1,000,000 units. */
+                    lines: {
+                        name: components["schemas"]["Name"];
+                        quantity: components["schemas"]["Quantity"];
+                    }[];
+                    customer?: components["schemas"]["Customer"];
+                    reference?: components["schemas"]["Reference"];
+                    /** @default 600 */
+                    expires_in?: components["schemas"]["Lifetime"];
+                    /**
+                     * @description The store refuses the checkout if it has another total. A waiting checkout
+                     *     expires if the total at its turn is higher.
+                     */
+                    expected_total?: components["schemas"]["Total"];
+                    /**
+                     * @description Whether the store places the orders at once.
+                     * @default false
+                     */
+                    confirm?: boolean;
+                    /**
+                     * @description Whether the checkout joins a queue if it is not its turn at once. This needs a
+                     *     `customer`, excludes `confirm`, and all lines must use the same pool with a queue.
+                     * @default false
+                     */
+                    wait?: boolean;
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["ChangedCheckout"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            410: components["responses"]["Retired"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getCheckout: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The checkout. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Checkout"];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    confirmCheckout: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": {
+                    /**
+                     * @description `retry` takes the units of an expired checkout again, if they could be bought now
+                     *     and the total has not risen. The lines keep their prices. A refusal has a `cause`.
+                     *     A shop that wants this sends it with every confirm.
+                     * @default refuse
+                     * @enum {unknown}
+                     */
+                    if_expired?: "refuse" | "retry";
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["ChangedCheckout"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    releaseCheckout: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": Record<string, never>;
+            };
+        };
+        responses: {
+            200: components["responses"]["ChangedCheckout"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    extendCheckout: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description A key belongs to one client and one path. The store remembers it for ever, but only after a
+                 *     success. A repeat with the same body changes nothing, and returns the current state. Keys
+                 *     are compared as sent, quotes included.
+                 */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    expires_in: components["schemas"]["Lifetime"];
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["ChangedCheckout"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listEvents: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The id of the last event that the client has, or `now` for new events only. Without it, the
+                 *     feed begins at the first order that is not archived.
+                 */
+                after?: components["parameters"]["AfterEvent"];
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+                /** @description The largest number of events in the page. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of events. Only an empty page means that the reader is up to date. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    Link: components["headers"]["NextPage"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["FeedEvent"][];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            410: components["responses"]["EventGone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getSalesReport: {
+        parameters: {
+            query?: {
+                /** @description Whether a row is one product on one day, or one product on all days. */
+                by?: "day" | "product";
+                /** @description The first day. Without it, the report begins with the first order. */
+                from?: components["schemas"]["Day"];
+                /** @description The last day. Without it, the report ends now. */
+                to?: components["schemas"]["Day"];
+                /**
+                 * @description The name of the IANA time zone whose days count.
+                 * @example Europe/Berlin
+                 */
+                zone?: string;
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /**
+             * @description All rows in which something was sold or cancelled, in the order of the day and then of the
+             *     code points of the name. There are no pages.
+             */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    /** @description Changes with every change of the orders and the checkouts. */
+                    ETag: string;
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["SalesRow"][];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            410: components["responses"]["DaysArchived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getCluster: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The answers of all nodes, and what follows from them together. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Cluster"];
+                    };
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getStatus: {
+        parameters: {
+            query?: {
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state of the node. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NodeStatus"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    streamForPage: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The topics, separated by commas. Without it, all topics.
+                 * @example products,orders
+                 */
+                topics?: string | unknown | unknown;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Events"];
+            400: components["responses"]["Invalid"];
+            406: components["responses"]["NotAcceptable"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listRestores: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The restores. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Restore"][];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    streamOrders: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The number of the last order that the client has, or -1 for all orders that are not
+                 *     archived. Without it, the stream begins with the next new order.
+                 */
+                after?: number;
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: {
+                /** @description Takes precedence over `after`. Browsers send it when they reconnect. */
+                "Last-Event-ID"?: number;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Events"];
+            400: components["responses"]["Invalid"];
+            406: components["responses"]["NotAcceptable"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    streamEvents: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The id of the last event that the client has, or `now` for new events only. Without it, the
+                 *     feed begins at the first order that is not archived.
+                 */
+                after?: components["parameters"]["AfterEvent"];
+                /** @description Selects the full view, which has further fields. */
+                view?: components["parameters"]["View"];
+            };
+            header?: {
+                /** @description Takes precedence over `after`. Browsers send it when they reconnect. */
+                "Last-Event-ID"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Events"];
+            400: components["responses"]["Invalid"];
+            406: components["responses"]["NotAcceptable"];
+            410: components["responses"]["EventGone"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    streamProducts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Events"];
+            406: components["responses"]["NotAcceptable"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    streamCluster: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Events"];
+            406: components["responses"]["NotAcceptable"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getDescription: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description This document. */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ContentTag"];
+                    Vary: components["headers"]["VaryByAccept"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/yaml": string;
+                    "application/json": Record<string, never>;
+                };
+            };
+            304: components["responses"]["NotModified"];
+            default: components["responses"]["Error"];
+        };
+    };
+}

@@ -1,0 +1,248 @@
+// Repeats a request at the front ends until one decides it, and works out what a failure means.
+
+import { setMaxListeners } from 'node:events';
+import type { IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { NoAnswer, type Connections } from './connections.js';
+import { RefusedError, StoreError, UnavailableError, UnknownOutcomeError } from './errors.js';
+import { parse } from './json.js';
+import type { Request } from './request.js';
+import type { CallOptions, ErrorDetails } from './types.js';
+
+/** If there are several front ends, the next one gets the request after this time. */
+const ATTEMPT_MS = 3_000;
+const FIRST_PAUSE_MS = 100;
+const MAX_PAUSE_MS = 1_000;
+/** A longer timer of Node.js would fire at once. */
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+
+/** The statuses with which the store judges the request itself, and so also its repetitions. */
+const VERDICTS = [400, 404, 409, 410, 413, 415, 422];
+
+/** The body is read, except that of a stream. */
+export interface Reply {
+  response: IncomingMessage;
+  body: unknown;
+}
+
+export class Retries {
+  readonly #closed = new AbortController();
+  /** The front end at which the next call begins. */
+  #current = 0;
+
+  constructor(
+    private readonly connections: Connections,
+    readonly timeoutMs: number,
+  ) {
+    checkTimeout(timeoutMs);
+    setMaxListeners(0, this.#closed.signal);
+  }
+
+  /** Returns an answer with status 200, or 304 for a conditional request. */
+  async send(request: Request, options: CallOptions): Promise<Reply> {
+    const deadline = performance.now() + checkTimeout(options.timeoutMs ?? this.timeoutMs);
+    const { frontEnds } = this.connections;
+    const attempts = new Attempts(request);
+    const { signal, release } = this.endedBy(options.signal);
+    try {
+      for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
+        for (const frontEnd of [
+          ...frontEnds.slice(this.#current),
+          ...frontEnds.slice(0, this.#current),
+        ]) {
+          signal.throwIfAborted();
+          const leftMs = deadline - performance.now();
+          if (leftMs <= 0) {
+            throw attempts.outOfTime();
+          }
+          const limitMs =
+            frontEnds.length > 1 && !request.isSlow ? Math.min(leftMs, ATTEMPT_MS) : leftMs;
+          const reply = attempts.judge(
+            await this.connections
+              .send(frontEnd, request, limitMs, signal, (response) => receive(request, response))
+              .catch((failure: NoAnswer) => failure),
+          );
+          if (reply) {
+            return reply;
+          }
+          signal.throwIfAborted();
+          if (frontEnds[this.#current] === frontEnd) {
+            this.#current = (this.#current + 1) % frontEnds.length;
+          }
+        }
+        // The pause is random, so that the clients of a store that was down do not return together.
+        const waitMs = attempts.endRound() + jitter(pauseMs);
+        if (performance.now() + waitMs >= deadline) {
+          throw attempts.outOfTime();
+        }
+        await this.pause(waitMs, signal);
+      }
+    } catch (error) {
+      throw signal.aborted && error === signal.reason ? attempts.aborted(error) : error;
+    } finally {
+      release();
+    }
+  }
+
+  /** Throws the reason of the signal, or an error if the client is closed. */
+  async pause(ms: number, callers: AbortSignal | undefined): Promise<void> {
+    const { signal, release } = this.endedBy(callers);
+    if (!signal.aborted) {
+      await new Promise<void>((resolve) => {
+        const timer = setTimeout(resolve, ms);
+        signal.onabort = () => resolve(clearTimeout(timer));
+      });
+    }
+    release();
+    signal.throwIfAborted();
+  }
+
+  /** Joins a caller's signal with `close`. AbortSignal.any would leak memory in Node.js 20. */
+  endedBy(callers: AbortSignal | undefined): { signal: AbortSignal; release: () => void } {
+    const joined = new AbortController();
+    const sources = callers ? [callers, this.#closed.signal] : [this.#closed.signal];
+    const abort = () => joined.abort(sources.find((source) => source.aborted)?.reason);
+    sources.forEach((source) =>
+      source.aborted ? abort() : source.addEventListener('abort', abort),
+    );
+    return {
+      signal: joined.signal,
+      release: () => sources.forEach((source) => source.removeEventListener('abort', abort)),
+    };
+  }
+
+  close(): void {
+    this.#closed.abort(new StoreError('the client is closed'));
+    this.connections.close();
+  }
+}
+
+/** What the attempts of one call have shown. */
+class Attempts {
+  /** Whether an attempt may have had an effect. */
+  #inDoubt = false;
+  /** Whether an attempt may still be under way at a front end. */
+  #lost = false;
+  #notBefore = 0;
+  #untrusted?: NoAnswer;
+  #last?: Error;
+  /** The last attempt may have too little time for an answer, and must not hide an earlier one. */
+  #lastAnswer?: string;
+
+  constructor(private readonly request: Request) {}
+
+  /** Returns a success, throws if the call has failed, and returns nothing if it goes on. */
+  judge(result: Reply | NoAnswer): Reply | undefined {
+    if (result instanceof NoAnswer) {
+      this.#last = result;
+      this.#lost ||= result.kind === 'lost';
+      this.#inDoubt ||= this.#lost;
+      this.#untrusted = result.kind === 'untrusted' ? result : this.#untrusted;
+      return undefined;
+    }
+    const { statusCode: status = 0, headers } = result.response;
+    const unchanged = status === 304 && 'If-None-Match' in this.request.headers;
+    if (unchanged || (status === 200 && isSuccess(this.request, result))) {
+      return result;
+    }
+    const details = errorIn(result.body);
+    const said = details?.message ?? `the answer with status ${status} is not one of the store`;
+    const message = `${this.request.name}: ${said}`;
+    const error =
+      status === 409 && details?.reason
+        ? new RefusedError(message, details)
+        : new StoreError(message, { status, details });
+
+    // Only a proxy sends 502 and 504. Its front end may have received the request.
+    this.#lost ||= status === 502 || status === 504;
+    this.#inDoubt ||= status < 300 || status >= 500;
+    if ([429, 502, 503, 504].includes(status)) {
+      const seconds = /^\d{1,9}$/.exec(headers['retry-after'] ?? '')?.[0] ?? 0;
+      this.#notBefore = Math.max(this.#notBefore, performance.now() + 1000 * Number(seconds));
+      this.#last = error;
+      this.#lastAnswer = details?.message ?? `status ${status}`;
+      return undefined;
+    }
+    // A revoked token, for example, says nothing about the attempts before it.
+    const decided =
+      details &&
+      VERDICTS.includes(status) &&
+      !(status === 409 && this.#lost && this.request.canOutliveRefusal);
+    throw (!decided && this.#unknown(message, error)) || error;
+  }
+
+  /** Called when all front ends have failed. Returns how long they want the client to wait. */
+  endRound(): number {
+    if (this.#untrusted && !this.#inDoubt && !this.#lastAnswer) {
+      const cause = this.#untrusted;
+      throw new StoreError(`${this.request.name}: ${cause.message}`, { cause });
+    }
+    return Math.max(0, this.#notBefore - performance.now());
+  }
+
+  outOfTime(): StoreError {
+    const cause = this.#last;
+    const why = [
+      cause instanceof NoAnswer && cause.message,
+      this.#lastAnswer && `the last answer was: ${this.#lastAnswer}`,
+    ];
+    const message = `${this.request.name}: ${why.filter(Boolean).join('; ') || 'the time is up'}`;
+    return this.#unknown(message, cause) ?? new UnavailableError(message, { cause });
+  }
+
+  aborted(reason: unknown): unknown {
+    return this.#unknown(`${this.request.name} was aborted`, reason) ?? reason;
+  }
+
+  #unknown(message: string, cause: unknown): UnknownOutcomeError | undefined {
+    const { key } = this.request;
+    return key && this.#inDoubt ? new UnknownOutcomeError(message, key, cause) : undefined;
+  }
+}
+
+async function receive(request: Request, response: IncomingMessage): Promise<Reply> {
+  if (isStream(request, response)) {
+    return { response, body: undefined };
+  }
+  const json = await text(response);
+  try {
+    return { response, body: request.target === '/openapi' ? JSON.parse(json) : parse(json) };
+  } catch {
+    return { response, body: undefined };
+  }
+}
+
+function isStream(request: Request, response: IncomingMessage): boolean {
+  const type = response.headers['content-type']?.split(';')[0];
+  return (
+    response.statusCode === 200 && type === 'text/event-stream' && type === request.headers.Accept
+  );
+}
+
+function isSuccess(request: Request, { response, body }: Reply): boolean {
+  if (request.headers.Accept === 'text/event-stream') {
+    return isStream(request, response);
+  }
+  const hasEnvelope = !['GET /status', 'GET /openapi'].includes(request.name);
+  const content = hasEnvelope ? (body as { data?: unknown } | undefined)?.data : body;
+  return typeof content === 'object' && content !== null;
+}
+
+function errorIn(body: unknown): ErrorDetails | undefined {
+  const error = (body as { error?: ErrorDetails } | undefined)?.error;
+  return typeof error?.message === 'string' ? error : undefined;
+}
+
+function checkTimeout(ms: number): number {
+  if (!(typeof ms === 'number' && ms > 0 && ms <= MAX_TIMEOUT_MS)) {
+    throw new TypeError(
+      `timeoutMs must be a number above 0 and at most ${MAX_TIMEOUT_MS}, not ${ms}`,
+    );
+  }
+  return ms;
+}
+
+/** A random time from half of this time to all of it. */
+export function jitter(ms: number): number {
+  return (ms * (1 + Math.random())) / 2;
+}

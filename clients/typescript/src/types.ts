@@ -1,0 +1,105 @@
+// Short names for the generated types.
+
+import type { components, operations, paths } from './generated.js';
+
+type Schemas = components['schemas'];
+type Json<T> = T extends { content: { 'application/json': infer Body } } ? Body : never;
+type With<T, Fields extends keyof T> = T & Required<Pick<T, Fields>>;
+
+export type Cancellation = Schemas['Cancellation'];
+export type Checkout = Schemas['Checkout'];
+export type FeedEvent = Schemas['FeedEvent'];
+export type Order = Schemas['Order'];
+export type Pool = Schemas['Pool'];
+export type Product = Schemas['Product'];
+export type ProductChange = Schemas['ProductChange'];
+export type Restore = Schemas['Restore'];
+export type SalesRow = Schemas['SalesRow'];
+export type StreamEvent = Schemas['StreamEvent'];
+
+export type Basket = RequestBody<'/checkouts'>;
+export type CheckoutQuery = Query<operations['listCheckouts']>;
+export type ReportQuery = Query<operations['getSalesReport']>;
+
+/** A checkout whose lines have become orders. */
+export interface ConfirmedCheckout extends Checkout {
+  state: 'confirmed';
+  lines: With<Checkout['lines'][number], 'order_number'>[];
+}
+
+/** The field `error` of an answer. */
+export type ErrorDetails = Schemas['Error']['error'];
+
+type Reason = Schemas['RefusalReason'];
+
+/** The fields that always come with a reason. */
+interface FieldsOfReason {
+  out_of_stock: 'lines';
+  limit_exceeded: 'lines';
+  price_changed: 'total';
+  too_many: 'remaining';
+  not_open: 'opens_at';
+}
+
+/** Why the status is 409. A test of `reason` narrows it. A later store can add reasons. */
+export type Refusal = {
+  [R in Reason]: { reason: R; message: string } & (R extends keyof FieldsOfReason
+    ? Required<Pick<ErrorDetails, FieldsOfReason[R]>>
+    : R extends 'expired'
+      ? Pick<ErrorDetails, 'cause'>
+      : unknown);
+}[Reason];
+
+type PathsWith<Item> = { [P in keyof paths]: paths[P] extends Item ? P : never }[keyof paths];
+type Answering<Success> = PathsWith<{ get: { responses: { 200: Success } } }>;
+
+export type GetPath = Answering<{ content: { 'application/json': unknown } }>;
+export type PostPath = PathsWith<{ post: object }>;
+export type StreamPath = Answering<{ content: { 'text/event-stream': unknown } }>;
+/** The lists that end. The feed always has a next page. */
+export type ListPath = Exclude<Answering<{ headers: { Link: unknown } }>, '/events'> & GetPath;
+
+export type RequestBody<P extends PostPath> = Json<NonNullable<paths[P]['post']['requestBody']>>;
+export type GetBody<P extends GetPath> = Json<paths[P]['get']['responses'][200]>;
+export type PostBody<P extends PostPath> = Json<paths[P]['post']['responses'][200]>;
+export type ListItem<P extends ListPath> = GetBody<P> extends { data: (infer T)[] } ? T : never;
+
+type Query<Operation extends { parameters: { query?: unknown } }> = NonNullable<
+  Operation['parameters']['query']
+>;
+
+export interface CallOptions {
+  /** Ends the call. A write that may have arrived then throws an `UnknownOutcomeError`. */
+  signal?: AbortSignal | undefined;
+  /** How long the call may take with all its retries. The default is that of the client. */
+  timeoutMs?: number | undefined;
+}
+
+export interface WriteOptions extends CallOptions {
+  /**
+   * The `Idempotency-Key`, by default a random one. A program that must not write twice after its
+   * own crash chooses the key, and stores it first.
+   */
+  key?: string | undefined;
+}
+
+export type GetOptions<P extends GetPath | StreamPath> = CallOptions &
+  Pick<paths[P]['get']['parameters'], 'path' | 'query'>;
+export type PostOptions<P extends PostPath> = WriteOptions &
+  Pick<paths[P]['post']['parameters'], 'path'> & { body: RequestBody<P> };
+
+/** The last argument of a read, which may be left out if the route requires no parameter. */
+export type GetArguments<P extends GetPath | StreamPath> = paths[P]['get']['parameters'] extends
+  | { path: object }
+  | { query: object }
+  ? [options: GetOptions<P>]
+  : [options?: GetOptions<P>];
+
+/** An answer with status 200. */
+export interface Answer<Body> {
+  body: Body;
+  /** The names are in lower case. */
+  headers: Record<string, string | string[] | undefined>;
+  /** The value of `after` for the next page, if the answer links to one. */
+  next: string | undefined;
+}

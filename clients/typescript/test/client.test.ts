@@ -1,0 +1,319 @@
+// The client against front ends that follow a script, for what a real store does only by chance.
+
+import assert from 'node:assert/strict';
+import { getEventListeners } from 'node:events';
+import { suite, test } from 'node:test';
+import {
+  fromCents,
+  PlaceLostError,
+  RefusedError,
+  StoreError,
+  toCents,
+  ToyStore,
+  UnavailableError,
+  UnknownOutcomeError,
+} from 'toystore-client';
+import {
+  collect,
+  error,
+  failure,
+  frontEnd,
+  hang,
+  hangUp,
+  nobody,
+  ok,
+  reply,
+  until,
+  type Step,
+} from './support.js';
+
+const tux = { name: 'Tux', quantity: 1 };
+const bought = ok({ order_number: 7 });
+const noStock = error(409, {
+  reason: 'out_of_stock',
+  lines: [{ name: 'Tux', wanted: 1, available: 0 }],
+});
+/** No pause fits after this answer, so a call ends without waiting for its limit. */
+const downForLong = error(503, {}, { 'Retry-After': '3600' });
+const patient = { timeoutMs: 60_000 };
+const event = (id: string) => ({ id, type: 'order.placed', data: {} });
+const next = (after: string) => ({ Link: `</x?limit=1&after=${after}>; rel="next"` });
+
+suite('retries', { concurrency: true }, () => {
+  test('a write goes from address to address with one key, and the next call stays there', async (t) => {
+    const fronts = await Promise.all(
+      [hangUp, error(503), reply(502, 'proxy'), error(429), bought].map((step) =>
+        frontEnd(t, step),
+      ),
+    );
+    const store = new ToyStore([await nobody(t), ...fronts.map(({ url }) => url)], patient);
+    assert.equal(await store.buy(tux), 7);
+    const keys = fronts.flatMap(({ requests }) => requests.map(({ key }) => key));
+    assert.equal(new Set(keys).size, 1);
+    assert.match(String(keys[0]), /^[0-9a-f-]{36}$/);
+    await store.buy(tux);
+    const arrivals = fronts.map(
+      ({ requests }) => requests.find(({ key }) => key !== keys[0])?.time ?? Infinity,
+    );
+    assert.equal(arrivals.indexOf(Math.min(...arrivals)), 4);
+  });
+
+  test('Retry-After holds, also if another address has failed since', async (t) => {
+    const busy = await frontEnd(t, error(503, {}, { 'Retry-After': '1' }), bought);
+    await new ToyStore([busy.url, await nobody(t)], patient).buy(tux);
+    const [first, second] = busy.requests;
+    assert.ok(first && second && second.time - first.time >= 1000);
+  });
+
+  test('a front end that hangs is left, and so is one that stops within its answer', async (t) => {
+    const halting: Step = (response) => response.writeHead(200).write('{"data":');
+    await Promise.all(
+      [hang, halting].map(async (step) => {
+        const [stuck, sound] = [await frontEnd(t, step), await frontEnd(t, bought)];
+        assert.equal(await new ToyStore([stuck.url, sound.url], patient).buy(tux), 7);
+      }),
+    );
+  });
+
+  test('a report stays at a slow front end, but leaves a silent host', async (t) => {
+    const [silent, slow] = [
+      await frontEnd(t, hang),
+      await frontEnd(t, (...both) => setTimeout(ok([]), 3_500, ...both)),
+    ];
+    silent.silent = true;
+    assert.deepEqual(await new ToyStore([silent.url, slow.url], patient).report(), []);
+    assert.equal(slow.requests.length, 1);
+  });
+
+  test('a list follows its links past an empty page', async (t) => {
+    const front = await frontEnd(t, ok([1], next('a%26b+c')), ok([], next('d')), ok([2]));
+    assert.deepEqual(await new ToyStore(`${front.url}/store/`).pools(patient), [1, 2]);
+    assert.deepEqual(
+      front.requests.map(({ url }) => url),
+      ['/store/pools', '/store/pools?after=a%26b%20c', '/store/pools?after=d'],
+    );
+  });
+
+  test('awaitTurn outlasts a failure, and returns a waiting checkout when the time is up', async (t) => {
+    const waiting = ok({ state: 'waiting', ahead: 0 });
+    const front = await frontEnd(t, waiting, downForLong, ok({ state: 'reserved' }), waiting);
+    const store = new ToyStore(front.url, patient);
+    assert.equal((await store.awaitTurn('c')).state, 'reserved');
+    assert.equal((await store.awaitTurn('c', { longestMs: 50 })).state, 'waiting');
+  });
+});
+
+suite('outcomes', { concurrency: true }, () => {
+  const calls = {
+    purchase: (store: ToyStore) => store.buy(tux, { key: 'k' }),
+    'confirmed basket': (store: ToyStore) =>
+      store.createCheckout({ lines: [tux], confirm: true }, { key: 'k' }),
+    'change of products': (store: ToyStore) => store.changeProducts('ada', [], { key: 'k' }),
+    reservation: (store: ToyStore) => store.createCheckout({ lines: [tux] }, { key: 'k' }),
+    confirm: (store: ToyStore) => store.confirm('c'),
+    read: (store: ToyStore) => store.product('Tux'),
+  };
+  const cases: [keyof typeof calls, string, Step[], new (...args: never[]) => StoreError][] = [
+    ['purchase', '409', [noStock], RefusedError],
+    ['purchase', '409 without a reason', [error(409)], StoreError],
+    ['purchase', '503 and 409', [error(503), noStock], RefusedError],
+    ['purchase', 'no answer and 409', [hangUp, noStock], UnknownOutcomeError],
+    ['purchase', '504 and 409', [reply(504, 'proxy'), noStock], UnknownOutcomeError],
+    ['confirmed basket', 'no answer and 409', [hangUp, noStock], UnknownOutcomeError],
+    ['change of products', 'no answer and 409', [hangUp, error(409)], UnknownOutcomeError],
+    ['reservation', 'no answer and 409', [hangUp, noStock], RefusedError],
+    ['confirm', 'no answer and 409', [hangUp, error(409, { reason: 'expired' })], RefusedError],
+    ['confirm', 'no answer and 401', [hangUp, error(401)], UnknownOutcomeError],
+    ['purchase', "no answer and a proxy's 404", [hangUp, reply(404, 'proxy')], UnknownOutcomeError],
+    ['purchase', 'no answer and 422', [hangUp, error(422)], StoreError],
+    ['purchase', '401', [error(401)], StoreError],
+    ['purchase', '500', [error(500)], UnknownOutcomeError],
+    ['purchase', '503 to the end', [downForLong], UnknownOutcomeError],
+    ['purchase', '429 to the end', [error(429, {}, { 'Retry-After': '3600' })], UnavailableError],
+    ['purchase', '200 without data', [reply(200, '<html>')], UnknownOutcomeError],
+    ['read', '200 without data', [reply(200, {})], StoreError],
+    ['read', '503 to the end', [hangUp, downForLong], UnavailableError],
+  ];
+  for (const [call, answers, steps, expected] of cases) {
+    test(`a ${call} that gets ${answers} throws ${expected.name}`, async (t) => {
+      const front = await frontEnd(t, ...steps);
+      const thrown = await failure(expected, calls[call](new ToyStore(front.url, patient)));
+      assert.equal(front.requests.length, steps.length);
+      if (thrown instanceof UnknownOutcomeError) {
+        assert.equal(thrown.key, front.requests[0]?.key);
+        assert.equal(thrown.status, undefined);
+      }
+    });
+  }
+
+  test('a write that never had a connection has had no effect', async (t) => {
+    await failure(UnavailableError, new ToyStore(await nobody(t), { timeoutMs: 300 }).buy(tux));
+  });
+
+  test('the time limit ends a request that hangs', async (t) => {
+    const store = new ToyStore((await frontEnd(t, hang)).url, patient);
+    await failure(UnavailableError, store.product('Tux', { timeoutMs: 200 }));
+  });
+
+  test('an abort throws its reason, unless a write may have arrived', async (t) => {
+    const front = await frontEnd(t, hang);
+    const store = new ToyStore(front.url, patient);
+    const stop = new AbortController();
+    const { signal } = stop;
+    const read = failure(RangeError, store.product('Tux', { signal }));
+    const write = failure(UnknownOutcomeError, store.buy(tux, { signal, key: 'k' }));
+    await until('both have arrived', () => front.requests.length === 2);
+    stop.abort(new RangeError());
+    assert.equal((await write).cause, await read);
+    await failure(RangeError, store.buy(tux, { signal }));
+    assert.equal(front.requests.length, 2);
+    assert.equal(getEventListeners(signal, 'abort').length, 0);
+  });
+
+  test('close ends a call that pauses, and all later ones', async (t) => {
+    const front = await frontEnd(t, error(503, {}, { 'Retry-After': '3000' }));
+    const store = new ToyStore(front.url, { timeoutMs: 3_600_000 });
+    const write = failure(UnknownOutcomeError, store.buy(tux));
+    await until('it has arrived', () => front.requests.length === 1);
+    store.close();
+    await write;
+    assert.match((await failure(StoreError, collect(store.feed()))).message, /closed/);
+  });
+
+  test('a refusal narrows by its reason', async (t) => {
+    const { refusal } = await failure(
+      RefusedError,
+      new ToyStore((await frontEnd(t, noStock)).url).buy(tux, patient),
+    );
+    // @ts-expect-error Only some reasons have lines.
+    assert.ok(refusal.lines);
+    assert.ok(refusal.reason === 'out_of_stock');
+    assert.equal(refusal.lines[0]?.available, 0);
+  });
+});
+
+suite('exact values', () => {
+  test('money keeps all its digits in both directions, and texts are left alone', async (t) => {
+    const reference = '\\","total":1.5,"price":"2';
+    const json = `{"data":{"reference":${JSON.stringify(reference)},"total" : 19999999999999999.99,"net":-0.5,"ahead":3}}`;
+    const front = await frontEnd(t, reply(200, json));
+    const basket = { lines: [], reference, expected_total: '19999999999999999.99' };
+    assert.deepEqual(await new ToyStore(front.url, patient).createCheckout(basket), {
+      reference,
+      total: '19999999999999999.99',
+      net: '-0.50',
+      ahead: 3,
+    });
+    assert.equal(
+      front.requests[0]?.body,
+      `{"lines":[],"reference":${JSON.stringify(reference)},"expected_total":19999999999999999.99}`,
+    );
+  });
+
+  test('cents convert without rounding', () => {
+    assert.deepEqual(['0', '0.07', '1.1', '-0.05'].map(toCents), [0n, 7n, 110n, -5n]);
+    assert.deepEqual([0n, 7n, 110n, -5n].map(fromCents), ['0.00', '0.07', '1.10', '-0.05']);
+    for (const wrong of ['', '1.005', '1e3', '1,50', ' 1', '01', '1.']) {
+      assert.throws(() => toCents(wrong), TypeError);
+    }
+  });
+
+  test('what would arrive changed is refused before anything is sent', async (t) => {
+    const front = await frontEnd(t, bought);
+    const store = new ToyStore(front.url);
+    const wrong = [
+      ...['', ' a', 'a ', 'é', 'a\nb'].map((key) => store.buy(tux, { key })),
+      ...['', '.', '..', '\ud800'].map((id) => store.release(id)),
+      store.checkouts({ customer: '\udc00' }),
+      store.extend('c', NaN),
+      store.buy(tux, { timeoutMs: Infinity }),
+      // @ts-expect-error Money is a text.
+      store.createCheckout({ lines: [tux], expected_total: 0.1 + 0.2 }),
+      // @ts-expect-error This route needs a name.
+      store.get('/products/{name}'),
+    ];
+    await Promise.all(wrong.map((call) => failure(TypeError, call)));
+    assert.deepEqual(front.requests, []);
+  });
+
+  test('wrong addresses, authorities and tokens are refused at once', () => {
+    assert.throws(() => new ToyStore([]), /at least one/);
+    assert.throws(() => new ToyStore('localhost:1'), /must be like/);
+    assert.throws(() => new ToyStore('http://127.0.0.1/store'), /slash/);
+    assert.throws(() => new ToyStore('http://127.0.0.1', { token: 't' }), /https/);
+    assert.throws(() => new ToyStore('https://127.0.0.1', { ca: 'ca.pem' }), /content/);
+    assert.throws(
+      () => new ToyStore('https://127.0.0.1', { token: 'sécret' }),
+      /^(?!.*cret).*ASCII/,
+    );
+  });
+});
+
+suite('the feed and streams', { concurrency: true }, () => {
+  test('the feed resumes at its place after failures', async (t) => {
+    const front = await frontEnd(
+      t,
+      ok([], next('a')),
+      downForLong,
+      ok([event('b')], next('b')),
+      hangUp,
+      ok([event('c')]),
+    );
+    const [ids, outages]: [string[], unknown[]] = [[], []];
+    const feed = new ToyStore(front.url, patient).feed({
+      after: 'now',
+      onUnavailable: (e) => outages.push(e),
+    });
+    for await (const { id } of feed) {
+      if (ids.push(id) === 2) break;
+    }
+    assert.deepEqual([ids, outages.length], [['b', 'c'], 1]);
+    assert.deepEqual(
+      front.requests.map(({ url }) => /after=(\w+)/.exec(url)?.[1]),
+      ['now', 'a', 'a', 'b', 'b'],
+    );
+  });
+
+  test('the feed reports the restore that has lost its place, but none for archived orders', async (t) => {
+    const restores = [
+      { first_order: 3, time_ms: 1 },
+      { first_order: 9, time_ms: 2 },
+    ];
+    for (const [message, restore] of [
+      ['a restore has lost it', restores[1]],
+      ['order 4 is archived', undefined],
+    ] as const) {
+      const front = await frontEnd(t, error(410, { message }), ok(restores));
+      const lost = await failure(
+        PlaceLostError,
+        collect(new ToyStore(front.url, patient).feed({ after: 'a' })),
+      );
+      assert.deepEqual(lost.restore, restore);
+    }
+  });
+
+  test('a signal ends a feed that waits', async (t) => {
+    const front = await frontEnd(t, ok([], next('a')));
+    const stop = new AbortController();
+    const ended = failure(RangeError, collect(new ToyStore(front.url, patient).feed(stop)));
+    await until('it has asked', () => front.requests.length > 0);
+    stop.abort(new RangeError());
+    await ended;
+  });
+
+  test('a stream ends with its last event, and throws if it breaks off', async (t) => {
+    const type = { 'Content-Type': 'text/event-stream' };
+    const order = ': comment\n\nid: 1\nevent: order\ndata: {"unit_price":1.10}\n\n';
+    const front = await frontEnd(
+      t,
+      reply(200, `${order}event: end\ndata: {}\n\n`, type),
+      reply(200, `${order}event: or`, type),
+    );
+    const store = new ToyStore(front.url, patient);
+    assert.deepEqual(await collect(store.stream('/streams/orders')), [
+      { id: '1', event: 'order', data: { unit_price: '1.10' } },
+      { id: undefined, event: 'end', data: {} },
+    ]);
+    await failure(UnavailableError, collect(store.stream('/streams/orders')));
+  });
+});
