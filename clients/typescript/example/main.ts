@@ -1,0 +1,52 @@
+// Starts the shop. Its settings are environment variables; docs/typescript.md lists them.
+
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import Stripe from 'stripe';
+import { ToyStore } from 'toystore-client';
+import { Payments, SESSION_SECONDS } from './payments.js';
+import { recordsIn } from './records.js';
+import { routes } from './routes.js';
+
+const { STORE_CA, STORE_TOKEN, STRIPE_STAND_IN_PORT } = process.env;
+
+function setting(name: string, otherwise?: string): string {
+  const value = process.env[name] || otherwise;
+  if (value === undefined) throw new Error(`the shop needs the environment variable ${name}`);
+  return value;
+}
+
+function count(name: string, otherwise: number, most: number): number {
+  const value = Number(setting(name, String(otherwise)));
+  if (!(Number.isInteger(value) && value >= 1 && value <= most)) {
+    throw new Error(`${name} must be a whole number from 1 to ${most}`);
+  }
+  return value;
+}
+
+const store = new ToyStore(setting('STORE_URLS').split(','), {
+  ca: STORE_CA ? readFileSync(STORE_CA) : undefined,
+  token: STORE_TOKEN || undefined,
+});
+const stripe = new Stripe(setting('STRIPE_SECRET_KEY'), {
+  telemetry: false,
+  ...(STRIPE_STAND_IN_PORT && { host: '127.0.0.1', port: STRIPE_STAND_IN_PORT, protocol: 'http' }),
+});
+// By default the reservation outlasts the session, with two minutes for the callback. A shorter
+// time frees places sooner, but a slow buyer may then pay for places that are gone.
+const holdSeconds = count('SHOP_HOLD_SECONDS', SESSION_SECONDS + 120, 86_400);
+const payments = new Payments(store, stripe, recordsIn(setting('SHOP_DATA')), holdSeconds);
+
+const port = count('SHOP_PORT', 3000, 65_535);
+const url = new URL(setting('SHOP_URL', `http://127.0.0.1:${port}`)).origin;
+const shop = routes({
+  store,
+  payments,
+  url,
+  webhookSecret: setting('STRIPE_WEBHOOK_SECRET'),
+  pool: setting('SHOP_POOL', 'Hall'),
+  turnSeconds: count('SHOP_TURN_SECONDS', 300, 86_400),
+});
+createServer(shop).listen(port, '127.0.0.1', () => console.log(`The shop is at ${url}/`));
+
+await payments.refundCancellations();

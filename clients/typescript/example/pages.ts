@@ -1,0 +1,123 @@
+// What the buyer sees. The pages need no script.
+
+import { randomUUID } from 'node:crypto';
+import type { Checkout, Money, Pool, Product, Refusal } from 'toystore-client';
+import { CURRENCY, type PaymentState } from './payments.js';
+import { html, type Html, type Page } from './web.js';
+
+const price = (amount: Money) => `${amount}\u00a0${CURRENCY.toUpperCase()}`;
+const home = html`<p><a href="/">Back to the shop</a></p>`;
+
+/** A form that is sent twice has the same key both times, so the store acts once. */
+const key = () => html`<input type="hidden" name="key" value="${randomUUID()}" />`;
+
+export function front(pool: Pool, products: Product[], baskets: Checkout[]): Page {
+  const news = {
+    upcoming: 'The sale has not opened yet. Join the queue now: a draw decides who comes first.',
+    open: `Free places: ${pool.quantity}. Waiting buyers: ${pool.waiting}.`,
+    closed: 'The sale has closed.',
+  };
+  const rows = products.map(
+    (product, i) => html`<tr>
+      <td><label for="line-${i}">${product.name}</label></td>
+      <td>${price(product.price)}</td>
+      <td>
+        <input id="line-${i}" name="quantity:${product.name}" type="number" min="0" value="0" />
+      </td>
+    </tr>`,
+  );
+  const links = baskets.map(
+    ({ id, total, state }) => html`<li><a href="/baskets/${id}">${price(total)}</a>, ${state}</li>`,
+  );
+  const content = html`<p>${news[pool.state]}</p>
+    <form method="post" action="/baskets">
+      <table>${rows}</table>
+      ${key()}<button>Join the queue</button>
+    </form>
+    ${links.length > 0 && html`<h2>Your baskets</h2><ul>${links}</ul>`}`;
+  return { title: `Tickets: ${pool.name}`, content };
+}
+
+/** A basket that has not become tickets. */
+export function basket(checkout: Checkout, payment: PaymentState): Page {
+  const { id, state, ahead, expires_in = 0, lines, total } = checkout;
+  const button = (action: string, label: string) =>
+    html`<form method="post" action="/baskets/${id}/${action}"><button>${label}</button></form>`;
+  const page = (title: string, text: string, actions: Html, reloadSeconds?: number): Page => {
+    const rows = lines.map(
+      (line) =>
+        html`<tr><td>${line.name}</td><td>${line.quantity} × ${price(line.unit_price)}</td></tr>`,
+    );
+    const content = html`<p>${text}</p>
+      <table>${rows}<tr><th>Total</th><th>${price(total)}</th></tr></table>
+      ${actions}`;
+    return { title, content, reloadSeconds };
+  };
+
+  if (payment === 'refunded') {
+    return page('You get your money back', 'The places were gone when your payment arrived.', home);
+  }
+  if (payment === 'pending') {
+    const text =
+      'Your bank has not paid yet. If the places are gone by then, you get your money back.';
+    return page('Waiting for your payment', text, home, 5);
+  }
+  if (state === 'waiting') {
+    const text =
+      ahead === undefined ? 'You have no number yet.' : `Buyers before you: at most ${ahead}.`;
+    // Those far back ask less often.
+    const seconds = Math.min(2 + Math.floor((ahead ?? 0) / 50), 30);
+    return page(
+      'You are in the queue',
+      `${text} This page updates itself.`,
+      button('abandon', 'Leave the queue'),
+      seconds,
+    );
+  }
+  if (state === 'reserved') {
+    const text = `The places are yours for about ${Math.ceil(expires_in / 60)} min.`;
+    return page(
+      'It is your turn',
+      text,
+      html`${button('pay', 'Pay')}${button('abandon', 'Give up')}`,
+    );
+  }
+  return page('This basket has ended', 'It holds no places.', home);
+}
+
+/** @param cancelled the returned units by the number of their order */
+export function tickets({ id, lines }: Checkout, cancelled: Map<number, number>): Page {
+  const rows = lines.map(({ name, quantity, order_number = -1 }) => {
+    const returned = cancelled.get(order_number) ?? 0;
+    const form = html`<form method="post" action="/baskets/${id}/return">
+      ${key()}<button name="order" value="${order_number}">Return one</button>
+    </form>`;
+    return html`<tr>
+      <td>
+        <b>${quantity - returned} × ${name}</b><br />
+        Order ${order_number}${returned > 0 && `, ${returned} returned for a refund`}
+      </td>
+      <td>${returned < quantity && form}</td>
+    </tr>`;
+  });
+  return { title: 'Your tickets', content: html`<table>${rows}</table>${home}` };
+}
+
+export function problem(text: string): Page {
+  return { title: 'Sorry', content: html`<p>${text}</p>${home}` };
+}
+
+export function explain(refusal: Refusal): string {
+  switch (refusal.reason) {
+    case 'limit_exceeded':
+      return refusal.lines
+        .map((line) => `Your limit for ${line.name} leaves you ${line.available}.`)
+        .join(' ');
+    case 'already_waiting':
+      return 'You are already in the queue. The shop lists your basket.';
+    case 'too_many':
+      return 'You have already returned these tickets.';
+    default:
+      return `That is not possible: ${refusal.message}.`;
+  }
+}

@@ -1,0 +1,296 @@
+// Buyers pay while the shop and the store's leader are killed. Afterwards, each cent must have its
+// ticket or its refund. CRASH_RUNS repeats the test, and CRASH_SEED repeats its random choices,
+// though not their timing.
+
+import assert from 'node:assert/strict';
+import { spawn, type ChildProcess } from 'node:child_process';
+import { createHash, randomInt, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { toCents, type FeedEvent, type ToyStore } from 'toystore-client';
+import { recordsIn } from '../example/records.js';
+import { StandIn } from '../example/stand-in.js';
+import type { ExampleStore } from './example-store.js';
+import { collect, PACKAGE, until } from './support.js';
+
+const PLANS = [
+  'prompt',
+  'never back',
+  'bank',
+  'two tabs',
+  'late',
+  'too late',
+  'gives up',
+  'returns one',
+] as const;
+const BUYERS = 2 * PLANS.length;
+const SHOP_KILLS = 4;
+
+export function crashTests(example: ExampleStore): void {
+  for (let run = 1; run <= Number(process.env.CRASH_RUNS ?? 1); run++) {
+    const seed = process.env.CRASH_SEED ?? String(randomInt(2 ** 31));
+    test(`after crashes, each payment has its tickets or its refund (run ${run}, seed ${seed})`, (t) =>
+      crashRun(t, example, `Hall ${randomUUID().slice(0, 8)}`, seed));
+  }
+}
+
+/** Numbers from 0 to 1. Each actor has its own sequence, so that timing does not mix them. */
+function randomOf(seed: string, actor: string): () => number {
+  let drawn = 0;
+  return () =>
+    createHash('sha256').update(`${seed} ${actor} ${drawn++}`).digest().readUInt32BE() / 2 ** 32;
+}
+
+async function crashRun(t: TestContext, example: ExampleStore, pool: string, seed: string) {
+  const store = example.client;
+  const products = Array.from({ length: BUYERS }, (_, i) => `${pool}, row ${i}`);
+  await store.changeProducts('test', [
+    { action: 'add-pool', name: pool, quantity: 1000, queue: true },
+    ...products.map((name, i) => ({
+      action: 'add' as const,
+      name,
+      price: `${10 + i}.35`,
+      quantity: 3,
+      uses: [{ name: pool, quantity: 1 }],
+    })),
+  ]);
+  const data = join(example.directory, pool);
+  const { places } = recordsIn(data);
+  const start = (await store.get('/events', { query: { after: 'now' } })).next ?? assert.fail();
+  await places.set('feed', start);
+
+  const port = example.portBase + 81;
+  const url = `http://127.0.0.1:${port}`;
+  const standIn = new StandIn(`${url}/stripe`, randomOf(seed, 'stand-in'));
+  const shop = new ShopProcess({
+    ...example.env,
+    ...(await standIn.listen()),
+    SHOP_PORT: String(port),
+    SHOP_DATA: data,
+    SHOP_POOL: pool,
+    SHOP_TURN_SECONDS: '4',
+    SHOP_HOLD_SECONDS: '2',
+  });
+  t.after(async () => {
+    standIn.server.close().closeAllConnections();
+    await shop.stop();
+  });
+  await shop.start();
+
+  const random = randomOf(seed, 'kills');
+  const [leaderMs, refundToKill] = [random() * 4_000, 1 + Math.floor(random() * 2)];
+  let refunds = 0;
+  // Chance alone would seldom hit the moment between a refund and its answer.
+  standIn.server.on('refund', () => ++refunds === refundToKill && shop.kill());
+  const actors = await Promise.allSettled([
+    (async () => {
+      await sleep(leaderMs);
+      await example.toyctl('start', await example.killLeader());
+    })(),
+    (async () => {
+      for (let i = 0; i < SHOP_KILLS; i++) {
+        // A kill comes a moment after one of the shop's next calls of Stripe, when it has work.
+        await Promise.race([once(standIn.server, 'request'), sleep(1_000)]);
+        await sleep(random() * 400);
+        shop.kill();
+        await until('the shop is back', () => shop.isUp);
+      }
+    })(),
+    ...products.map((product, i) =>
+      buy(
+        store,
+        url,
+        product,
+        PLANS[i % PLANS.length] ?? 'prompt',
+        randomOf(seed, product.slice(pool.length)),
+      ),
+    ),
+  ]);
+  for (const actor of actors) {
+    if (actor.status === 'rejected') throw actor.reason;
+  }
+
+  const events = await until('the shop has handled all callbacks and cancellations', async () => {
+    if (standIn.unfinished > 0) return undefined;
+    const all = await collect(store.feed({ after: start, follow: false }));
+    const place = await places.get('feed');
+    const unhandled = all.slice(all.findIndex(({ id }) => id === place) + 1);
+    return unhandled.every(({ type }) => type !== 'order.cancelled') && all;
+  });
+  const outcomes = audit(standIn, events, data);
+  t.diagnostic(`${JSON.stringify(outcomes)}, kills of the shop: ${shop.kills}, of the leader: 1`);
+  assert.ok(outcomes.tickets > 0 && outcomes.refunded > 0, 'both outcomes have occurred');
+  assert.ok(shop.kills >= SHOP_KILLS, 'the shop was killed');
+  assert.deepEqual(shop.otherExits, [], shop.errors);
+}
+
+/** Compares the money at the stand-in with the orders in the feed and the confirmations. */
+function audit(standIn: StandIn, events: FeedEvent[], data: string) {
+  const orders = events.flatMap((event) => (event.type === 'order.placed' ? event.data : []));
+  const cancellations = events.flatMap((event) =>
+    event.type === 'order.cancelled' ? event.data : [],
+  );
+  const sum = (amounts: number[]) => amounts.reduce((a, b) => a + b, 0);
+  const worth = (
+    id: unknown,
+    units: { checkout?: string; quantity: number; unit_price?: string }[],
+  ) =>
+    sum(
+      units
+        .filter((one) => one.checkout === id)
+        .map((one) => one.quantity * Number(toCents(one.unit_price ?? ''))),
+    );
+  const outbox = join(data, 'confirmations');
+  const confirmations = (existsSync(outbox) ? readdirSync(outbox) : [])
+    .filter((name) => name.endsWith('.txt'))
+    .map((name) => readFileSync(join(outbox, name), 'utf8'));
+
+  const payments = [...standIn.sessions.values()].filter((one) => one.payment_status === 'paid');
+  const baskets = payments.map((one) => one.client_reference_id);
+  assert.equal(new Set(baskets).size, baskets.length, 'no basket is paid twice');
+  const outcomes = { tickets: 0, refunded: 0, returned: 0 };
+  for (const { client_reference_id: id, payment_intent, amount_total: paid } of payments) {
+    const refunded = sum(
+      standIn.refunds
+        .filter((one) => one.payment_intent === payment_intent)
+        .map((one) => one.amount),
+    );
+    const [ordered, returned] = [worth(id, orders), worth(id, cancellations)];
+    const facts = JSON.stringify({ id, paid, ordered, returned, refunded });
+    assert.ok(ordered - returned + refunded <= paid, `both tickets and refund: ${facts}`);
+    assert.ok(ordered - returned + refunded >= paid, `neither tickets nor refund: ${facts}`);
+    assert.equal(
+      confirmations.filter((text) => text.includes(String(id))).length,
+      ordered > 0 ? 1 : 0,
+      `confirmations: ${facts}`,
+    );
+    outcomes[ordered > 0 ? 'tickets' : 'refunded']++;
+    outcomes.returned += returned > 0 ? 1 : 0;
+  }
+  const unpaid = orders.filter(
+    ({ checkout, customer }) => !customer?.startsWith('rival') && !baskets.includes(checkout ?? ''),
+  );
+  assert.deepEqual(unpaid, [], 'no order lacks its payment');
+  assert.equal(confirmations.length, outcomes.tickets);
+  assert.equal(existsSync(join(data, 'rejected-refunds')), false, 'no refund was asked for twice');
+  return outcomes;
+}
+
+/** One buyer, who wants all three units of a product, and reloads each page that fails. */
+async function buy(
+  store: ToyStore,
+  shop: string,
+  product: string,
+  plan: (typeof PLANS)[number],
+  random: () => number,
+) {
+  const headers = { Cookie: `customer=${randomUUID()}` };
+  const visit = (address: string, form?: Record<string, string>) =>
+    until(`${address} answers`, async () => {
+      const post = form && { method: 'POST', body: new URLSearchParams(form) };
+      const page = await fetch(new URL(address, shop), { headers, redirect: 'manual', ...post })
+        .then(async (r) => ({
+          status: r.status,
+          to: r.headers.get('Location') ?? '',
+          text: await r.text(),
+        }))
+        .catch(() => undefined);
+      assert.ok(!page || [200, 303, 503].includes(page.status), page?.text);
+      return page?.status !== 503 && page;
+    });
+  const idOf = (basket: string) => basket.split('/')[2] ?? '';
+
+  await sleep(random() * 2_000);
+  // A turn can pass while the shop is down. The buyer then joins again.
+  const { basket, tabs } = await until('the buyer may pay', async () => {
+    const basket = (await visit('/baskets', { key: randomUUID(), [`quantity:${product}`]: '3' }))
+      .to;
+    await store.awaitTurn(idOf(basket), { longestMs: 60_000 });
+    const pages = await Promise.all(
+      Array.from({ length: plan === 'two tabs' ? 2 : 1 }, () => visit(`${basket}/pay`, {})),
+    );
+    const tabs = pages.map(({ to }) => to).filter((to) => to !== basket);
+    return tabs.length > 0 && { basket, tabs };
+  });
+  const state = async () => (await store.checkout(idOf(basket))).state;
+
+  if (plan === 'late' || plan === 'too late') {
+    await until(
+      'the reservation has expired',
+      async () => (await state()) === 'expired' || sleep(250),
+    );
+  }
+  if (plan === 'too late') {
+    const rival = await store.createCheckout({
+      customer: `rival ${product}`,
+      wait: true,
+      lines: [{ name: product, quantity: 1 }],
+    });
+    await store.confirm((await store.awaitTurn(rival.id, { longestMs: 60_000 })).id);
+  }
+  await Promise.all([
+    plan === 'gives up' && visit(`${basket}/abandon`, {}),
+    ...tabs.map(async (tab) => {
+      await sleep(random() * 100);
+      await visit(tab, { by: plan === 'bank' ? 'bank' : 'card' });
+    }),
+  ]);
+  // Without a visit, only the callbacks can settle the payment.
+  if (plan === 'never back' || (plan !== 'returns one' && random() < 0.5)) return;
+  const order = /name="order" value="(\d+)"/.exec((await visit(basket)).text)?.[1];
+  if (plan === 'returns one' && order) {
+    const form = { order, key: randomUUID() };
+    await Promise.all([visit(`${basket}/return`, form), visit(`${basket}/return`, form)]);
+  }
+}
+
+/** The shop, which comes back after each kill. */
+class ShopProcess {
+  isUp = false;
+  kills = 0;
+  errors = '';
+  readonly otherExits: unknown[] = [];
+  #child?: ChildProcess;
+  #stopped = false;
+
+  constructor(private readonly env: NodeJS.ProcessEnv) {}
+
+  async start(): Promise<void> {
+    this.#spawn();
+    await until('the shop runs', () => this.isUp || this.otherExits.length > 0);
+    assert.ok(this.isUp, this.errors);
+  }
+
+  #spawn(): void {
+    const child = spawn(process.execPath, [`${PACKAGE}build/example/main.js`], { env: this.env });
+    this.#child = child;
+    child.stdout.once('data', () => (this.isUp = !child.killed));
+    child.stderr.on('data', (chunk) => (this.errors += String(chunk)));
+    child.on('exit', (code, signal) => {
+      this.isUp = false;
+      if (signal !== 'SIGKILL') {
+        this.otherExits.push(code ?? signal);
+      } else if (!this.#stopped) {
+        this.kills++;
+        this.#spawn();
+      }
+    });
+  }
+
+  kill(): void {
+    this.isUp = false;
+    this.#child?.kill('SIGKILL');
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    this.kill();
+    await until(
+      'the shop has ended',
+      () => (this.#child?.exitCode ?? this.#child?.signalCode) !== null,
+    );
+  }
+}

@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { frontEnd, HOME, PACKAGE, reply } from './support.js';
+
+const PROGRAM = `
+new client.ToyStore(ADDRESS, { timeoutMs: 60_000 }).product('Tux').then((product) => {
+  // @ts-expect-error The types have come with the package.
+  const wrong: number = product.price;
+  console.log(client.toCents(product.price));
+});`;
+
+function blocksOf(document: string): string[] {
+  const blocks = readFileSync(HOME + document, 'utf8').matchAll(
+    /^```(?:ts|typescript)\n(.*?)^```$/gms,
+  );
+  return [...blocks].map(([, code = '']) => code);
+}
+
+test('the packed client works elsewhere as an ES module and as CommonJS, and the documents compile', async (t) => {
+  const project = mkdtempSync(join(tmpdir(), 'toystore-user-'));
+  t.after(() => rmSync(project, { recursive: true }));
+  const run = async (cwd: string, program: string, ...args: string[]) => {
+    const { stdout } = await promisify(execFile)(program, args, { cwd }).catch(
+      (failed: Error & { stdout: string }) => assert.fail(failed.message + failed.stdout),
+    );
+    return stdout.trim();
+  };
+  await run(PACKAGE, 'npm', 'pack', '--pack-destination', project);
+  const { name, version } = JSON.parse(readFileSync(`${PACKAGE}package.json`, 'utf8')) as Record<
+    string,
+    string
+  >;
+  writeFileSync(join(project, 'package.json'), '{}');
+  await run(
+    project,
+    'npm',
+    'install',
+    '--prefix',
+    project,
+    '--offline',
+    '--no-audit',
+    `./${name}-${version}.tgz`,
+  );
+
+  const front = await frontEnd(t, reply(200, '{"data":{"price":15.99}}'));
+  const program = PROGRAM.replace('ADDRESS', `'${front.url}'`);
+  const files: Record<string, string> = {
+    'esm.mts': `import { ToyStore, toCents } from '${name}';\nconst client = { ToyStore, toCents };${program}`,
+    'cjs.cts': `import client = require('${name}');${program}`,
+    // What the examples in the documents take for granted.
+    'given.d.ts': `declare const store: import('${name}').ToyStore;
+      declare module 'node:fs' { function readFileSync(path: string): Uint8Array; }
+      declare const process: { env: Record<string, string | undefined> };`,
+  };
+  const examples = ['docs/typescript.md', 'README.md', 'clients/typescript/README.md'].flatMap(
+    blocksOf,
+  );
+  assert.ok(examples.includes(readFileSync(`${PACKAGE}example/first-sale.ts`, 'utf8')));
+  examples.forEach((code, i) => (files[`document-${i}.mts`] = code));
+  Object.entries(files).forEach(([file, code]) => writeFileSync(join(project, file), code));
+
+  // This project lacks the types of Node.js, so the package's own types must not need them.
+  const tsc = [`${PACKAGE}node_modules/typescript/bin/tsc`, '--strict', '--skipDefaultLibCheck'];
+  await run(
+    project,
+    'node',
+    ...tsc,
+    '--module',
+    'node16',
+    '--target',
+    'es2022',
+    ...Object.keys(files),
+  );
+  assert.equal(await run(project, 'node', 'esm.mjs'), '1599n');
+  assert.equal(await run(project, 'node', 'cjs.cjs'), '1599n');
+});

@@ -1,0 +1,184 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { PlaceLostError, RefusedError, StoreError, ToyStore, type Order } from 'toystore-client';
+import type { ExampleStore } from './example-store.js';
+import { collect, failure, PACKAGE, until } from './support.js';
+
+export function realClientTests(example: ExampleStore): void {
+  const add = (name: string, price: string, quantity: number) =>
+    example.client.changeProducts('test', [
+      { action: 'add', name, price, quantity, restock: 'never' },
+    ]);
+
+  test('the first sale of the documents runs', async () => {
+    const { addresses, ca, token } = example;
+    const parts = readFileSync(`${PACKAGE}build/example/first-sale.js`, 'utf8').split(
+      "'http://127.0.0.1:12503'",
+    );
+    assert.equal(parts.length, 2);
+    const code = parts.join(
+      JSON.stringify([addresses, { ca, token, timeoutMs: 60_000 }]).slice(1, -1),
+    );
+    const { stdout } = await promisify(execFile)('node', ['--input-type=module', '-e', code], {
+      cwd: PACKAGE,
+    });
+    assert.match(stdout, /^Please pay 31\.98\nYour order has the number \d+\n$/);
+  });
+
+  test('the store needs its authority and a token', async () => {
+    const { addresses, ca, token } = example;
+    const tux = { name: 'Tux', quantity: 1 };
+    const timeoutMs = 60_000;
+    const untrusted = await failure(
+      StoreError,
+      new ToyStore(addresses, { token, timeoutMs }).buy(tux),
+    );
+    assert.match(untrusted.message, /ca\.pem/);
+    const anonymous = new ToyStore(addresses, { ca, timeoutMs });
+    assert.equal((await failure(StoreError, anonymous.product('Tux'))).status, 401);
+  });
+
+  test('a total that no number can hold stays exact, from the basket to the report', async () => {
+    const store = example.client;
+    const names = Array.from({ length: 33 }, (_, i) => `Yacht/${i} + 100% "é"?`);
+    await store.changeProducts(
+      'test',
+      names.map((name) => ({ action: 'add', name, price: '9999999.99', quantity: 999_999 })),
+    );
+    const lines = names.map((name) => ({ name, quantity: 999_999 }));
+    const total = '329999669670000.33';
+    assert.notEqual(Number(total).toFixed(2), total);
+    const { refusal } = await failure(
+      RefusedError,
+      store.createCheckout({ lines, expected_total: '329999669670000.32' }),
+    );
+    assert.equal(refusal.reason === 'price_changed' && refusal.total, total);
+
+    const { id } = await store.createCheckout({ lines, expected_total: total, customer: 'a&b =' });
+    assert.ok(((await store.extend(id, 3600)).expires_in ?? 0) > 600);
+    const { name, order_number } = (await store.confirm(id)).lines[0] ?? assert.fail();
+    assert.deepEqual(
+      (await store.checkouts({ customer: 'a&b =' })).map((one) => one.total),
+      [total],
+    );
+    assert.equal((await store.product(name)).price, '9999999.99');
+
+    const cancelled = await store.cancel(order_number, { quantity: 1, restock: false });
+    assert.deepEqual(await store.cancellations(order_number), [cancelled]);
+    assert.equal((await store.order(order_number)).unit_price, '9999999.99');
+    assert.deepEqual(
+      (await store.report({ by: 'product' })).find((row) => row.name === name),
+      {
+        name,
+        sold: 999_999,
+        cancelled: 1,
+        revenue: '9999989990000.01',
+        refunded: '9999999.99',
+        net: '9999979990000.02',
+      },
+    );
+  });
+
+  test('a waiting checkout gets its turn when another is released', async () => {
+    const store = example.client;
+    await store.changeProducts('test', [
+      { action: 'add-pool', name: 'Box', quantity: 1, queue: true },
+      {
+        action: 'add',
+        name: 'Seat',
+        price: '0',
+        quantity: 9,
+        uses: [{ name: 'Box', quantity: 1 }],
+      },
+    ]);
+    const join = (customer: string) =>
+      store.createCheckout({ customer, wait: true, lines: [{ name: 'Seat', quantity: 1 }] });
+    const first = await store.awaitTurn((await join('first')).id);
+    const second = await join('second');
+    assert.equal((await failure(RefusedError, store.confirm(second.id))).refusal.reason, 'waiting');
+    const [turn] = await Promise.all([
+      store.awaitTurn(second.id, { longestMs: 60_000 }),
+      store.release(first.id),
+    ]);
+    assert.equal(turn.state, 'reserved');
+  });
+
+  test('pages, tags, streams and the routes without an envelope work', async () => {
+    const store = example.client;
+    const names = (list: { name: string }[]) => list.map(({ name }) => name);
+    assert.deepEqual(
+      names(await collect(store.list('/products', { query: { limit: 5 } }))),
+      names(await store.products()),
+    );
+    const path = { name: 'Whale' };
+    const { headers, body } = await store.get('/products/{name}', { path });
+    assert.equal(
+      await store.getIfChanged('/products/{name}', String(headers.etag), { path }),
+      undefined,
+    );
+    assert.deepEqual((await store.getIfChanged('/products/{name}', '"0"', { path }))?.body, body);
+    assert.equal((await store.get('/status')).body.role, 'frontend');
+    assert.ok('paths' in (await store.get('/openapi')).body);
+
+    const stream = store.stream('/streams/products');
+    const { value } = await stream.next();
+    assert.equal(value?.event === 'products' && value.data.products[0]?.price, '15.99');
+    await stream.return();
+
+    const lost = await failure(
+      PlaceLostError,
+      collect(store.feed({ after: '0-0-ffffffffffffffff' })),
+    );
+    assert.equal(lost.restore, undefined);
+  });
+
+  test('purchases and the feed go on, each once, while the leader and a front end are killed', async () => {
+    const { addresses, ca, token } = example;
+    const store = new ToyStore([...addresses].reverse(), { ca, token, timeoutMs: 60_000 });
+    await add('Owl', '1.10', 1_000_000);
+    const after = (await store.get('/events', { query: { after: 'now' } })).next;
+    const [bought, seen]: [number[], Order[]] = [[], []];
+    const done = new AbortController();
+    let buying = true;
+    const buyers = Array.from({ length: 3 }, async () => {
+      while (buying) bought.push(await store.buy({ name: 'Owl', quantity: 1 }));
+    });
+    const reader = assert.rejects(
+      async () => {
+        for await (const event of store.feed({ after, signal: done.signal })) {
+          if (event.type === 'order.placed') seen.push(event.data);
+        }
+      },
+      { name: 'AbortError' },
+    );
+    const progress = (from = bought.length) =>
+      until('more is bought', () => bought.length >= from + 10);
+
+    const killed: string[] = [];
+    try {
+      await progress();
+      killed.push(await example.killLeader());
+      await progress();
+      const { node, pid } = (await store.get('/status')).body;
+      process.kill(pid, 'SIGKILL');
+      killed.push(node);
+      await progress();
+      buying = false;
+      await Promise.all(buyers);
+      await until('the feed has all orders', () => seen.length >= bought.length);
+    } finally {
+      buying = false;
+      done.abort();
+      await example.toyctl('start', ...killed);
+    }
+    await reader;
+    assert.deepEqual(
+      seen.map(({ number }) => number),
+      bought.sort((a, b) => a - b),
+    );
+    assert.equal((await store.product('Owl')).quantity, 1_000_000 - bought.length);
+  });
+}
