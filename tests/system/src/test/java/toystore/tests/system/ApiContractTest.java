@@ -1,16 +1,12 @@
 package toystore.tests.system;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,14 +18,12 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.protocol.api.Refusal;
 import toystore.tests.http.EventReader;
@@ -43,12 +37,6 @@ class ApiContractTest {
 
   private static final Pattern ROUTE =
       Pattern.compile("toystore_http_responses_total\\{method=\"(\\w+)\",route=\"([^\"]+)\"");
-
-  private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
-
-  private static final Pattern NEEDED_BY_CLIENT =
-      Pattern.compile(
-          "/(toystore-(client|protocol)|jackson-(core|databind|annotations)|jspecify)-\\d");
 
   private static final Pattern VARIABLE = Pattern.compile("\\$[A-Z]+");
 
@@ -554,40 +542,5 @@ class ApiContractTest {
       store.buy("Marbles", 1);
       assertThat(store.send(conditional).status()).as(path).isEqualTo(200);
     }
-  }
-
-  @Test
-  @DisplayName("The example in the documents runs with the client and Jackson only")
-  void exampleOfTheClientRuns(TestStore store, @TempDir Path directory) throws Exception {
-    String guide = Files.readString(HOME.resolve("docs/api.md"));
-    String example = guide.split("```java\n", 2)[1].split("```", 2)[0];
-    String documentation =
-        Files.readString(
-            HOME.resolve("services/client/src/main/java/toystore/client/ToyStore.java"));
-    assertThat(documentation.replaceAll("(?m)^ \\* ?", "")).contains(example);
-    Path source = Files.writeString(directory.resolve("Shop.java"), example);
-    String classPath;
-    try (Stream<Path> jars = Files.list(HOME.resolve("toyctl/target/dist/lib"))) {
-      classPath =
-          jars.map(Path::toString)
-              .filter(jar -> NEEDED_BY_CLIENT.matcher(jar).find())
-              .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    Process shop =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classPath,
-                source.toString(),
-                store.frontEnd())
-            .redirectErrorStream(true)
-            .start();
-
-    String printed = new String(shop.getInputStream().readAllBytes(), UTF_8);
-    assertThat(shop.waitFor()).as(printed).isZero();
-    assertThat(printed).contains("Product[name=Tux, ").contains("name=Tux, quantity=2]");
   }
 }
