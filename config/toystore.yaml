@@ -31,6 +31,11 @@ nodes:
 # records the new number.
 frontends: 1
 
+# The currency that the pages show with prices and sums, as its three letters of ISO 4217, such as
+# EUR. With an empty value, they show bare numbers. The store converts nothing, and its API, its
+# files and toyctl always have bare numbers with two decimal places.
+currency: ''
+
 security:
   # The directory with the certificates of this store, as an absolute path. With certificates, all
   # connections to the nodes and between them use TLS, and a node answers only who has a certificate

@@ -441,6 +441,65 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/reports/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the full orders of a product or a pool, sorted by number.
+         * @description Each request looks through the orders for a short time only. So follow `Link` until there is
+         *     none, also after an empty page. An unknown name has no orders. Needs the role `sell`.
+         */
+        get: operations["findOrders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/reports/minutes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the units that were ordered in each minute, and their price, before cancellations.
+         * @description Begin with `since_ms`, and then send the `after` of each answer. Each order counts in one
+         *     answer, so add up the answers: several can have the same minute. Needs the role `sell`.
+         */
+        get: operations["getSalesByMinute"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/access": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns who the client is, and what it may do. */
+        get: operations["getAccess"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/restores": {
         parameters: {
             query?: never;
@@ -1421,6 +1480,8 @@ export interface components {
         IdempotencyKey: string;
         /** @description Selects the full view, which has further fields. */
         View: "full";
+        /** @description Selects the names that contain all these words, apart from letter case and accents. */
+        Search: string;
         /**
          * @description The id of the last event that the client has, or `now` for new events only. Without it, the
          *     feed begins at the first order that is not archived.
@@ -1468,6 +1529,10 @@ export interface operations {
                 after?: components["schemas"]["Name"];
                 /** @description The largest number of products in the page. */
                 limit?: number;
+                /** @description Selects the names that contain all these words, apart from letter case and accents. */
+                search?: components["parameters"]["Search"];
+                /** @description Selects the products that use this pool. */
+                pool?: components["schemas"]["Name"];
                 /** @description Selects the full view, which has further fields. */
                 view?: components["parameters"]["View"];
             };
@@ -1557,6 +1622,8 @@ export interface operations {
                 after?: components["schemas"]["Name"];
                 /** @description The largest number of pools in the page. */
                 limit?: number;
+                /** @description Selects the names that contain all these words, apart from letter case and accents. */
+                search?: components["parameters"]["Search"];
             };
             header?: {
                 /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
@@ -2473,6 +2540,126 @@ export interface operations {
             400: components["responses"]["Invalid"];
             406: components["responses"]["NotAcceptable"];
             503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    findOrders: {
+        parameters: {
+            query?: {
+                /** @description Selects the orders of this product. */
+                product?: components["schemas"]["Name"];
+                /** @description Selects the orders that took units of this pool, whatever their products use now. */
+                pool?: components["schemas"]["Name"];
+                /** @description The number of the last order before the page. If the next one is archived, the status is 410. */
+                after?: number;
+                /** @description The largest number of orders in the page. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of orders in the full view. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    Link: components["headers"]["NextPage"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Order"][];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getSalesByMinute: {
+        parameters: {
+            query?: {
+                /**
+                 * @description Begins with the first order at or after this time, in milliseconds since 1970. If that may
+                 *     be an archived one, the status is 410.
+                 */
+                since_ms?: number;
+                /** @description The number of the last order that is not to count. Give this or `since_ms`. */
+                after?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The sums of the next orders. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description The minutes that have orders, oldest first. */
+                            minutes: {
+                                /**
+                                 * Format: date-time
+                                 * @description Its beginning, in UTC.
+                                 */
+                                minute: string;
+                                sold: number;
+                                revenue: Money;
+                            }[];
+                            /** @description The last order that is counted. */
+                            after: number;
+                            /** @description Whether further orders exist already. */
+                            more: boolean;
+                        };
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getAccess: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The client. In a store without certificates, everybody has the role `operate`. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description The name of its token or certificate, if it has one. */
+                            name?: string;
+                            /** @enum {unknown} */
+                            role: "read" | "buy" | "sell" | "operate";
+                        };
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
             default: components["responses"]["Error"];
         };
     };

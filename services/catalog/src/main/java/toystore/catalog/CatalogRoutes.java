@@ -132,6 +132,10 @@ final class CatalogRoutes {
         .get(SalePaths.FULL + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.PRODUCTS + "/{name}", replica.readGuard().leaderOnly(this::product))
         .get(ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
+        .get(SalePaths.FILTERED + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
+        .get(
+            SalePaths.FULL + SalePaths.FILTERED + ApiPaths.PRODUCTS,
+            replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.HOLDS + "/{id}", replica.readGuard().leaderOnly(this::holdStatus))
         .get(ApiPaths.STOCK, replica.readGuard().leaderOnly(this::stock))
         .post(ApiPaths.FENCE, replica.readGuard().leaderOnly(this::fence))
@@ -193,7 +197,9 @@ final class CatalogRoutes {
     awaitCurrent(request);
     String after = RequestParameters.afterName(request);
     List<Object> products =
-        views.page(after, limit).stream().map(product -> view(request, product)).toList();
+        views.page(after, limit, RowFilter.of(request)).stream()
+            .map(product -> view(request, product))
+            .toList();
     ApiResponses.sendData(request, response, products);
   }
 

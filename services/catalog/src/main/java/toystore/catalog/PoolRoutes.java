@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.ProductRow;
 import toystore.config.StoreConfig;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -63,6 +64,7 @@ final class PoolRoutes {
             replica.readGuard().leaderOnly(this::changes))
         .get(RehearsalCue.NEXT_OPENING, replica.readGuard().leaderOnly(this::nextOpening))
         .get(ApiPaths.POOLS + "/{name}", replica.readGuard().leaderOnly(this::pool))
+        .get(SalePaths.FILTERED + ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools))
         .get(ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools));
   }
 
@@ -91,8 +93,8 @@ final class PoolRoutes {
     String after = RequestParameters.afterName(request);
     awaitCurrent();
     int place = after == null ? -1 : replica.state().pool(after, true).place();
-    ApiResponses.sendData(
-        request, response, lengths.views(replica.state().poolsAfter(place, limit)));
+    List<ProductRow> pools = RowFilter.of(request).page(replica.state()::poolsAfter, place, limit);
+    ApiResponses.sendData(request, response, lengths.views(pools));
   }
 
   private void awaitCurrent() throws Exception {

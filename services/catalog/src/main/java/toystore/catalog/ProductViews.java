@@ -87,10 +87,15 @@ final class ProductViews {
 
   /** The products on sale after the named one. Fewer than {@code limit} only if no more follow. */
   List<Shown> page(@Nullable String after, int limit) {
+    return page(after, limit, RowFilter.ALL);
+  }
+
+  /** Like {@link #page(String, int)}, for the products that a filter selects. */
+  List<Shown> page(@Nullable String after, int limit, RowFilter filter) {
     List<Shown> page = new ArrayList<>();
     int place = place(after);
     while (page.size() < limit) {
-      List<ProductRow> rows = state.productsAfter(place, limit - page.size());
+      List<ProductRow> rows = filter.page(state::productsAfter, place, limit - page.size());
       if (rows.isEmpty()) {
         break;
       }

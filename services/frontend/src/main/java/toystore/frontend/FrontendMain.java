@@ -38,6 +38,7 @@ import toystore.frontend.purchase.PurchaseMetrics;
 import toystore.frontend.purchase.PurchaseRoute;
 import toystore.frontend.purchase.PurchaseSender;
 import toystore.frontend.purchase.RestoreReader;
+import toystore.frontend.purchase.ScanQueries;
 import toystore.frontend.report.SalesReportRoute;
 import toystore.frontend.report.SalesReports;
 import toystore.frontend.stream.EventStreams;
@@ -142,8 +143,9 @@ public final class FrontendMain {
                 new PoolQueries(catalogReader.pages()),
                 new ProductChangesRoute(catalog, config.http()),
                 streams,
+                new ScanQueries(orderReader),
                 cache)
-            .routes(new ReadMetrics(node.metrics()), steps);
+            .routes(new ReadMetrics(node.metrics()), steps, config);
     all.enterBy(entrance);
     if (!config.http().corsOrigins().isEmpty()) {
       all.filterFirst(new CrossOriginReads(config.http().corsOrigins()));

@@ -9,6 +9,7 @@ import io.helidon.webserver.http.Handler;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ProductCache;
+import toystore.config.StoreConfig;
 import toystore.frontend.checkout.CheckoutMetrics;
 import toystore.frontend.checkout.CheckoutQueries;
 import toystore.frontend.checkout.CheckoutRoutes;
@@ -20,8 +21,10 @@ import toystore.frontend.pool.PoolQueries;
 import toystore.frontend.product.ProductChangesRoute;
 import toystore.frontend.product.ProductQueries;
 import toystore.frontend.purchase.OrderQueries;
+import toystore.frontend.purchase.ScanQueries;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.ReopenedStreams;
+import toystore.frontend.token.AccessRoute;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -43,11 +46,12 @@ record FrontendRoutes(
     PoolQueries pools,
     ProductChangesRoute changes,
     EventStreams streams,
+    ScanQueries scans,
     @Nullable ProductCache cache) {
 
   /** Helidon tries the routes in this order, so the frequent ones come first. */
-  NodeRoutes routes(ReadMetrics reads, CheckoutMetrics steps) {
-    PageRoutes pages = new PageRoutes();
+  NodeRoutes routes(ReadMetrics reads, CheckoutMetrics steps, StoreConfig config) {
+    PageRoutes pages = new PageRoutes(config.currency());
     return new NodeRoutes()
         .answerErrorsWith(new ReopenedStreams())
         .post(BUY, ApiPaths.ORDERS, purchase)
@@ -80,6 +84,10 @@ record FrontendRoutes(
         .get(READ, ApiPaths.STREAMS, streams::topics)
         .get(READ, PageFiles.STORE, pages::store)
         .get(READ, PageFiles.CONSOLE, pages::file)
+        .get(SELL, PageFiles.OFFICE, pages::file)
+        .get(READ, ApiPaths.ACCESS, new AccessRoute(config.security()))
+        .get(SELL, ApiPaths.ORDER_REPORT, scans::orders)
+        .get(SELL, ApiPaths.MINUTE_REPORT, scans::minutes)
         .get(READ, PageFiles.FOLDER + "*", pages::file)
         .post(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::change)
         .get(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::list)

@@ -58,6 +58,11 @@ paths:
           in: query
           description: The largest number of products in the page.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        - {$ref: "#/components/parameters/Search"}
+        - name: pool
+          in: query
+          description: Selects the products that use this pool.
+          schema: {$ref: "#/components/schemas/Name"}
         - {$ref: "#/components/parameters/View"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
@@ -145,6 +150,7 @@ paths:
           in: query
           description: The largest number of pools in the page.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        - {$ref: "#/components/parameters/Search"}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -1044,6 +1050,129 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
+  /reports/orders:
+    get:
+      operationId: findOrders
+      tags: [reports]
+      summary: Returns the full orders of a product or a pool, sorted by number.
+      description: |
+        Each request looks through the orders for a short time only. So follow `Link` until there is
+        none, also after an empty page. An unknown name has no orders. Needs the role `sell`.
+      parameters:
+        - name: product
+          in: query
+          description: Selects the orders of this product.
+          schema: {$ref: "#/components/schemas/Name"}
+        - name: pool
+          in: query
+          description: Selects the orders that took units of this pool, whatever their products use now.
+          schema: {$ref: "#/components/schemas/Name"}
+        - name: after
+          in: query
+          description: The number of the last order before the page. If the next one is archived, the status is 410.
+          schema: {type: integer, minimum: -1, default: -1}
+        - name: limit
+          in: query
+          description: The largest number of orders in the page.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+      responses:
+        "200":
+          description: A page of orders in the full view.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            Link: {$ref: "#/components/headers/NextPage"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/Order"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /reports/minutes:
+    get:
+      operationId: getSalesByMinute
+      tags: [reports]
+      summary: Returns the units that were ordered in each minute, and their price, before cancellations.
+      description: |
+        Begin with `since_ms`, and then send the `after` of each answer. Each order counts in one
+        answer, so add up the answers: several can have the same minute. Needs the role `sell`.
+      parameters:
+        - name: since_ms
+          in: query
+          description: |
+            Begins with the first order at or after this time, in milliseconds since 1970. If that may
+            be an archived one, the status is 410.
+          schema: {type: integer, minimum: 0}
+        - name: after
+          in: query
+          description: The number of the last order that is not to count. Give this or `since_ms`.
+          schema: {type: integer, minimum: -1}
+      responses:
+        "200":
+          description: The sums of the next orders.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: object
+                    required: [minutes, after, more]
+                    properties:
+                      minutes:
+                        description: The minutes that have orders, oldest first.
+                        type: array
+                        items:
+                          type: object
+                          required: [minute, sold, revenue]
+                          properties:
+                            minute: {description: "Its beginning, in UTC.", type: string, format: date-time}
+                            sold: {type: integer, minimum: 1}
+                            revenue: {type: number, minimum: 0, multipleOf: 0.01}
+                      after: {description: The last order that is counted., type: integer, minimum: -1}
+                      more: {description: Whether further orders exist already., type: boolean}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /access:
+    get:
+      operationId: getAccess
+      summary: Returns who the client is, and what it may do.
+      responses:
+        "200":
+          description: The client. In a store without certificates, everybody has the role `operate`.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: object
+                    required: [role]
+                    properties:
+                      name: {description: "The name of its token or certificate, if it has one.", type: string}
+                      role: {enum: [read, buy, sell, operate]}
+        "400": {$ref: "#/components/responses/Invalid"}
+        default: {$ref: "#/components/responses/Error"}
+
   /restores:
     get:
       operationId: listRestores
@@ -1201,6 +1330,11 @@ components:
       in: query
       description: Selects the full view, which has further fields.
       schema: {enum: [full]}
+    Search:
+      name: search
+      in: query
+      description: Selects the names that contain all these words, apart from letter case and accents.
+      schema: {type: string, maxLength: 128}
     AfterEvent:
       name: after
       in: query

@@ -10,12 +10,14 @@ import {duration, quantity, timeOfDay} from './format.js';
 import {CHART_MS, ClusterHistory, orderReplicas} from './history.js';
 import {strip} from './logs.js';
 import {OrderReplicas, OtherNodes} from './nodes.js';
+import {dataAt} from './purchase.js';
 import {headline, Summary} from './summary.js';
 
 const MAX_CHANGES = 200;
 
 const state = {
   connected: null,
+  maySell: false,
   cluster: null,
   /** How far the clock of the front end is ahead of performance.now(), in ms. The browser's own clock can jump. */
   clockAheadMs: 0,
@@ -36,7 +38,7 @@ function Page() {
   const {cluster, history, actions, connected} = state;
   const nowMs = performance.now() + state.clockAheadMs;
   return [
-    h(PageHead, {current: '/console', connected}),
+    h(PageHead, {current: '/console', connected, office: state.maySell}),
     h('main', {class: 'console', 'data-stale': connected === false},
       h(DemoActions, {actions}),
       cluster ? [
@@ -102,6 +104,10 @@ function updateChanges({all, changes}) {
 show();
 listen(['cluster'], {history: ({samples}) => state.history.addPast(samples), cluster: updateCluster, changes: updateChanges}, (connected) => {
   state.connected = connected;
+  show();
+});
+dataAt('/access').then((access) => {
+  state.maySell = ['sell', 'operate'].includes(access?.role);
   show();
 });
 // Times such as "24 s" grow while nothing else changes.

@@ -1,4 +1,4 @@
-// Parts that both pages use.
+// Parts that all pages use.
 
 import {Component, h, render} from './preact.js';
 import {addressOf} from './address.js';
@@ -7,13 +7,14 @@ import {addressOf} from './address.js';
 export {Component, h, render};
 
 /** The head of a page: the name of the store, the links, and whether the page is up to date. */
-export function PageHead({current, connected, polled}) {
+export function PageHead({current, connected, polled, office, signedOut}) {
   const link = (path, text) => h('a', {href: addressOf(path), 'aria-current': path === current ? 'page' : null}, text);
   return h('header', {class: 'head'},
     h('nav', {'aria-label': 'Pages'},
-      h('span', {class: 'brand'}, 'toy store'), link('/', 'Store'), link('/console', 'Console')),
+      h('span', {class: 'brand'}, 'toy store'), link('/', 'Store'), link('/console', 'Console'),
+      office && link('/office', 'Box office')),
     h('p', {class: 'connection', role: 'status', 'data-connected': polled ? null : connected},
-      connected === null ? 'Connecting…' : connected ? 'Live' : polled ? 'Not live' : 'No connection to the store. Trying again…'));
+      signedOut ? 'Signed out' : connected === null ? 'Connecting…' : connected ? 'Live' : polled ? 'Not live' : 'No connection to the store. Trying again…'));
 }
 
 /** A titled part of a page. It takes over the focus from a control that disappears from it. */

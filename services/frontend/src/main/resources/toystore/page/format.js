@@ -1,5 +1,7 @@
 // How numbers, times and lists are written. Everything is in English, like the rest of the page.
 
+import {CURRENCY, inCurrency} from './currency.js';
+
 const grouped = new Intl.NumberFormat('en');
 const clock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium'});
 const shortClock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'short'});
@@ -11,7 +13,7 @@ export const quantity = (n) => grouped.format(n);
 /** A quantity with its noun, such as "1 order" or "12 orders". */
 export const counted = (n, one, many = one + 's') => `${grouped.format(n)} ${n === 1 ? one : many}`;
 
-export const price = (n) => n.toFixed(2);
+export const price = (n) => (CURRENCY ? inCurrency(n.toFixed(2)) : n.toFixed(2));
 
 /** What some units cost, in whole cents. */
 export const cost = (units, unitPrice) => units * Math.round(100 * unitPrice);

@@ -55,6 +55,7 @@ public final class FrontendFixtures {
         SHIPPED.cluster(),
         SHIPPED.topology(),
         SHIPPED.frontends(),
+        SHIPPED.currency(),
         security,
         new HttpSettings(deadline, 65_536, List.of()),
         sizes,

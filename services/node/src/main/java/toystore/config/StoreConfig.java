@@ -3,6 +3,7 @@ package toystore.config;
 import static toystore.config.ConfigException.require;
 
 import java.nio.file.Path;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -19,12 +20,14 @@ import toystore.config.logs.LogFileSettings;
  *
  * @param frontends the requested number of front ends; if the settings list more front ends, {@code
  *     topology} contains all of them
+ * @param currency the code of ISO 4217 with which the pages show money, or an empty text
  * @param warnings a sentence for each given setting that has lost its effect
  */
 public record StoreConfig(
     String cluster,
     Topology topology,
     int frontends,
+    String currency,
     SecuritySettings security,
     HttpSettings http,
     BatchSettings batch,
@@ -52,6 +55,17 @@ public record StoreConfig(
     require(
         logs.maxBytes() >= LogFileSettings.SMALLEST,
         "logs.max-bytes must be at least " + LogFileSettings.SMALLEST);
+    require(
+        currency.isEmpty() || isCurrency(currency),
+        "currency: '"
+            + currency
+            + "' is not a currency; give its three capital letters of ISO 4217, such as EUR or USD, or '' for none");
+  }
+
+  private static boolean isCurrency(String code) {
+    return Currency.getAvailableCurrencies().stream()
+        .map(Currency::getCurrencyCode)
+        .anyMatch(code::equals);
   }
 
   public int portBase() {
@@ -172,6 +186,7 @@ public record StoreConfig(
         cluster,
         new Topology(portBase, cast, NodeChanges.NONE),
         1,
+        currency,
         new SecuritySettings(security.certificates(), SecuritySettings.Anonymous.NONE, 0, 0),
         http,
         batch,
@@ -206,6 +221,7 @@ public record StoreConfig(
         cluster,
         topology,
         frontends,
+        currency,
         security,
         http,
         batch,

@@ -93,6 +93,18 @@ class StoreConfigTest {
   }
 
   @Test
+  @DisplayName("No currency is set by default, and only a code of ISO 4217 is accepted")
+  void currency() throws IOException {
+    assertThat(load(file("http: {}")).currency()).isEmpty();
+    assertThat(load(file("currency: EUR")).currency()).isEqualTo("EUR");
+    for (String bad : new String[] {"eur", "Euro", "EUX", "$", "<b>"}) {
+      assertThatThrownBy(() -> load(file("currency: '" + bad + "'")))
+          .hasMessageContaining(
+              "currency: '" + bad + "' is not a currency; give its three capital");
+    }
+  }
+
+  @Test
   @DisplayName("No origin is listed by default, and one that no browser would send is refused")
   void corsOrigins() throws IOException {
     assertThat(load(file("http: {}")).http().corsOrigins()).isEmpty();

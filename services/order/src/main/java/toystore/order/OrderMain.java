@@ -59,6 +59,7 @@ import toystore.order.queue.QueueMetrics;
 import toystore.order.queue.QueueService;
 import toystore.order.queue.SharedRows;
 import toystore.order.report.SalesPageRoutes;
+import toystore.order.scan.ScanRoutes;
 import toystore.order.token.ClientKeys;
 import toystore.order.token.TokenFeature;
 import toystore.order.token.TokenRoutes;
@@ -183,6 +184,7 @@ public final class OrderMain {
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
     new SalesPageRoutes(replica, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
+    new ScanRoutes(replica, book::cancelled, timeout).addTo(routes);
     reads.addTo(routes);
     node.serve(
         replica.withMemberRoutes(UpgradeGate.tellLevel(routes)),

@@ -259,6 +259,11 @@ final class UpCommand implements Callable<Integer> {
                     + "; the store is available at "
                     + String.join(", ", urls(config))
                     + (supervisor == null ? "" : "; supervised, pid " + supervisor)
+                    + "\nits console is at "
+                    + up.url()
+                    + "/console, and its box office at "
+                    + up.url()
+                    + "/office"
                     + observers.stream()
                         .map(service -> "\n" + service.line())
                         .collect(Collectors.joining()));

@@ -17,9 +17,10 @@ import toystore.protocol.codec.Json;
 
 /** Passes queries for what the journal records on to any order replica. */
 public record JournalQueries(OrderReader replicas) {
+  /** The answer for a client, and the position after which the next page begins. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Page(byte[] json, boolean empty, @Nullable String next) {
-    static Page of(byte[] body) throws IOException {
+  public record Page(byte[] json, boolean empty, @Nullable String next) {
+    public static Page of(byte[] body) throws IOException {
       JsonNode found = Json.tree(body);
       JsonNode data = found.path("data");
       return new Page(

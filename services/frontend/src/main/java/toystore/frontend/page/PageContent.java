@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * browser can therefore keep a file forever, and never combines files of two releases.
  */
 final class PageContent {
-  /** The files in the resource folder {@code toystore/page}, except the two HTML documents. */
+  /** The files in the resource folder {@code toystore/page}, except the HTML documents. */
   static final List<String> OWN_FILES =
       List.of(
           "actions.js",
@@ -37,6 +37,7 @@ final class PageContent {
           "console.css",
           "console.js",
           "controls.js",
+          "currency.js",
           "customer.js",
           "elements.js",
           "events.js",
@@ -46,6 +47,30 @@ final class PageContent {
           "logs.js",
           "nodes.js",
           "offers.js",
+          "office/api.js",
+          "office/changes.js",
+          "office/chart.js",
+          "office/csv.js",
+          "office/dates.js",
+          "office/door.js",
+          "office/edit.js",
+          "office/find.js",
+          "office/guests.js",
+          "office/item.js",
+          "office/live.js",
+          "office/money.js",
+          "office/office.css",
+          "office/office.js",
+          "office/order.js",
+          "office/overview.js",
+          "office/parts.js",
+          "office/periods.js",
+          "office/refund.js",
+          "office/report.js",
+          "office/stock.js",
+          "office/takings.js",
+          "office/view.js",
+          "office/writes.js",
           "orders.js",
           "page.css",
           "place.js",
@@ -114,7 +139,7 @@ final class PageContent {
   }
 
   /** Reads all files from the jars of this module and of its libraries. */
-  static PageContent read() {
+  static PageContent read(String currency) {
     try {
       Map<String, byte[]> contents = new LinkedHashMap<>();
       for (String name : OWN_FILES) {
@@ -128,12 +153,18 @@ final class PageContent {
           contents,
           Map.of(
               PageFiles.STORE,
-              new String(resource("/toystore/page/store.html"), UTF_8),
+              document("store.html", currency),
               PageFiles.CONSOLE,
-              new String(resource("/toystore/page/console.html"), UTF_8)));
+              document("console.html", currency),
+              PageFiles.OFFICE,
+              document("office.html", currency)));
     } catch (IOException e) {
       throw new UncheckedIOException("the files of the page are incomplete", e);
     }
+  }
+
+  private static String document(String name, String currency) throws IOException {
+    return new String(resource("/toystore/page/" + name), UTF_8).replace("{currency}", currency);
   }
 
   PageFiles.@Nullable Response find(String path, boolean gzip) {

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's page ({@code /}), the console ({@code /console}), and the files that both need
- * ({@code /page/VERSION/FILE}). Any HTTP server can serve these files.
+ * The store's page ({@code /}), the console ({@code /console}), the box office ({@code /office}),
+ * and the files that they need ({@code /page/VERSION/FILE}). Any HTTP server can serve these files.
  *
  * <p>Creating an instance costs nothing. The first request reads and compresses all files, so a
  * process whose page nobody opens does not pay for the page. Thread-safe.
@@ -14,11 +14,18 @@ import org.jspecify.annotations.Nullable;
 public final class PageFiles {
   public static final String STORE = "/";
   public static final String CONSOLE = "/console";
+  public static final String OFFICE = "/office";
 
   /** The folder of all other files. */
   public static final String FOLDER = "/page/";
 
+  private final String currency;
   private @Nullable PageContent content;
+
+  /** Creates the pages for a value of the setting {@code currency}. */
+  public PageFiles(String currency) {
+    this.currency = currency;
+  }
 
   /**
    * A successful response.
@@ -45,7 +52,7 @@ public final class PageFiles {
   private synchronized PageContent content() {
     PageContent known = content;
     if (known == null) {
-      known = PageContent.read();
+      known = PageContent.read(currency);
       content = known;
     }
     return known;

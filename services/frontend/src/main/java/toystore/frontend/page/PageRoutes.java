@@ -10,9 +10,13 @@ import java.util.List;
 import toystore.node.http.ApiResponses;
 import toystore.protocol.api.ApiException;
 
-/** Serves the store's page and the console. */
+/** Serves the store's page, the console and the box office. */
 public final class PageRoutes {
-  private final PageFiles files = new PageFiles();
+  private final PageFiles files;
+
+  public PageRoutes(String currency) {
+    files = new PageFiles(currency);
+  }
 
   /**
    * Only clients that ask for HTML by name get the store's page. For clients of the API, the path

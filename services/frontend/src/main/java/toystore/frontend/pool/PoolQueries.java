@@ -6,6 +6,7 @@ import io.helidon.webserver.http.ServerResponse;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.PathPrefix;
 import toystore.frontend.leader.CatalogPages;
+import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.http.ApiResponses;
@@ -23,13 +24,14 @@ public record PoolQueries(CatalogPages catalog) {
   }
 
   public void pools(ServerRequest request, ServerResponse response) throws Exception {
-    RequestParameters.allowOnly(request, "after", "limit");
+    RequestParameters.allowOnly(request, "after", "limit", "search");
+    ListFilter filter = ListFilter.of(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
-    String path = pageAfter(RequestParameters.afterName(request), limit);
+    String path = filter.atCatalog(pageAfter(RequestParameters.afterName(request), limit));
     ListingPage page = catalog.page(path, limit);
     byte[] body = NodeErrors.bodyOfGet(path, page.reply());
     if (page.count() == limit) {
-      PathPrefix.linkToNext(request, response, pageAfter(page.last(), limit));
+      PathPrefix.linkToNext(request, response, filter.addTo(pageAfter(page.last(), limit)));
     }
     response.header(HeaderNames.ETAG, page.tag());
     ApiResponses.sendLarge(request, response, body);

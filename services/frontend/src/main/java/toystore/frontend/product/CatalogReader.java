@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.CatalogPages;
+import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.metrics.BatchSizes;
@@ -67,12 +68,12 @@ public final class CatalogReader implements AutoCloseable {
    * @throws ApiException with status 404 if the product {@code after} does not exist, and with
    *     status 503 if the catalog does not answer in time
    */
-  ListingPage readPage(@Nullable String after, int limit, boolean full)
+  ListingPage readPage(@Nullable String after, int limit, boolean full, ListFilter filter)
       throws IOException, InterruptedException {
-    String path = (full ? SalePaths.FULL : "") + ApiPaths.products(after, limit);
+    String path = (full ? SalePaths.FULL : "") + filter.atCatalog(ApiPaths.products(after, limit));
     ListingPage page = pages.page(path, limit);
     NodeReply reply = page.reply();
-    if (full) {
+    if (full || !filter.equals(ListFilter.NONE)) {
       var _ = NodeErrors.bodyOfGet(path, reply);
     }
     if (reply.status() == 404 && after != null) {

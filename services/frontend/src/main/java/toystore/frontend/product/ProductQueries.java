@@ -4,6 +4,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import toystore.frontend.http.PathPrefix;
+import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
@@ -40,9 +41,10 @@ public final class ProductQueries {
     String after = RequestParameters.afterName(request);
     int limit = RequestParameters.limit(request, ApiPaths.PRODUCT_PAGE, ApiPaths.PRODUCT_PAGE);
     boolean full = RequestParameters.wantsFullView(request);
-    ListingPage page = catalog.readPage(after, limit, full);
+    ListFilter filter = ListFilter.of(request);
+    ListingPage page = catalog.readPage(after, limit, full, filter);
     if (page.count() == limit) {
-      String next = ApiPaths.products(page.last(), limit);
+      String next = filter.addTo(ApiPaths.products(page.last(), limit));
       PathPrefix.linkToNext(request, response, next + (full ? "&view=full" : ""));
     }
     response.header(HeaderNames.ETAG, page.tag());

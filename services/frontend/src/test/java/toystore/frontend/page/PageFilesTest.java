@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -30,9 +31,9 @@ class PageFilesTest {
 
   /** Matches the addresses in an HTML document and the imports of a module. */
   private static final Pattern REFERENCE =
-      Pattern.compile("(?:src=|href=|from )[\"'](\\./[^\"']+)[\"']");
+      Pattern.compile("(?:src=|href=|from )[\"'](\\.\\.?/[^\"']+)[\"']");
 
-  private final PageFiles files = new PageFiles();
+  private final PageFiles files = new PageFiles("EUR");
 
   private PageFiles.Response found(String path, String acceptEncoding) {
     return Objects.requireNonNull(files.find(path, acceptEncoding), path);
@@ -49,12 +50,12 @@ class PageFilesTest {
     while (!open.isEmpty()) {
       String path = open.remove();
       if (seen.add(path) && (path.equals(document) || path.endsWith(".js"))) {
-        String folder = path.substring(0, path.lastIndexOf('/') + 1);
+
         REFERENCE
             .matcher(text(path))
             .results()
             .map((MatchResult reference) -> reference.group(1))
-            .map(to -> to.startsWith("./") ? folder + to.substring(2) : to)
+            .map(to -> URI.create(path).resolve(to).getPath())
             .forEach(open::add);
       }
     }
@@ -62,7 +63,7 @@ class PageFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PageFiles.STORE, PageFiles.CONSOLE})
+  @ValueSource(strings = {PageFiles.STORE, PageFiles.CONSOLE, PageFiles.OFFICE})
   @DisplayName("A browser that opens a page for the first time transfers less than 150 kB")
   void firstLoadIsSmall(String document) {
     Set<String> paths = withReferences(document);
@@ -72,16 +73,25 @@ class PageFilesTest {
         .isBetween(20_000, MAX_TRANSFERRED_BYTES);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {PageFiles.STORE, PageFiles.OFFICE})
+  @DisplayName("Each page that shows money knows the currency of the settings")
+  void pagesKnowTheCurrency(String document) {
+    assertThat(text(document)).contains("<meta name=\"currency\" content=\"EUR\">");
+  }
+
   @Test
   @DisplayName("Every file in the resource folder is served")
   void everyFileIsServed() throws Exception {
     Path folder =
         Path.of(
             Objects.requireNonNull(PageFiles.class.getResource("/toystore/page/store.js")).toURI());
-    try (Stream<Path> present = Files.list(Objects.requireNonNull(folder.getParent()))) {
+    Path root = Objects.requireNonNull(folder.getParent());
+    try (Stream<Path> present = Files.walk(root)) {
       assertThat(
               present
-                  .map(file -> String.valueOf(file.getFileName()))
+                  .filter(Files::isRegularFile)
+                  .map(file -> root.relativize(file).toString())
                   .filter(name -> !name.matches(".*\\.(html|class)")))
           .containsExactlyInAnyOrderElementsOf(PageContent.OWN_FILES);
     }

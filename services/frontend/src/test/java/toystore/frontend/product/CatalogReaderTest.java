@@ -20,6 +20,7 @@ import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;
+import toystore.frontend.leader.ListFilter;
 import toystore.frontend.leader.ListingPage;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
@@ -67,13 +68,14 @@ class CatalogReaderTest {
     try (CatalogReader reader = new CatalogReader(leader, config, new SimpleMeterRegistry())) {
       for (int i = 0; i < 4; i++) {
         Thread client =
-            Thread.ofVirtual().start(new FutureTask<>(() -> reader.readPage(null, 900, false)));
+            Thread.ofVirtual()
+                .start(new FutureTask<>(() -> reader.readPage(null, 900, false, ListFilter.NONE)));
         await()
             .pollInterval(Duration.ofMillis(10))
             .until(() -> client.getState() == Thread.State.WAITING);
       }
 
-      assertThat(reader.readPage(null, 10, false))
+      assertThat(reader.readPage(null, 10, false, ListFilter.NONE))
           .returns(1, ListingPage::count)
           .returns("Tux", ListingPage::last);
     } finally {

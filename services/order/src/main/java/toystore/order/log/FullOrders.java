@@ -11,6 +11,8 @@ import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrdersSince;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.PoolShare;
 import toystore.protocol.sale.SaleIds;
 
 /**
@@ -35,6 +37,17 @@ public final class FullOrders {
     }
     CheckoutEntry placed = placing(order.number());
     return view(order, idOf(placed), placed.checkout().customer(), placed.checkout().reference());
+  }
+
+  /** Whether an order has taken units of a pool, whatever its product uses today. */
+  public boolean hasTakenFrom(String pool, LoggedOrder order) {
+    if (!SaleIds.isFromJournal(order.holdId())) {
+      return false;
+    }
+    CheckoutRow checkout = placing(order.number()).checkout();
+    return PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()))
+        .stream()
+        .anyMatch(use -> use.name().equals(pool));
   }
 
   /** The id of the checkout that has placed an order, or null if a purchase has. */

@@ -16,6 +16,9 @@ public final class ApiPaths {
   public static final String POOLS = "/pools";
   public static final String EVENTS = "/events";
   public static final String CANCELLED_UNITS = "/cancelled-units";
+  public static final String ORDER_REPORT = "/reports/orders";
+  public static final String MINUTE_REPORT = "/reports/minutes";
+  public static final String ACCESS = "/access";
   public static final String RESTORES = "/restores";
   public static final String SALES_REPORT = "/reports/sales";
 

@@ -38,6 +38,9 @@ public final class SalePaths {
   /** The parameter that adds the cancelled units to full orders. Older replicas ignore it. */
   public static final String WITH_CANCELLED = "cancelled";
 
+  /** Comes before the path of a list of products or pools with a filter, for the same reason. */
+  public static final String FILTERED = "/filtered";
+
   /** The status with which a node says that not all replicas are upgraded. Nobody retries it. */
   public static final int NOT_UPGRADED = 501;
 

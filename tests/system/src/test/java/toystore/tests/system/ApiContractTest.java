@@ -33,7 +33,8 @@ import toystore.tests.http.EventReader;
 @ResourceLock(SharedStore.NAME)
 class ApiContractTest {
   /** The pages for a browser, which are not a part of the API. */
-  private static final Set<String> PAGES = Set.of("GET /", "GET /console", "GET /page/*");
+  private static final Set<String> PAGES =
+      Set.of("GET /", "GET /console", "GET /office", "GET /page/*");
 
   private static final Pattern ROUTE =
       Pattern.compile("toystore_http_responses_total\\{method=\"(\\w+)\",route=\"([^\"]+)\"");
@@ -95,6 +96,12 @@ class ApiContractTest {
       GET /orders/{number}/origin 200 | /orders/0/origin
       GET /orders/{number}/origin 400 | /orders/x/origin
       GET /orders/{number}/origin 404 | /orders/987654321/origin
+      GET /reports/orders 200 | /reports/orders?product=Marbles&limit=1
+      GET /reports/orders 400 | /reports/orders?name=Marbles
+      GET /reports/minutes 200 | /reports/minutes?since_ms=0
+      GET /reports/minutes 400 | /reports/minutes
+      GET /access 200 | /access
+      GET /access 400 | /access?x=1
       GET /restores 200 | /restores
       GET /restores 400 | /restores?x=1
       GET /cluster 200 | /cluster
@@ -242,6 +249,8 @@ class ApiContractTest {
       "opens_at":"2001-01-01T00:00:00Z","closes_at":"2999-03-01T00:00:00Z"}]}
       GET /pools 200 | /pools?limit=1
       GET /pools 200 | /pools?after=Zoo
+      GET /pools 200 | /pools?search=zo&limit=1
+      GET /products 200 | /products?search=e&pool=Zoo&limit=1&view=full
       GET /pools 304 | /pools | If-None-Match: *
       GET /pools 400 | /pools?limit=0
       GET /pools 404 | /pools?after=none

@@ -77,6 +77,10 @@ class ArchiveTest {
             "/orders/1/cancellations",
             "/orders",
             "/orders?after=0",
+            "/reports/orders",
+            "/reports/orders?product=Tux&after=0",
+            "/reports/minutes",
+            "/reports/minutes?after=0",
             "/streams/orders",
             "/streams/orders?after=0")
         .forEach(
@@ -86,6 +90,7 @@ class ArchiveTest {
               assertThat(answer.body()).contains("order 1 is archived");
               document.check(new ApiDocument.Operation("GET", route), answer);
             });
+    assertThat(store.get(store.frontEnd() + "/reports/minutes?since_ms=0").status()).isEqualTo(410);
     TestStore.Answer cancelled =
         store.post("/orders/1/cancellations", "{\"quantity\":1,\"restock\":true}");
     assertThat(cancelled.status()).as("%s", cancelled).isEqualTo(410);

@@ -114,6 +114,14 @@ final class TestBrowser implements AutoCloseable {
         url);
   }
 
+  /** Like {@link #signIn(String, String)}, in a browser with this time zone. */
+  Page signIn(String url, String password, String zone) {
+    return openTab(
+        browser.newContext(
+            new Browser.NewContextOptions().setHttpCredentials("me", password).setTimezoneId(zone)),
+        url);
+  }
+
   /** Opens a page beside the other pages of a profile. */
   Page openTab(BrowserContext profile, String url) {
     Page page = profile.newPage();

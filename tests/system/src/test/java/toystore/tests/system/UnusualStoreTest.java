@@ -24,6 +24,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -44,6 +45,7 @@ class UnusualStoreTest {
   private static final String SETTINGS =
       """
       cluster: unusual
+      currency: EUR
       cache: {size: 9}
       security: {certificates: 'DIRECTORY'}
       nodes:
@@ -222,7 +224,7 @@ class UnusualStoreTest {
           boolean maySell = !ONLY_OPERATORS.contains(route.path());
           boolean mayBuy =
               maySell
-                  && !route.path().matches(".*/(events|cancellations)")
+                  && !route.path().matches(".*/(events|cancellations|office|reports/.*)")
                   && !route.equals(new Route("GET", "/checkouts"));
           boolean mayRead =
               mayBuy && route.method().equals("GET") && !route.path().startsWith("/checkouts");
@@ -266,6 +268,14 @@ class UnusualStoreTest {
       page = browser.open(withPassword, TestBrowser.View.LIGHT);
       page.getByLabel("Buy Lego").click();
       assertThat(page.locator(".receipts")).containsText("placed by");
+    }
+  }
+
+  /** JUnit runs these tests after the others, so they may archive orders. */
+  @Nested
+  class Office extends OfficeSuite {
+    Office() {
+      super(toyctl, files, place.portBase() + 3);
     }
   }
 

@@ -1,0 +1,40 @@
+package toystore.frontend.leader;
+
+import io.helidon.webserver.http.ServerRequest;
+import org.jspecify.annotations.Nullable;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.sale.SalePaths;
+
+/** The parameters that narrow a list of products or pools. */
+public record ListFilter(@Nullable String search, @Nullable String pool) {
+  public static final ListFilter NONE = new ListFilter(null, null);
+
+  /** Reads the filter of a request. An empty search finds everything. */
+  public static ListFilter of(ServerRequest request) {
+    String search = RequestParameters.text(request, "search");
+    String pool = RequestParameters.text(request, "pool");
+    return new ListFilter(
+        search == null || search.isBlank()
+            ? null
+            : InputLimits.checkText("search", search, InputLimits.MAX_LABEL),
+        pool == null ? null : InputLimits.checkName(pool));
+  }
+
+  /** Adds the filter to the path of a page. */
+  public String addTo(String path) {
+    return with(with(path, "search", search), "pool", pool);
+  }
+
+  /** Like {@link #addTo}, for the catalog. */
+  public String atCatalog(String path) {
+    return equals(NONE) ? path : SalePaths.FILTERED + addTo(path);
+  }
+
+  private static String with(String path, String name, @Nullable String value) {
+    return value == null
+        ? path
+        : path + (path.contains("?") ? "&" : "?") + name + "=" + ApiPaths.encode(value);
+  }
+}

@@ -1,0 +1,42 @@
+package toystore.frontend.token;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import toystore.config.SecuritySettings;
+import toystore.node.access.Access;
+import toystore.node.access.IdentifiedClient;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.codec.Added;
+import toystore.tls.TokenRole;
+
+/** Tells a client who it is, so that a page can offer only what the client may do. */
+public record AccessRoute(SecuritySettings settings) implements Handler {
+  private record Answer(@Added @Nullable String name, String role) {}
+
+  @Override
+  public void handle(ServerRequest request, ServerResponse response) {
+    RequestParameters.allowOnly(request);
+    IdentifiedClient client = IdentifiedClient.current();
+    response.header(HeaderNames.CACHE_CONTROL, "no-store");
+    ApiResponses.sendData(
+        request, response, new Answer(client == null ? null : client.name(), role(client).word()));
+  }
+
+  private TokenRole role(@Nullable IdentifiedClient client) {
+    Set<Access> access = client == null ? Set.of() : client.access();
+    if (!settings.encrypted() || access.contains(Access.OPERATE)) {
+      return TokenRole.OPERATE;
+    }
+    if (access.contains(Access.SELL)) {
+      return TokenRole.SELL;
+    }
+    return access.contains(Access.BUY) || settings.anonymous() == SecuritySettings.Anonymous.BUY
+        ? TokenRole.BUY
+        : TokenRole.READ;
+  }
+}

@@ -1,0 +1,112 @@
+// Reads the public API, and notices when the store no longer accepts the user's sign-in.
+
+import {ask} from '../requests.js';
+
+/**
+ * Money is a text such as "39.50" in all of these.
+ *
+ * @typedef {{name?: string, role: string}} Access
+ * @typedef {{name: string, quantity: number}} Use
+ * @typedef {{name: string, quantity: number, reserved: number, sold: number, limit: number, state?: string,
+ *     opens_at?: string, closes_at?: string}} Stock
+ * @typedef {Stock & {price: string, restock: string, own_quantity?: number, uses?: Use[]}} Product
+ * @typedef {Stock & {queue: boolean, pace: number, waiting: number}} Pool
+ * @typedef {{number: number, name: string, quantity: number, cancelled?: number, unit_price: string, placed_at: string,
+ *     checkout?: string, customer?: string, reference?: string}} Order
+ * @typedef {{name: string, quantity: number, unit_price: string, order_number?: number}} Line
+ * @typedef {{id: string, state: string, customer?: string, reference?: string, expires_in?: number, ahead?: number,
+ *     total: string, lines: Line[]}} Checkout
+ * @typedef {{day?: string, name: string, sold: number, cancelled: number, revenue: string, refunded: string, net: string}} Row
+ * @typedef {{message?: string, reason?: string, remaining?: number, requested?: string, first_day?: string, last_day?: string}} Details
+ * @typedef {Record<string, string | number | undefined>} Query
+ */
+
+/** Inside a JSON text, a quote has a backslash before it. So this finds only the store's own fields. */
+const MONEY = /"(price|unit_price|total|revenue|refunded|net)":(-?[\d.]+)/g;
+/** A report over many orders can take longer than other requests. */
+const MAX_WAIT_MS = 60_000;
+
+let signedOut = false;
+
+/** Each further request would make the browser ask for the password again. */
+export const isSignedOut = () => signedOut;
+
+export class Failure extends Error {
+  /**
+   * @param {number} status 0 if no whole answer has arrived
+   * @param {Details} details
+   */
+  constructor(status, details = {}) {
+    super(details.message ?? `the store answered with status ${status}`);
+    this.status = status;
+    this.details = details;
+    /** Whether the same request may succeed later. For a write, its outcome is then unknown. */
+    this.passing = status === 0 || status >= 500 || status === 408 || status === 429;
+  }
+}
+
+/** @param {Query} query parameters without a value are left out */
+export function queryOf(query) {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== '');
+  const text = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString();
+  return text && `?${text.replaceAll('+', '%20')}`;
+}
+
+/**
+ * @param {string} path
+ * @param {RequestInit} options
+ * @return {Promise<{data: any, next: string | undefined}>} `next` is the parameter `after` of the next page
+ * @throws {Failure}
+ */
+export async function request(path, options = {}) {
+  let response;
+  let body;
+  try {
+    response = await ask(path, options);
+    body = JSON.parse((await response.text()).replace(MONEY, '"$1":"$2"'));
+  } catch {
+    // A proxy's error is no JSON, but has a status.
+    if (!response || response.ok) {
+      throw new Failure(0, {message: 'the store does not answer'});
+    }
+  }
+  signedOut ||= response.status === 401;
+  if (!response.ok) {
+    throw new Failure(response.status, body?.error);
+  }
+  const link = response.headers.get('Link')?.match(/\?([^>]*)>/)?.[1];
+  return {data: body.data, next: new URLSearchParams(link).get('after') ?? undefined};
+}
+
+/**
+ * @param {string} path
+ * @param {Query} query
+ */
+export const readPage = (path, query = {}) =>
+  request(path + queryOf(query), path === '/reports/sales' ? {signal: AbortSignal.timeout(MAX_WAIT_MS)} : {});
+
+/**
+ * @param {string} path
+ * @param {Query} [query]
+ */
+export const read = async (path, query) => (await readPage(path, query)).data;
+
+/**
+ * @param {number[]} statuses
+ * @return {(error: unknown) => undefined} for `catch`; any other error is thrown again
+ */
+export const ignoring = (...statuses) => (error) => {
+  if (error instanceof Failure && statuses.includes(error.status)) {
+    return undefined;
+  }
+  throw error;
+};
+
+/** @return {Promise<Order | undefined>} the oldest order that is not archived */
+export const oldestOrder = async () => (await read('/orders', {limit: 1, view: 'full'}))[0];
+
+/** @return {Promise<Order | undefined>} */
+export const newestOrder = async () => (await read('/orders', {newest: 1, view: 'full'}))[0];
+
+/** @param {Order} order */
+export const unitsLeft = ({quantity, cancelled = 0}) => quantity - cancelled;

@@ -1,0 +1,113 @@
+// Turns the form of a product or pool into changes for the store. It sends only what the user has
+// changed, and stock only as a difference, so it undoes nothing that happened while the form was open.
+
+import {localTime} from './dates.js';
+import {cents, decimal} from './money.js';
+
+/**
+ * @typedef {import('./parts.js').Values} Values
+ * @typedef {import('./api.js').Product & import('./api.js').Pool} Item
+ */
+
+export class Mistake extends Error {
+  /**
+   * @param {string} field
+   * @param {string} message
+   */
+  constructor(field, message) {
+    super(message);
+    this.field = field;
+  }
+}
+
+/**
+ * @param {Partial<Item>} item
+ * @return {Values} what the form has at first
+ */
+export function valuesOf({price = '', limit, pace, queue, restock, opens_at: opensAt, closes_at: closesAt, uses = []}) {
+  return {
+    price,
+    limit: limit ? String(limit) : '',
+    pace: pace ? String(pace) : '',
+    queue: queue ? 'on' : '',
+    refills: restock === 'auto' ? 'on' : '',
+    opens_at: opensAt ? localTime(Date.parse(opensAt)) : '',
+    closes_at: closesAt ? localTime(Date.parse(closesAt)) : '',
+    ...Object.fromEntries(uses.flatMap(({name, quantity}, i) => [[`pool-${i}`, name], [`takes-${i}`, String(quantity)]])),
+  };
+}
+
+/**
+ * @param {Values} values
+ * @param {string} field
+ */
+function timeIn(values, field) {
+  const text = values[field];
+  if (text && localTime(new Date(text).getTime()) !== text) {
+    throw new Mistake(field, 'This time does not exist in your time zone, because the clocks go forward. Please choose another.');
+  }
+  return text ? new Date(text).toISOString() : 'none';
+}
+
+/** @param {Values} values */
+const usesIn = (values) => Object.keys(values).filter((field) => field.startsWith('pool-') && values[field].trim())
+  .map((field) => ({name: values[field].trim(), quantity: Number(values[field.replace('pool', 'takes')])}));
+
+/**
+ * @param {Values} before
+ * @param {Values} values
+ * @return {Record<string, unknown>} the rules that differ
+ */
+function rulesIn(before, values) {
+  /** @param {string} field */
+  const differs = (field) => (values[field] ?? '') !== before[field];
+  const uses = usesIn(values);
+  if (uses.length > 0 && values.refills && differs('refills')) {
+    throw new Mistake('refills', 'A product that takes places from a pool cannot refill itself.');
+  }
+  if (values.opens_at && values.closes_at && values.closes_at <= values.opens_at && (differs('opens_at') || differs('closes_at'))) {
+    throw new Mistake('closes_at', 'The sale must close after it opens.');
+  }
+  return {
+    ...differs('limit') && {limit: Number(values.limit)},
+    ...differs('pace') && {pace: Number(values.pace)},
+    ...differs('queue') && {queue: Boolean(values.queue)},
+    ...differs('refills') && {restock: values.refills ? 'auto' : 'never'},
+    ...differs('opens_at') && {opens_at: timeIn(values, 'opens_at')},
+    ...differs('closes_at') && {closes_at: timeIn(values, 'closes_at')},
+    ...JSON.stringify(uses) !== JSON.stringify(usesIn(before)) && {uses},
+  };
+}
+
+/** @param {Values} values a price has at most ten digits, which a number in JSON keeps */
+const priceIn = (values) => Number(decimal(cents(values.price)));
+
+/**
+ * @param {import('./item.js').Kind} kind
+ * @param {Values} values
+ * @return {object[]}
+ * @throws {Mistake}
+ */
+export const addition = (kind, values) => [{
+  name: values.name.trim(),
+  quantity: Number(values.quantity),
+  ...kind === 'pool' ? {action: 'add-pool'} : {action: 'add', price: priceIn(values), restock: 'never'},
+  ...rulesIn(valuesOf({}), values),
+}];
+
+/**
+ * @param {string} name
+ * @param {Values} before
+ * @param {Values} values
+ * @return {object[]} empty if the user has changed nothing
+ * @throws {Mistake}
+ */
+export function differences(name, before, values) {
+  const rules = rulesIn(before, values);
+  const quantity = Number(values.units) * (values.direction === 'remove' ? -1 : 1);
+  return [
+    ...values.price && cents(values.price) !== cents(before.price) ? [{action: 'price', name, price: priceIn(values)}] : [],
+    ...quantity ? [{action: 'adjust', name, quantity, reason: values.reason.trim() || undefined}] : [],
+    ...Object.keys(rules).length ? [{action: 'set', name, ...rules}] : [],
+  ];
+}

@@ -1,0 +1,34 @@
+// Days and times in the time zone of the browser.
+
+import {dateAndTime} from '../format.js';
+import {storeNow} from '../requests.js';
+
+export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+export const DAY_MS = 86_400_000;
+
+const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
+
+/** @return {number} milliseconds since 1970 by the store's clock, because that of the browser may be wrong */
+export const now = () => (Number.isFinite(storeNow()) ? storeNow() : Date.now());
+
+/**
+ * @param {number} ms
+ * @return {string} such as 2027-01-08T10:00, as a field for a date and time has it
+ */
+export const localTime = (ms) => new Date(ms - 60_000 * new Date(ms).getTimezoneOffset()).toISOString().slice(0, 16);
+
+/** @return {string} such as 2027-01-08 */
+export const today = () => localTime(now()).slice(0, 10);
+
+/**
+ * @param {string} day
+ * @param {number} days can be negative
+ */
+export const daysAfter = (day, days) => new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
+
+/** @param {string} day such as 2027-01-08, which becomes 8 Jan 2027 */
+export const dayName = (day) => calendar.format(Date.parse(day));
+
+/** @param {string} time in the form of RFC 3339 */
+export const moment = (time) => dateAndTime(Date.parse(time));

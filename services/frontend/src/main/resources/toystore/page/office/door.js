@@ -1,0 +1,95 @@
+// The door list: who has how many units, without the refunded ones.
+
+import {Button} from '../controls.js';
+import {h} from '../elements.js';
+import {counted, dateAndTime, quantity} from '../format.js';
+import {saveCsv} from './csv.js';
+import {localTime} from './dates.js';
+import {isWhole, readGuests} from './guests.js';
+import {live, liveAt, ONCE} from './live.js';
+import {actionLink, empty, loaded, orderLink, paged, searchField, table, Title, userText} from './parts.js';
+import {isPrinting, kept, linkTo, MAX_PRINTED, show} from './view.js';
+
+const PAGE = 50;
+const CHOICES = 12;
+
+/** @typedef {import('./guests.js').GuestList} GuestList */
+
+function Chooser() {
+  const filter = kept('filter', () => ({typed: '', search: ''}));
+  /** @type {(kind: string, title: string) => unknown} */
+  const choices = (kind, title) => [
+    h('h3', {}, title),
+    loaded(liveAt(`/${kind}s`, {search: filter.search, limit: CHOICES + 1}, ONCE), (/** @type {{name: string}[]} */ items) => (items.length === 0
+      ? empty(filter.search ? `No ${kind} matches.` : `There are no ${kind}s.`)
+      : h('ul', {class: 'choices'},
+        items.slice(0, CHOICES).map(({name}) => h('li', {key: name}, h('a', {class: 'action', href: linkTo('door', {[kind]: name})}, userText(name)))),
+        items.length > CHOICES && h('li', {class: 'note'}, 'and more: type a part of the name')))),
+  ];
+  return [
+    h(Title, {title: 'Door list', note: 'Who may come in, without the refunded units.'}, actionLink(linkTo('door', {all: 'orders'}), 'List all orders')),
+    h('section', {class: 'card', 'aria-labelledby': 'choose'},
+      h('div', {class: 'panel-head'}, h('h2', {id: 'choose'}, 'For which pool or product?'), searchField('Find a product or pool', filter)),
+      choices('pool', 'Pools, with all their products'), choices('product', 'Single products')),
+  ];
+}
+
+/**
+ * @param {string} name
+ * @param {GuestList} list
+ */
+const save = (name, {guests, gap, timeMs}) => saveCsv(`door list ${name} ${localTime(timeMs)}${gap ? ' incomplete' : ''}`, [
+  ['customer', 'reference', 'order', 'product', 'units'],
+  ...guests.map((guest) => [guest.customer, guest.reference, guest.number, guest.name, guest.units]),
+  ...gap ? [[gap, undefined, undefined, undefined, undefined]] : [],
+]);
+
+/** @param {{list: GuestList}} props */
+function Guests({list: {guests, units, timeMs, gap}}) {
+  const filter = kept('filter', () => ({typed: '', search: ''}));
+  const search = filter.search.toLowerCase();
+  const found = !search || isPrinting() ? guests : kept(`found ${timeMs} ${search}`, () => guests.filter(({customer, reference, number, name}) =>
+    [customer, reference, String(number), name].some((text) => text?.toLowerCase().includes(search))));
+  const [rows, pager] = paged('the door list', found, PAGE);
+  return h('section', {class: 'card door', 'aria-label': 'Guests'},
+    h('div', {class: 'panel-head'},
+      h('p', {role: 'status'}, h('strong', {}, `${counted(units, 'unit')} in ${counted(guests.length, 'order')}`), `, as of ${dateAndTime(timeMs)}`),
+      guests.length > 0 && searchField('Find in this list', filter)),
+    gap && h('p', {class: 'caution'}, gap),
+    guests.length > MAX_PRINTED && h('p', {class: 'note'}, `More than ${quantity(MAX_PRINTED)} orders are not sorted by customer, and can be saved but not printed.`),
+    found.length > 0 ? table('Door list', [
+      {title: 'Customer', cell: (guest) => userText(guest.customer) ?? '–'},
+      {title: 'Reference', cell: (guest) => userText(guest.reference) ?? '–'},
+      {title: 'Order', cell: (guest) => orderLink(guest.number)},
+      {title: 'Product', cell: (guest) => userText(guest.name)},
+      {title: 'Units', number: true, cell: (guest) => quantity(guest.units)},
+    ], rows) : empty(guests.length === 0 ? 'Nobody is on this list.' : `Nobody on this list matches “${filter.search}”.`),
+    pager);
+}
+
+/** @param {GuestList} list */
+const progress = ({first, after, last}) => h('div', {class: 'card', 'data-loading': true},
+  h('label', {for: 'progress'}, `Looking through ${counted(last - first + 1, 'order')}…`), h('progress', {id: 'progress', value: after - first + 1, max: last - first + 1}));
+
+/** @param {import('./office.js').ViewProps} props */
+export function Door({query: {product, pool, all}}) {
+  if (!product && !pool && !all) {
+    return h(Chooser);
+  }
+  const name = product || pool || 'all orders';
+  const readings = kept('readings', () => ({count: 0}));
+  const reading = live(`door ${readings.count} ${location.hash}`, (/** @type {GuestList | undefined} */ before) => readGuests({product, pool}, before),
+    {pause: (tookMs, list) => (isWhole(list) ? Infinity : tookMs / 2)});
+  const whole = reading.data && isWhole(reading.data) ? reading.data : undefined;
+  const update = () => {
+    readings.count++;
+    show();
+  };
+  return [
+    h(Title, {title: ['Door list: ', userText(name)], note: 'Refunded units are left out.'},
+      h(Button, {class: 'quiet', onPress: update}, 'Update'),
+      h(Button, {class: 'quiet', disabled: !whole, onPress: () => whole && save(name, whole)}, 'Save as CSV'),
+      h(Button, {disabled: !whole || whole.guests.length > MAX_PRINTED, onPress: () => print()}, 'Print')),
+    loaded(reading, (list) => (whole ? h(Guests, {list}) : progress(list)), {410: 'Orders were archived while the list was read. Please choose Update.'}),
+  ];
+}

@@ -1,0 +1,141 @@
+// Finds checkouts and orders with one field. Without a search, it shows the newest orders.
+
+import {h} from '../elements.js';
+import {countdown, counted, quantity} from '../format.js';
+import {ignoring, read, readPage, unitsLeft} from './api.js';
+import {moment} from './dates.js';
+import {live, liveAt} from './live.js';
+import {money, worth} from './money.js';
+import {badge, empty, facts, Field, loaded, orderLink, storePager, Submit, table, Title, userText} from './parts.js';
+import {kept, linkTo} from './view.js';
+
+const NEWEST = 20;
+const PAGE = 10;
+/** A list shows only the first lines of a long checkout. */
+const LISTED_LINES = 10;
+const ORDERS_PER_REQUEST = 100;
+const CHECKOUT_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+
+/**
+ * @typedef {import('./api.js').Order} Order
+ * @typedef {import('./api.js').Checkout} Checkout
+ * @typedef {{checkouts: Checkout[], refunded: Map<number | undefined, number>, lines: number, next?: string}} Found
+ */
+
+/** @param {Order[]} orders */
+const orderTable = (orders) => table('Orders', [
+  {title: 'Order', cell: (order) => orderLink(order.number)},
+  {title: 'Product', cell: (order) => userText(order.name)},
+  {title: 'Customer', cell: (order) => userText(order.customer) ?? '–'},
+  {title: 'Time', cell: (order) => moment(order.placed_at)},
+  {title: 'Units left', number: true, cell: (order) => `${quantity(unitsLeft(order))} of ${quantity(order.quantity)}`},
+  {title: 'Paid', number: true, cell: (order) => worth(order.quantity, order.unit_price)},
+], orders, (order) => order.number);
+
+/** @param {Checkout} checkout */
+function stateOf({state, expires_in: seconds, ahead}) {
+  switch (state) {
+    case 'confirmed': return badge('good', 'Bought');
+    case 'reserved': return badge('soon', `Reserved for ${countdown(seconds)}`);
+    case 'waiting': return badge('late', ahead === undefined ? 'Waiting for the draw' : `Waiting, at most ${quantity(ahead)} ahead`);
+    default: return badge('off', state === 'released' ? 'Given up' : 'Expired');
+  }
+}
+
+/** @param {Found} found */
+const cards = ({checkouts, refunded, lines}) => checkouts.map((checkout) => h('article', {class: 'checkout', key: checkout.id},
+  facts([
+    ['Status', stateOf(checkout)], ['Customer', userText(checkout.customer)], ['Reference', userText(checkout.reference)],
+    ['Total', money(checkout.total)], ['Checkout', h('a', {class: 'id', href: linkTo('orders', {find: checkout.id})}, checkout.id)],
+  ]),
+  table('Lines', [
+    {title: 'Product', cell: (line) => userText(line.name)},
+    {title: 'Order', cell: (line) => (line.order_number === undefined ? '–' : orderLink(line.order_number))},
+    {title: 'Price', number: true, cell: (line) => money(line.unit_price)},
+    {title: checkout.state === 'confirmed' ? 'Units left' : 'Units', number: true, cell: (line) =>
+      (line.order_number === undefined ? '' : `${quantity(line.quantity - (refunded.get(line.order_number) ?? 0))} of `) + quantity(line.quantity)},
+  ], checkout.lines.slice(0, lines)),
+  checkout.lines.length > lines && h('a', {href: linkTo('orders', {find: checkout.id})}, `Show all ${counted(checkout.lines.length, 'line')}`)));
+
+/**
+ * @param {Checkout[]} checkouts
+ * @param {number} lines how many of each are shown
+ * @return {Promise<Found>}
+ */
+async function withRefunds(checkouts, lines) {
+  const orders = checkouts.flatMap((checkout) => checkout.lines.slice(0, lines).flatMap((line) => line.order_number ?? []));
+  const refunded = new Map();
+  while (orders.length > 0) {
+    for (const units of await read('/cancelled-units', {orders: orders.splice(0, ORDERS_PER_REQUEST).join()})) {
+      refunded.set(units.order_number, units.quantity);
+    }
+  }
+  return {checkouts, refunded, lines};
+}
+
+/**
+ * @typedef {{title: string, result: import('./live.js').Live<any>, count: number, content: () => unknown}} Search
+ * @param {'customer' | 'reference'} field
+ * @param {string} text
+ * @return {Search}
+ */
+function byField(field, text) {
+  const cursors = kept(`${field} ${text}`, () => /** @type {string[]} */ ([]));
+  const after = cursors.at(-1);
+  const result = live(`${field} ${after} ${text}`, async () => {
+    const {data, next} = await readPage('/checkouts', {[field]: text, view: 'full', after, limit: PAGE});
+    return {...await withRefunds(data, LISTED_LINES), next};
+  });
+  return {
+    title: `Checkouts with this ${field}`, result, count: cursors.length + (result.data?.checkouts.length ?? 0),
+    content: () => [loaded(result, cards), storePager(`checkouts with this ${field}`, cursors, result.data?.next)],
+  };
+}
+
+/**
+ * @param {string} id
+ * @return {Search}
+ */
+function byId(id) {
+  const result = live(`checkout ${id}`, async () => withRefunds([await read(`/checkouts/${id}`).catch(ignoring(404)) ?? []].flat(), Infinity));
+  return {title: 'Checkout with this id', result, count: result.data?.checkouts.length ?? 0, content: () => loaded(result, cards)};
+}
+
+/**
+ * @param {string} number
+ * @return {Search}
+ */
+function byNumber(number) {
+  const result = live(`order ${number}`, async () => [await read(`/orders/${number}`, {view: 'full'}).catch(ignoring(404)) ?? []].flat());
+  return {title: 'Order with this number', result, count: result.data?.length ?? 0, content: () => loaded(result, orderTable, {410: 'This order is archived.'})};
+}
+
+/** @param {string} typed */
+function results(typed) {
+  const text = typed.trim();
+  const searches = [
+    .../^#?\d{1,15}$/.test(text) ? [byNumber(text.replace('#', ''))] : [],
+    ...CHECKOUT_ID.test(text) ? [byId(text.toLowerCase())] : [],
+    // Blanks at the ends usually come from copying, but they can be a part of the text.
+    ...[...new Set([text, typed])].flatMap((exact) => [byField('customer', exact), byField('reference', exact)]),
+  ];
+  const shown = searches.filter(({count, result}) => count > 0 || result.failure);
+  const done = searches.every(({result}) => result.data !== undefined || result.failure);
+  return [
+    shown.map(({title, content}) => h('section', {class: 'card', 'aria-label': title}, h('h2', {}, title), content())),
+    h('p', {role: 'status', class: shown.length ? 'hidden' : 'empty', 'data-loading': done ? undefined : true},
+      !done ? 'Searching…' : shown.length ? `Found: ${shown.map(({title}) => title).join(', ')}.`
+        : `Nothing was found for “${text}”. A customer or reference must be typed in full, with the same capitals. A purchase without a checkout is found only by its order number.`),
+  ];
+}
+
+/** @param {import('./office.js').ViewProps} props */
+export const Find = ({query: {find = ''}}) => [
+  h(Title, {title: 'Orders'}),
+  h('form', {class: 'inline', role: 'search'},
+    h(Field, {label: 'Customer, reference, order number or checkout id', name: 'find', type: 'search', maxLength: 256, autocapitalize: 'off', defaultValue: find}),
+    h(Submit, {onValues: (/** @type {import('./parts.js').Values} */ values) => location.assign(linkTo('orders', values))}, 'Find')),
+  find.trim() ? results(find) : h('section', {class: 'card', 'aria-labelledby': 'newest'},
+    h('h2', {id: 'newest'}, 'Newest orders'),
+    loaded(liveAt('/orders', {newest: NEWEST, view: 'full'}), (orders) => (orders.length ? orderTable(orders.toReversed()) : empty('There are no orders to show.')))),
+];

@@ -1,0 +1,88 @@
+// One product or pool, with its figures and its rules.
+
+import {h} from '../elements.js';
+import {counted, quantity} from '../format.js';
+import {Failure, read} from './api.js';
+import {dayName, moment, ZONE} from './dates.js';
+import {live} from './live.js';
+import {money} from './money.js';
+import {actionLink, facts, loaded, nameLink, tiles, Title, userText} from './parts.js';
+import {gauge, productTable, stateOf, withQueues} from './stock.js';
+import {liveTakings} from './takings.js';
+import {linkTo} from './view.js';
+
+/**
+ * @typedef {'product' | 'pool'} Kind
+ * @typedef {import('./stock.js').Product} Product
+ * @typedef {import('./api.js').Pool} Pool
+ */
+
+/**
+ * @param {Kind} kind
+ * @param {string} name
+ * @return {import('./live.js').Live<any>}
+ */
+export const liveItem = (kind, name) => live(`${kind} ${name}`, async () => {
+  // The browser would turn these into the address of something else.
+  if (['', '.', '..'].includes(name)) {
+    throw new Failure(404);
+  }
+  const path = `/${kind}s/${encodeURIComponent(name)}`;
+  return kind === 'pool' ? read(path) : (await withQueues([await read(path, {view: 'full'})]))[0];
+});
+
+/** @param {Kind} kind */
+export const whyMissing = (kind) => ({404: `There is no ${kind} with this name.`, 410: `This ${kind} is no longer sold. Its orders stay valid.`});
+
+/**
+ * @param {import('./api.js').Stock} stock
+ * @param {[string, unknown, unknown?][]} figures those that only its kind has
+ * @param {[string, unknown][]} rules likewise
+ */
+function details(stock, figures, rules) {
+  const {sold, reserved, quantity: free, limit, opens_at: opensAt, closes_at: closesAt} = stock;
+  return [
+    tiles([['Sold', quantity(sold)], ['Reserved', quantity(reserved), 'not paid yet'], ['Free', quantity(free)], ...figures]),
+    h('section', {class: 'card', 'aria-label': 'Rules'}, gauge(stock), facts([
+      ['Status', stateOf(stock)],
+      ...rules,
+      ['Limit', limit ? `${counted(limit, 'unit')} for each customer` : 'None'],
+      ['Opens', opensAt && `${moment(opensAt)} (${ZONE})`],
+      ['Closes', closesAt && `${moment(closesAt)} (${ZONE})`],
+    ])),
+  ];
+}
+
+/** @param {Product} product */
+function productDetails(product) {
+  const {name, queue, uses = []} = product;
+  const takings = liveTakings().data;
+  return details(product, [
+    ['Waiting', queue ? quantity(queue.waiting) : '–', queue ? ['in the queue of ', userText(queue.name)] : 'no queue'],
+    ['Net revenue', takings ? money(takings.net.get(name) ?? 0n) : '…', takings?.from && `since ${dayName(takings.from)}`],
+  ], [
+    ['Price', money(product.price)],
+    ['Each unit takes', uses.length > 0 && uses.map((use, i) => [i > 0 && ', ', `${quantity(use.quantity)} of `, nameLink('pool', use.name)])],
+    ['Own stock', uses.length > 0 && `${quantity(product.own_quantity)} free, as far as its pools allow`],
+    ['When sold out', product.restock === 'auto' ? 'Refills itself' : 'Stays sold out'],
+  ]);
+}
+
+/** @param {Pool} pool */
+const poolDetails = (pool) => [
+  details(pool, [['Waiting', pool.queue ? quantity(pool.waiting) : '–', pool.queue ? 'in the queue' : 'no queue']],
+    [['Pace', pool.pace > 0 && `At most ${counted(pool.pace, 'turn')} in a minute`]]),
+  h('section', {class: 'card', 'aria-labelledby': 'users'},
+    h('h2', {id: 'users'}, 'Products in this pool'), productTable({pool: pool.name}, 'No product uses this pool yet.')),
+];
+
+/** @param {import('./office.js').ViewProps & {kind: Kind}} props */
+export function Item({kind, query: {name = ''}, mayChange}) {
+  const item = liveItem(kind, name);
+  return [
+    h(Title, {title: userText(name), note: kind === 'pool' ? 'A pool: places that products share' : 'A product'},
+      actionLink(linkTo('door', {[kind]: name}), 'Door list'),
+      mayChange && item.data && actionLink(linkTo(`change-${kind}`, {name}), 'Change')),
+    loaded(item, (data) => (kind === 'pool' ? poolDetails(data) : productDetails(data)), whyMissing(kind)),
+  ];
+}

@@ -1,0 +1,68 @@
+// The box office: its frame, and which view each address shows.
+
+import {h, PageHead} from '../elements.js';
+import {isSignedOut} from './api.js';
+import {Door} from './door.js';
+import {Add, Change} from './edit.js';
+import {Find} from './find.js';
+import {Item} from './item.js';
+import {beginDrawing, isOffline, liveAt} from './live.js';
+import {OrderView} from './order.js';
+import {Overview} from './overview.js';
+import {empty, loaded, Title, userText} from './parts.js';
+import {Report} from './report.js';
+import {linkTo, route, start} from './view.js';
+import {isWriting, Outcome, resume} from './writes.js';
+
+const ACCESS_PAUSE_MS = 15_000;
+
+/** @typedef {{query: Record<string, string | undefined>, user: import('./api.js').Access, mayChange: boolean}} ViewProps */
+
+const TABS = [['', 'Overview'], ['orders', 'Orders'], ['door', 'Door list'], ['report', 'Report']];
+
+/** @type {Map<string, {View: (props: any) => unknown, tab: string, kind?: string}>} */
+const VIEWS = new Map([
+  ['', {View: Overview, tab: ''}],
+  ['orders', {View: Find, tab: 'orders'}],
+  ['order', {View: OrderView, tab: 'orders'}],
+  ['door', {View: Door, tab: 'door'}],
+  ['report', {View: Report, tab: 'report'}],
+]);
+for (const kind of ['product', 'pool']) {
+  VIEWS.set(kind, {View: Item, tab: '', kind});
+  VIEWS.set(`add-${kind}`, {View: Add, tab: '', kind});
+  VIEWS.set(`change-${kind}`, {View: Change, tab: '', kind});
+}
+
+const Unknown = () => [h(Title, {title: 'Not found'}), empty('The box office has no such page. Please choose one above.')];
+
+const SignedOut = () => [
+  h(Title, {title: 'You are signed out'}),
+  h('div', {class: 'card', role: 'alert'},
+    h('p', {}, 'The store no longer accepts your sign-in. When your browser asks, enter any user name, and your access token as the password.'),
+    isWriting() && h('p', {}, 'Afterwards, this page finds out what became of your last change.'),
+    h('button', {type: 'button', onClick: () => location.reload()}, 'Sign in again')),
+];
+
+function Page() {
+  beginDrawing();
+  const {view, query} = route();
+  const {View = Unknown, tab, kind} = VIEWS.get(view) ?? {};
+  const access = liveAt('/access', {}, {pause: () => ACCESS_PAUSE_MS});
+  /** @type {import('./api.js').Access | undefined} */
+  const user = access.data;
+  return [
+    h(PageHead, {current: '/office', office: true, connected: isSignedOut() || isOffline() ? false : user ? true : null, signedOut: isSignedOut()}),
+    h('div', {class: 'tabs'},
+      h('nav', {'aria-label': 'Box office'}, TABS.map(([name, title]) => h('a', {href: linkTo(name), 'aria-current': name === tab ? 'true' : undefined}, title))),
+      user?.name && h('p', {class: 'note'}, 'Signed in as ', userText(user.name))),
+    h('main', {class: 'office'},
+      h(Outcome),
+      isSignedOut() ? h(SignedOut)
+        : user ? h(View, {key: `${view} ${JSON.stringify(query)}`, query, kind, user, mayChange: user.role === 'operate'})
+          : [h(Title, {title: 'Box office'}), loaded(access, () => null)]),
+  ];
+}
+
+start(Page);
+resume();

@@ -1,0 +1,51 @@
+// The first view: the takings, the chart, and all pools and products.
+
+import {h} from '../elements.js';
+import {counted, quantity, timeOfDay} from '../format.js';
+import {SalesChart} from './chart.js';
+import {dayName, now, today, ZONE} from './dates.js';
+import {money} from './money.js';
+import {actionLink, loaded, searchField, tiles, Title} from './parts.js';
+import {poolTable, productTable} from './stock.js';
+import {liveTakings, sumOfToday} from './takings.js';
+import {linkTo} from './view.js';
+
+/** Older sums say when they were counted. */
+const FRESH_MS = 10_000;
+
+const filter = {typed: '', search: ''};
+
+function Takings() {
+  const takings = liveTakings();
+  const {readMs = now()} = takings;
+  return h('section', {class: 'takings', 'aria-label': 'Takings'}, loaded(takings, (data) => {
+    const {total, from} = data;
+    const day = sumOfToday(data);
+    const todayIsWhole = !from || from <= today();
+    return [
+      tiles([
+        ['Net revenue', money(total.net), now() - readMs > FRESH_MS ? `counted at ${timeOfDay(readMs)}` : 'after refunds'],
+        ['Today', todayIsWhole ? money(day.net) : '–', todayIsWhole && `${counted(day.sold, 'unit')} sold`],
+        ['Units sold', quantity(total.sold - total.cancelled), 'after refunds'],
+        ['Refunded', money(total.refunded), counted(total.cancelled, 'unit')],
+      ]),
+      from && h('p', {class: 'caution'}, `These sums, and the net revenue of each product, count only from ${dayName(from)} on, because earlier orders are archived.`),
+    ];
+  }));
+}
+
+/** @param {import('./office.js').ViewProps} props */
+export function Overview({mayChange}) {
+  const {search} = filter;
+  return [
+    h(Title, {title: 'Overview', note: `Days and times are in your time zone, ${ZONE}.`},
+      mayChange && [actionLink(linkTo('add-product'), 'Add a product'), actionLink(linkTo('add-pool'), 'Add a pool')]),
+    h(Takings),
+    h(SalesChart),
+    h('section', {class: 'card', 'aria-labelledby': 'stock'},
+      h('div', {class: 'panel-head'}, h('h2', {id: 'stock'}, 'Pools and products'), searchField('Find a product or pool', filter)),
+      poolTable(search, search ? `No pool matches “${search}”.` : 'There are no pools. A pool holds places that several products share, such as those of a hall.'),
+      productTable({search}, search ? `No product matches “${search}”.` : 'Nothing is for sale yet.'),
+      !mayChange && h('p', {class: 'note'}, 'To add products, or to change prices, stock and times, you need a sign-in with the role “operate”.')),
+  ];
+}

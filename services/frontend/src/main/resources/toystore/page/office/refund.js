@@ -1,0 +1,74 @@
+// Refunds units of an order, after a confirmation that says what will happen.
+
+import {Button} from '../controls.js';
+import {h} from '../elements.js';
+import {counted, quantity} from '../format.js';
+import {unitsLeft} from './api.js';
+import {worth} from './money.js';
+import {Choice, empty, Field, Submit, userText} from './parts.js';
+import {kept, show} from './view.js';
+import {isWriting, write} from './writes.js';
+
+/**
+ * @typedef {{quantity: number, restock: boolean, reason: string | undefined}} Wish
+ * @typedef {{order: import('./api.js').Order, user: import('./api.js').Access}} Props
+ */
+
+/** @param {HTMLDialogElement | null} dialog */
+function openModally(dialog) {
+  // The element is not in the document yet.
+  queueMicrotask(() => dialog?.isConnected && !dialog.open && dialog.showModal());
+}
+
+/** @param {Props & {wish: Wish, form: HTMLFormElement, close: () => void}} props */
+function Confirmation({order, user, wish, form, close}) {
+  const units = counted(wish.quantity, 'unit');
+  const amount = worth(wish.quantity, order.unit_price);
+  const left = unitsLeft(order) - wish.quantity;
+  const dialog = () => document.querySelector('dialog');
+  const confirm = async () => {
+    dialog()?.close();
+    const made = await write({
+      path: `/orders/${order.number}/cancellations`, body: wish, what: `the refund of ${units} of order ${order.number}`,
+      done: `The refund of ${units} of order ${order.number} is recorded. Pay back ${amount} with your payment provider, unless your shop does that itself.`,
+    }, user);
+    if (made) {
+      form.reset();
+    }
+  };
+  return h('dialog', {ref: openModally, onClose: close, 'aria-labelledby': 'question', 'aria-describedby': 'effects'}, h('div', {class: 'card'},
+    h('h2', {id: 'question'}, `Refund ${units} of `, userText(order.name), '?'),
+    h('ul', {id: 'effects'},
+      h('li', {}, left < 0 ? 'Another refund came first, so the order no longer has this many units.'
+        : [`Order ${order.number}`, order.customer && [' of ', userText(order.customer)], ` will have ${quantity(left)} of ${counted(order.quantity, 'unit')} left.`]),
+      h('li', {}, wish.restock ? 'The refunded units go back on sale. If people wait in a queue, they come first.' : 'The refunded units do not go back on sale.'),
+      h('li', {}, h('strong', {}, amount), ' counts as refunded. The store moves no money itself: you or your shop must pay it back.'),
+      h('li', {}, 'This cannot be undone.')),
+    h('div', {class: 'actions'},
+      h('button', {type: 'button', class: 'quiet', autofocus: true, onClick: (/** @type {MouseEvent} */ {detail}) => detail < 2 && dialog()?.close()}, 'Go back'),
+      h(Button, {class: 'danger', onPress: confirm, disabled: left < 0}, `Refund ${amount}`))));
+}
+
+/** @param {Props} props */
+export function Refund({order, user}) {
+  const state = kept('refund', () => /** @type {{asked?: {wish: Wish, form: HTMLFormElement}}} */ ({}));
+  const left = unitsLeft(order);
+  /** @param {typeof state.asked} asked */
+  const ask = (asked) => {
+    state.asked = asked;
+    show();
+  };
+  /** @type {(values: import('./parts.js').Values, form: HTMLFormElement) => void} */
+  const review = ({units, restock, reason}, form) =>
+    ask({form, wish: {quantity: Number(units), restock: restock === 'yes', reason: reason.trim() || undefined}});
+  return h('section', {class: 'card refund', tabIndex: -1, 'aria-labelledby': 'refund'},
+    h('h2', {id: 'refund'}, 'Refund'),
+    left === 0 ? empty('All units of this order are refunded.') : h('form', {class: 'form'},
+      h(Field, {label: 'Units to refund', name: 'units', type: 'number', inputMode: 'numeric', required: true, min: 1, max: left, defaultValue: '1', hint: `At most ${quantity(left)}`}),
+      h('fieldset', {}, h('legend', {}, 'Where do the units go?'),
+        h(Choice, {type: 'radio', name: 'restock', value: 'yes', label: 'Back on sale', defaultChecked: true}),
+        h(Choice, {type: 'radio', name: 'restock', value: 'no', label: 'Nowhere: nobody can buy them again'})),
+      h(Field, {label: 'Reason (optional)', name: 'reason', maxLength: 500, hint: 'It is kept for ever, so enter no personal details.'}),
+      h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: isWriting()}, 'Review the refund'))),
+    state.asked && h(Confirmation, {order, user, ...state.asked, close: () => ask(undefined)}));
+}

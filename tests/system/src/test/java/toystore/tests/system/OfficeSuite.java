@@ -1,0 +1,601 @@
+package toystore.tests.system;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Media;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.protocol.codec.Json;
+import toystore.tls.CertificateFiles;
+
+/**
+ * The box office in a real browser, signed in to a running store that has certificates and the
+ * currency EUR. The last test archives the store's orders.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(600)
+abstract class OfficeSuite {
+  private static final String ZONE = "Europe/Berlin";
+  private static final String MARKUP = "<img src=x onerror=alert(1)> &#?%+/";
+  private static final String FORMULA = "=1+1,\"Zo\u00eb\"\n@x";
+  private static final int SEATS = 60;
+
+  /**
+   * Hides the page, lets it believe that minutes pass, and counts its requests until it is shown.
+   */
+  private static final String REQUESTS_WHILE_HIDDEN =
+      """
+      async () => {
+        const [send, uptime] = [fetch, performance.now.bind(performance)];
+        let asked = [];
+        window.fetch = (url, options) => {
+          asked.push(new URL(url).pathname);
+          return send(url, options);
+        };
+        const after = async (hidden) => {
+          Object.defineProperty(document, 'hidden', {value: hidden, configurable: true});
+          performance.now = () => uptime() + (hidden ? 100_000 : 200_000);
+          asked = [];
+          dispatchEvent(new Event('online'));
+          await Promise.resolve();
+          return [...new Set(asked)].sort().join(' ');
+        };
+        const hidden = await after(true);
+        let shown = '';
+        while (!shown.includes('/orders')) {
+          shown += await after(false);
+          await new Promise((resume) => setTimeout(resume, 50));
+        }
+        return `hidden: ${hidden}, others: ${shown.replaceAll(/\\/access|\\/orders| /g, '')}`;
+      }
+      """;
+
+  private final ToyctlProcess toyctl;
+  private final CertificateFiles files;
+  private final String store;
+  private TestBrowser browser;
+  private HttpClient http;
+  private String clerk;
+  private String manager;
+
+  OfficeSuite(ToyctlProcess toyctl, CertificateFiles files, int port) {
+    this.toyctl = toyctl;
+    this.files = files;
+    this.store = "https://127.0.0.1:" + port;
+  }
+
+  @BeforeAll
+  void start() throws Exception {
+    // The browser does not know the store's authority.
+    browser = TestBrowser.launch("--ignore-certificate-errors");
+    http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .sslContext(TlsProbe.withoutCertificate(files))
+            .build();
+    clerk = token("clerk", "sell");
+    manager = token("manager", "operate");
+    List<Object> changes = new ArrayList<>();
+    changes.add(Map.of("action", "add-pool", "name", "Hall", "quantity", 500, "queue", true));
+    changes.add(Map.of("action", "add-pool", "name", "Stalls", "quantity", 500));
+    changes.add(product("Adult", "39.50", 400, "Hall"));
+    changes.add(product("Reduced", "25.10", 50, "Stalls"));
+    changes.add(product(MARKUP, "1", 50, "Stalls"));
+    IntStream.rangeClosed(1, SEATS)
+        .forEach(seat -> changes.add(product("Seat " + seat, "2", 1, "Stalls")));
+    post("/product-changes", Map.of("changes", changes));
+  }
+
+  @AfterAll
+  void stop() {
+    // Both are null if the tests were skipped.
+    if (browser != null) {
+      browser.close();
+    }
+    if (http != null) {
+      http.close();
+    }
+  }
+
+  @AfterEach
+  void closePages() {
+    List<String> errors = browser.takeErrors();
+    browser.closePages();
+    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
+  }
+
+  private String token(String name, String role) {
+    String secret = toyctl.run("token", "create", name, "--role", role).succeeded().out().strip();
+    await().until(() -> send(request("/access", secret)).statusCode() == 200);
+    return secret;
+  }
+
+  private static Map<String, Object> product(String name, String price, int quantity, String pool) {
+    return Map.of(
+        "action",
+        "add",
+        "name",
+        name,
+        "price",
+        new BigDecimal(price),
+        "quantity",
+        quantity,
+        "uses",
+        List.of(Map.of("name", pool, "quantity", 1)));
+  }
+
+  private HttpRequest.Builder request(String path, String secret) {
+    return HttpRequest.newBuilder(URI.create(store + path))
+        .header("Authorization", "Bearer " + secret);
+  }
+
+  private HttpResponse<byte[]> send(HttpRequest.Builder request) throws Exception {
+    return http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+  }
+
+  /** Repeats a request while a busy machine makes the store answer with status 503. */
+  private JsonNode data(HttpRequest.Builder request) throws IOException {
+    HttpResponse<byte[]> answer =
+        await()
+            .pollDelay(Duration.ZERO)
+            .until(() -> send(request), sent -> sent.statusCode() != 503);
+    assertThat(answer.statusCode())
+        .as(new String(answer.body(), StandardCharsets.UTF_8))
+        .isEqualTo(200);
+    return Json.tree(answer.body()).get("data");
+  }
+
+  private JsonNode get(String path) throws IOException {
+    return data(request(path, manager));
+  }
+
+  private JsonNode post(String path, Object body) throws IOException {
+    return data(
+        request(path, manager)
+            .headers(
+                "Content-Type", "application/json", "Idempotency-Key", UUID.randomUUID().toString())
+            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.toJson(body))));
+  }
+
+  private JsonNode checkout(String customer, String option, int quantity, String... names)
+      throws IOException {
+    List<?> lines =
+        Stream.of(names).map(name -> Map.of("name", name, "quantity", quantity)).toList();
+    return post(
+        "/checkouts",
+        Map.of(
+            "lines", lines, "customer", customer, "reference", "cart " + customer, option, true));
+  }
+
+  /** Returns the number of the first order. */
+  private long buy(String customer, int quantity, String... names) throws IOException {
+    return checkout(customer, "confirm", quantity, names).at("/lines/0/order_number").asLong();
+  }
+
+  private int refunded(long order) throws IOException {
+    return get("/orders/" + order + "?view=full").get("cancelled").asInt();
+  }
+
+  private Page open(String secret, String view) {
+    return browser.signIn(store + "/office#/" + view, secret, ZONE);
+  }
+
+  private void go(Page page, String view) {
+    page.navigate(store + "/office#/" + view);
+  }
+
+  private static Locator button(Page page, String name) {
+    return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+  }
+
+  private static Locator link(Page page, String name) {
+    return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+  }
+
+  private static Locator row(Page page, String text) {
+    return page.locator("tbody tr", new Page.LocatorOptions().setHasText(text));
+  }
+
+  private static Locator tile(Page page, String label) {
+    return page.locator(".tiles dt:text-is('" + label + "') + dd");
+  }
+
+  private static String csv(Page page) throws IOException {
+    Download file = page.waitForDownload(() -> button(page, "Save as CSV").click());
+    return Files.readString(file.path());
+  }
+
+  /**
+   * Returns the requests that change something. The store executes them, but the page gets no
+   * answer.
+   */
+  private static List<String> loseAnswers(Page page) {
+    List<String> writes = new CopyOnWriteArrayList<>();
+    page.exposeFunction("sent", request -> writes.add(request[0].toString()));
+    page.evaluate(
+        """
+        () => {
+          const send = fetch;
+          window.fetch = async (url, options) => {
+            const answer = await send(url, options);
+            if (options.method === 'POST') {
+              await sent(`${options.headers['Idempotency-Key']} ${options.body}`);
+              throw new TypeError('lost');
+            }
+            return answer;
+          };
+        }
+        """);
+    return writes;
+  }
+
+  @Test
+  @Order(1)
+  @DisplayName(
+      "A seller sees live figures and a chart, and the store pages and searches the products")
+  void figuresAreLive() throws IOException {
+    Page page = open(clerk, "");
+    assertThat(row(page, "Adult")).containsText("\u20ac39.50");
+    buy("customer-1", 3, "Adult");
+    checkout("customer-2", "wait", 2, "Adult");
+    post(
+        "/checkouts",
+        Map.of(
+            "lines",
+            List.of(Map.of("name", "Adult", "quantity", 499)),
+            "customer",
+            "customer-3",
+            "wait",
+            true));
+
+    assertThat(row(page, "Adult").locator("td"))
+        .hasText(new String[] {"On sale", "3", "2", "395", "1", "\u20ac39.50", "\u20ac118.50"});
+    assertThat(row(page, "Hall").locator("td"))
+        .hasText(new String[] {"On sale", "3", "2", "495", "1", "\u2013", "500"});
+    BigDecimal net =
+        get("/reports/sales")
+            .valueStream()
+            .map(sum -> sum.get("net").decimalValue())
+            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    String all = String.format(Locale.ROOT, "\u20ac%,.2f", net);
+    assertThat(tile(page, "Net revenue")).hasText(all);
+    for (String period : List.of("Hour", "24 hours", "30 days", "Year")) {
+      page.getByText(period, new Page.GetByTextOptions().setExact(true)).click();
+      assertThat(page.locator("figcaption")).containsText("units sold for " + all);
+    }
+
+    assertThat(page.locator(".products tbody tr")).hasCount(20);
+    button(page, "Next").click();
+    assertThat(row(page, "Seat 20")).isVisible();
+    page.getByLabel("Find a product or pool").fill("SEAT 59");
+    assertThat(page.locator(".products tbody th")).hasText(new String[] {"Seat 59"});
+
+    assertThat(link(page, "Add a product")).hasCount(0);
+    go(page, "change-product?name=Adult");
+    assertThat(page.locator("main")).containsText("you need a sign-in with the role");
+
+    link(page, "Orders").click();
+    assertThat(row(page, "customer-1")).isVisible();
+    assertThat(page.evaluate(REQUESTS_WHILE_HIDDEN)).isEqualTo("hidden: , others: ");
+
+    link(page, "Console").click();
+    assertThat(link(page, "Box office")).isVisible();
+    link(page, "Store").click();
+    assertThat(page.locator("[data-product=Adult] .price")).hasText("\u20ac39.50");
+  }
+
+  /** Presses Tab until the control has the focus. */
+  private static void tabTo(Page page, Locator control) {
+    assertThat(control).isEnabled();
+    for (int i = 0;
+        i < 20 && !(Boolean) control.evaluate("e => e === document.activeElement");
+        i++) {
+      page.keyboard().press("Tab");
+    }
+    assertThat(control).isFocused();
+  }
+
+  @Test
+  @DisplayName(
+      "With the keyboard alone, a seller finds a checkout, reads what a refund does, and makes it")
+  void keyboardFindsAndRefunds() throws IOException {
+    long order = buy("customer-17", 3, "Reduced");
+    Page page = open(clerk, "orders");
+    tabTo(page, page.getByRole(AriaRole.SEARCHBOX));
+    page.keyboard().type("customer-17\n");
+    tabTo(page, link(page, "Order " + order));
+    page.keyboard().press("Enter");
+    assertThat(page.locator("h1:focus")).hasText("Order " + order);
+    tabTo(page, page.getByLabel("Units to refund"));
+    page.keyboard().type("2");
+    page.keyboard().press("Tab");
+    page.keyboard().press("ArrowDown");
+    page.keyboard().press("Enter");
+
+    Locator question = page.getByRole(AriaRole.DIALOG);
+    assertThat(question.locator("h2, li"))
+        .containsText(
+            new String[] {
+              "Refund 2 units of Reduced?",
+              "customer-17 will have 1 of 3 units left",
+              "do not go back on sale",
+              "\u20ac50.20 counts as refunded. The store moves no money"
+            });
+    assertThat(button(page, "Go back")).isFocused();
+    page.keyboard().press("Escape");
+    assertThat(question).hasCount(0);
+    assertThat(refunded(order)).isZero();
+    tabTo(page, button(page, "Review the refund"));
+    page.keyboard().press("Enter");
+    tabTo(page, button(page, "Refund \u20ac50.20"));
+    page.keyboard().press("Enter");
+
+    assertThat(page.locator(".outcome:focus")).containsText("is recorded. Pay back \u20ac50.20");
+    assertThat(tile(page, "Left")).hasText("1");
+    assertThat(row(page, "2 for \u20ac50.20")).containsText("Not back on sale");
+    String id = get("/orders/" + order + "?view=full").get("checkout").asText();
+    for (String text : List.of("cart%20customer-17", id, Long.toString(order))) {
+      go(page, "orders?find=" + text);
+      assertThat(page.getByRole(AriaRole.SEARCHBOX)).hasValue(text.replace("%20", " "));
+      assertThat(row(page, "Reduced")).containsText("1 of 3");
+    }
+    go(page, "orders?find=nobody");
+    assertThat(page.locator("main")).containsText("Nothing was found");
+  }
+
+  @Test
+  @DisplayName("A refund counts once after a double click, a lost answer and a reload")
+  void refundCountsOnce() throws IOException {
+    long order = buy("customer-18", 9, "Reduced");
+    Page page = open(clerk, "order?number=" + order);
+    button(page, "Review the refund").dblclick();
+    button(page, "Refund \u20ac25.10").dblclick();
+    assertThat(tile(page, "Left")).hasText("8");
+
+    List<String> writes = loseAnswers(page);
+    button(page, "Review the refund").click();
+    button(page, "Refund \u20ac25.10").click();
+    page.waitForCondition(() -> writes.size() > 1);
+    assertThat(page.locator(".outcome")).containsText("No answer yet to the refund of 1 unit");
+    assertThat(button(page, "Review the refund")).isDisabled();
+    Object saved = page.evaluate("JSON.stringify(sessionStorage)");
+    page.reload();
+    assertThat(page.locator(".outcome")).containsText("is recorded");
+    assertThat(Set.copyOf(writes)).hasSize(1);
+
+    // Under another name, the key would be a new one.
+    Page other = open(manager, "order?number=" + order);
+    other.evaluate("(saved) => Object.assign(sessionStorage, JSON.parse(saved)) && 0", saved);
+    other.reload();
+    assertThat(other.locator(".outcome")).containsText("sent under the sign-in \u201cclerk\u201d");
+    assertThat(refunded(order)).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName(
+      "An operator adds a pool and a product, and an edit undoes nothing that happened meanwhile")
+  void editsSendOnlyDifferences() throws IOException {
+    Page page = open(manager, "add-pool");
+    page.getByLabel("Name").fill("Balcony");
+    page.getByLabel("Places").fill("80");
+    button(page, "Add the pool").dblclick();
+    assertThat(page.locator(".outcome")).hasText("The pool is added.");
+    assertThat(tile(page, "Free")).hasText("80");
+
+    go(page, "add-product");
+    page.getByLabel("Price in EUR").fill("19,9");
+    page.getByLabel("Name").fill("Box");
+    page.getByLabel("Units for sale").fill("20");
+    page.locator("#pool-0").fill("Balcony");
+    page.locator("#takes-0").fill("2");
+    page.getByLabel("Closes").fill("2099-03-29T02:30");
+    button(page, "Add the product").click();
+    assertThat((String) page.locator("#closes_at:invalid").evaluate("e => e.validationMessage"))
+        .contains("does not exist");
+    page.getByLabel("Closes").fill("2099-07-01T20:00");
+    button(page, "Add the product").click();
+    link(page, "Change").click();
+    assertThat(page.getByLabel("Closes")).hasValue("2099-07-01T20:00");
+
+    buy("customer-19", 5, "Box");
+    post(
+        "/product-changes",
+        Map.of("changes", List.of(Map.of("action", "price", "name", "Box", "price", 21))));
+    assertThat(page.locator("form")).containsText("15 free");
+    page.getByLabel("Add or remove").selectOption("remove");
+    page.getByLabel("Number of units").fill("16");
+    page.getByLabel("Limit for each customer").fill("6");
+    button(page, "Save changes").click();
+    assertThat(page.locator(".outcome"))
+        .containsText("nothing has changed. 'Box' has only 15 units");
+
+    page.getByLabel("Number of units").fill("3");
+    List<String> writes = loseAnswers(page);
+    button(page, "Save changes").dblclick();
+    page.waitForCondition(() -> writes.size() > 1);
+    page.reload();
+    assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
+
+    assertThat(Set.copyOf(writes))
+        .singleElement()
+        .asString()
+        .endsWith(
+            "[{\"action\":\"adjust\",\"name\":\"Box\",\"quantity\":-3},{\"action\":\"set\",\"name\":\"Box\",\"limit\":6}]}");
+    JsonNode box = get("/products/Box?view=full");
+    assertThat(
+            Stream.of("/own_quantity", "/limit", "/closes_at", "/restock", "/uses/0/quantity")
+                .map(field -> box.at(field).asText()))
+        .containsExactly("12", "6", "2099-07-01T18:00:00Z", "never", "2");
+    assertThat(box.get("price").decimalValue()).isEqualByComparingTo("21");
+  }
+
+  @Test
+  @DisplayName(
+      "Markup and formulas stay text in pages, addresses and files, and a printed list is whole")
+  void textStaysText() throws IOException {
+    long order = buy(FORMULA, 3, MARKUP);
+    long gone = buy("customer-20", 1, MARKUP);
+    post(
+        "/orders/" + order + "/cancellations",
+        Map.of("quantity", 1, "restock", true, "reason", MARKUP));
+    post("/orders/" + gone + "/cancellations", Map.of("quantity", 1, "restock", false));
+    buy(
+        "customer-21",
+        1,
+        IntStream.rangeClosed(1, SEATS).mapToObj(seat -> "Seat " + seat).toArray(String[]::new));
+
+    Page page = open(clerk, "order?number=" + order);
+    assertThat(row(page, "Back on sale")).containsText(MARKUP);
+    page.locator(".facts a", new Page.LocatorOptions().setHasText("cart")).click();
+    assertThat(page.locator(".checkout")).containsText("2 of 3");
+    page.goBack();
+    link(page, MARKUP).click();
+    assertThat(tile(page, "Free")).hasText("47");
+    page.locator("main").getByText("Door list").click();
+    assertThat(page.locator("h1")).hasText("Door list: " + MARKUP);
+    String safe = "=1+1,\"\"Zo\u00eb\"\"\n'@x";
+    assertThat(csv(page))
+        .isEqualTo(
+            "\ufeff\"customer\",\"reference\",\"order\",\"product\",\"units\"\r\n\"'%s\",\"cart %s\",%d,\"%s\",2\r\n"
+                .formatted(safe, safe, order, MARKUP));
+    assertThat(page.locator("img")).hasCount(0);
+
+    go(page, "door?pool=Stalls");
+    assertThat(page.locator("tbody tr")).hasCount(50);
+    page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+    page.evaluate("dispatchEvent(new Event('beforeprint'))");
+    assertThat(row(page, "customer-21")).hasCount(SEATS);
+    assertThat(row(page, "customer-20")).hasCount(0);
+    assertThat(page.locator(".tabs")).isHidden();
+  }
+
+  @Test
+  @DisplayName(
+      "The report and its file are exact to the cent, also beyond the precision of floating point")
+  void moneyIsExact() throws IOException {
+    post(
+        "/product-changes",
+        Map.of(
+            "changes",
+            List.of(
+                Map.of(
+                    "action",
+                    "add",
+                    "name",
+                    "-Gold",
+                    "price",
+                    new BigDecimal("9999999.99"),
+                    "quantity",
+                    99_000_000))));
+    for (int i = 0; i < 19; i++) {
+      post("/orders", Map.of("name", "-Gold", "quantity", 999_999));
+    }
+    Page page = open(clerk, "report?by=product");
+    assertThat(row(page, "-Gold")).containsText("\u20ac189,999,809,810,000.19");
+    assertThat(csv(page))
+        .contains("\r\n\"'-Gold\",18999981,0,189999809810000.19,0.00,189999809810000.19\r\n");
+  }
+
+  @Test
+  @DisplayName("Each view fits a phone of 360 px and passes the checks of accessibility")
+  void viewsFitAPhone() throws IOException {
+    String customer = "customer-" + "2".repeat(100);
+    long order = buy(customer, 2, "Reduced");
+    Page page = open(manager, "door");
+    page.setViewportSize(360, 740);
+    assertThat(link(page, "Hall")).isVisible();
+    for (String view :
+        List.of(
+            "",
+            "orders?find=" + customer,
+            "door?product=Reduced",
+            "report?by=day",
+            "pool?name=Hall",
+            "change-product?name=Adult",
+            "order?number=" + order)) {
+      go(page, view);
+      page.waitForSelector("main:has(h1:focus):has(.card):not(:has([data-loading]))");
+      assertThat(page.evaluate("document.documentElement.scrollWidth")).as(view).isEqualTo(360);
+      if (view.matches("|change.*|order\\?.*")) {
+        TestBrowser.checkAccessibility(page);
+      }
+      TestBrowser.screenshot(page, "office-" + view.replaceAll("\\W.*", ""));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName(
+      "The page says when the store does not answer, and shows nothing after a token is revoked")
+  void pageNoticesLosses() throws IOException {
+    Page page = open(token("temp", "sell"), "pool?name=Hall");
+    assertThat(tile(page, "Sold")).isVisible();
+    page.context().setOffline(true);
+    assertThat(page.locator(".caution").first()).containsText("This is how it was at");
+    assertThat(page.locator(".connection")).containsText("No connection");
+    page.context().setOffline(false);
+    toyctl.run("token", "revoke", "temp").succeeded();
+    assertThat(page.locator("h1")).hasText("You are signed out");
+    assertThat(page.locator(".tiles")).hasCount(0);
+  }
+
+  @Test
+  @Tag("long")
+  @Order(Integer.MAX_VALUE)
+  @DisplayName(
+      "After archiving, the door list, its file, the sums and the report say what they lack")
+  void archivedOrdersAreNamed(@TempDir Path archive) throws IOException {
+    long archived = buy("customer-23", 1, "Reduced");
+    long kept = buy("customer-24", 1, "Reduced");
+    toyctl.run("archive", "create", "--keep", "1", "--archive", archive.toString()).succeeded();
+
+    Page page = open(clerk, "door?product=Reduced");
+    String gap = "This list may be incomplete: the orders before number " + kept;
+    assertThat(page.locator(".caution")).containsText(gap);
+    assertThat(csv(page)).contains("customer-24", gap).doesNotContain("customer-23");
+    go(page, "report");
+    assertThat(page.locator(".caution")).containsText("the sums would be too small");
+    go(page, "");
+    assertThat(page.locator(".takings")).containsText("because earlier orders are archived");
+    assertThat(page.locator("figcaption")).containsText("are archived, and not shown");
+    go(page, "order?number=" + archived);
+    assertThat(page.locator(".caution")).containsText("This order is archived");
+  }
+}
