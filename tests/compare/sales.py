@@ -4,9 +4,9 @@
     sales.py fill URL [ORDERS]
     sales.py measure URL [BUYERS]
 
-Use a throwaway store without certificates. `fill` adds products up to 100,000, and places ORDERS
-orders (default: 1,000,000) of random ones, in baskets of 1 to 19 lines with a customer. It cancels
-a unit of every tenth basket. `measure` asks for each report three times, while BUYERS clients
+Use a throwaway store without certificates. `fill` brings it to 100,000 products and to ORDERS
+orders (default: 1,000,000), in random baskets of 1 to 19 lines with a customer, and cancels a
+unit of every tenth basket. `measure` asks for each report three times, while BUYERS clients
 (default: 8) buy without a pause. Restart the store before it, so that nothing is cached or warm.
 """
 import http.client
@@ -19,8 +19,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 from expiry import call, connect
 
-PRODUCTS = 100_000
-CONNECTIONS = 32
+# With the ten products of a new store, the catalog is full.
+PRODUCTS = 99_990
+CONNECTIONS = 64
 REPORTS = ("by=day", "by=product", "by=day&zone=Asia/Kathmandu")
 
 
@@ -30,22 +31,24 @@ def product(number: int) -> str:
 
 def fill(url: str, orders: int = 1_000_000) -> None:
     store = connect(url)
-    products = PRODUCTS - len(call(store, "/products"))
-    for first in range(0, products, 500):
+    placed = sum(order["number"] + 1 for order in call(store, "/orders?newest=1"))
+    for first in range(0, 0 if placed else PRODUCTS, 500):
         call(store, "/product-changes", {"user": "sales.py", "changes": [
             {"action": "add", "name": product(number), "price": (100 + number % 9_900) / 100,
-             "quantity": 1_000_000} for number in range(first, min(first + 500, products))]})
+             "quantity": 1_000_000} for number in range(first, min(first + 500, PRODUCTS))]})
 
     def buy(client: int) -> None:
-        own, chance = connect(url), random.Random(client)
-        left = len(range(client, orders, CONNECTIONS))
+        own, chance = connect(url), random.Random(placed + client)
+        left = len(range(placed + client, orders, CONNECTIONS))
         while left > 0:
-            lines = [{"name": product(number), "quantity": chance.randint(1, 3)} for number
-                     in chance.sample(range(products), min(left, chance.randint(1, 19)))]
+            count = min(left, chance.randint(1, 19))
+            first = chance.randrange(PRODUCTS - count + 1)
+            lines = [{"name": product(first + line), "quantity": chance.randint(1, 3)}
+                     for line in range(count)]
             bought = call(own, "/checkouts", {
-                "lines": lines, "customer": f"c-{chance.randrange(50_000)}",
-                "reference": f"cart-{client}-{left}", "confirm": True})
-            left -= len(lines)
+                "lines": lines, "customer": f"c-{chance.randrange(1_000_000)}",
+                "reference": f"cart-{chance.getrandbits(40):x}", "confirm": True})
+            left -= count
             if chance.randrange(10) == 0:
                 call(own, f"/orders/{bought['lines'][0]['order_number']}/cancellations",
                      {"quantity": 1, "restock": True})

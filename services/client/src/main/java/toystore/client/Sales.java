@@ -328,23 +328,25 @@ public final class Sales {
   }
 
   /**
-   * The report of sales, in the order of day and name. The status of a {@link StoreException} is
-   * 410 if the range reaches into archived orders, and 400 if there would be too many rows. The
-   * message then names the first or the last day that can be had.
+   * The report of sales, in the order of day and name.
+   *
+   * @throws ReportRangeException if the range reaches into archived orders, or has too many rows
    */
   public List<SalesRow> report(SalesQuery query) throws InterruptedException {
     String path = ApiPaths.withQuery(ApiPaths.SALES_REPORT, query.parameters());
     Deadline end = Deadline.in(timeLimit);
+    AtomicReference<byte[]> error = new AtomicReference<>(new byte[0]);
     // A first report can take seconds, and the next front end would begin again. So each attempt
     // gets all the time that is left.
     StoreResult<List<SalesRow>> result =
         client.sendUntilAnswered(
-            (store, attempt) -> store.salesReport(path, end), end, waitForStart);
+            (store, attempt) -> store.salesReport(path, end, error::set), end, waitForStart);
     if (result instanceof StoreResult.Answered<List<SalesRow>> answered) {
       return answered.value();
     }
     StoreResult.Failed<List<SalesRow>> failure = (StoreResult.Failed<List<SalesRow>>) result;
-    throw new StoreException(ToyStore.text(path, failure), failure);
+    throw ReportRangeException.orOther(
+        ToyStore.text(path, failure), failure, requireNonNull(error.get()));
   }
 
   /** Makes a map of alternating names and values, without the values that are null. */

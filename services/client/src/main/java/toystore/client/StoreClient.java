@@ -365,9 +365,18 @@ public final class StoreClient {
         content);
   }
 
-  StoreResult<List<SalesRow>> salesReport(String path, Deadline deadline)
+  /** Reads a report, and passes on the body of an error. */
+  StoreResult<List<SalesRow>> salesReport(String path, Deadline deadline, Consumer<byte[]> onError)
       throws InterruptedException {
-    return get(path, new TypeReference<Data<List<SalesRow>>>() {}, deadline);
+    return frontEnds.attempt(
+        frontEnd -> {
+          ApiHttpClient.Response response = http.get(frontEnd + path, deadline.timeLimit());
+          if (!response.ok()) {
+            onError.accept(response.body());
+          }
+          return response;
+        },
+        response -> data(response, new TypeReference<Data<List<SalesRow>>>() {}));
   }
 
   private static @Nullable Refusal refusalIn(ApiHttpClient.Response response) {

@@ -138,7 +138,7 @@ public final class FrontendMain {
                 new CheckoutRoutes(sales, refusals, new LongBodies(timeout), maxBodyBytes),
                 new CheckoutQueries(new JournalQueries(orderReader)),
                 new FeedRoutes(orderReader),
-                new SalesReportRoute(new SalesReports(orderReader, timeout)),
+                new SalesReportRoute(new SalesReports(orderReader, orders::leader, timeout)),
                 new ProductQueries(products, catalogReader),
                 new PoolQueries(catalogReader.pages()),
                 new ProductChangesRoute(catalog, config.http()),

@@ -1,5 +1,6 @@
 package toystore.toyctl.cli;
 
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -8,11 +9,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import toystore.client.ReportRangeException;
+import toystore.client.Sales;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.CommandOutput;
+import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
@@ -55,7 +59,7 @@ final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     SalesQuery query = query();
-    List<SalesRow> rows = context.sales("report", null, sales -> sales.report(query));
+    List<SalesRow> rows = context.sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
     CommandOutput output = context.output();
     if (output.isForPeople() || rows.isEmpty()) {
@@ -71,6 +75,22 @@ final class ReportCommand implements Callable<Integer> {
       output.part(List.of(), rows.subList(at, end), at == 0, end == rows.size(), () -> "");
     }
     return ExitCode.OK;
+  }
+
+  private static List<SalesRow> read(Sales sales, SalesQuery query) throws InterruptedException {
+    try {
+      return sales.report(query);
+    } catch (ReportRangeException e) {
+      LocalDate first = e.firstDay() == null ? query.from() : e.firstDay();
+      LocalDate last = e.lastDay() == null ? query.to() : e.lastDay();
+      boolean empty = first != null && last != null && last.isBefore(first);
+      StringBuilder possible = new StringBuilder("toyctl report");
+      new SalesQuery(query.by(), first, empty ? null : last, query.zone())
+          .parameters()
+          .forEach((name, value) -> possible.append(" --").append(name).append(' ').append(value));
+      throw new ToyctlException(
+          ExitCode.FAILED, "report", ErrorText.reason(e.failure()), possible.toString(), e);
+    }
   }
 
   private SalesQuery query() {

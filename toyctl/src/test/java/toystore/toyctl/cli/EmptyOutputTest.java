@@ -39,7 +39,9 @@ class EmptyOutputTest {
         // The commands without a list in JSON print one object on each line.
         "order list          | NUMBER   | [] | number,name,quantity",
         "order export        | number   | '' | number,name,quantity",
-        "order export --full | number   | '' | number,name,quantity,unit_price,placed_at,checkout,customer,reference",
+        "order export --full | number   | '' | number,name,quantity,unit_price,placed_at,checkout,customer,reference,cancelled",
+        "report              | DAY      | [] | day,name,sold,cancelled,revenue,refunded,net",
+        "report --by product | NAME     | [] | name,sold,cancelled,revenue,refunded,net",
         "product list        | NAME     | [] | name,price,quantity",
         "product export      | name     | [] | name,price,quantity",
         "product history     | TIME     | [] | number,time_ms,user,action,name,price,quantity,version,",

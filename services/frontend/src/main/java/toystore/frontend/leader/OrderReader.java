@@ -59,8 +59,7 @@ public final class OrderReader {
   /** Otherwise each of the costly reads that wait would spend its turn on a silent replica. */
   private final Map<String, Deadline> avoided = new ConcurrentHashMap<>();
 
-  /** A reply, and the address of the replica that has sent it. */
-  public record Answer(String replica, NodeReply reply) {}
+  private record Answer(String replica, NodeReply reply) {}
 
   /**
    * @param settings returns the present settings, whose order replicas can change
@@ -112,19 +111,27 @@ public final class OrderReader {
   }
 
   /**
-   * Like {@link #get}, for a path that older replicas lack. Their 404 is the answer only if all
-   * replicas give it.
+   * Like {@link #read}, for one of many requests of a long piece of work. Always asks the same
+   * follower first, whose code is then compiled, and whose pauses delay no purchase. Passes over
+   * older replicas that lack the path.
    *
-   * @param preferred the address of the replica to ask first, or null
+   * @param leader the name of the order leader, or null if it is not known
    */
-  public Answer getFromUpgraded(String path, @Nullable String preferred, Deadline deadline)
-      throws InterruptedException {
-    List<String> urls = nextUrls(preferred);
+  public byte[] readFromFollower(String path, @Nullable String leader, Deadline deadline)
+      throws IOException, InterruptedException {
+    StoreConfig config = settings.get();
+    List<String> urls =
+        nextUrls(
+            config.nodes(Role.ORDER).stream()
+                .filter(node -> !node.name().equals(leader) && !silent.test(node))
+                .findFirst()
+                .map(config::url)
+                .orElse(null));
     Answer answer;
     do {
       answer = get(path, urls, deadline, false);
     } while (answer.reply().status() == 404 && urls.remove(answer.replica()) && !urls.isEmpty());
-    return answer;
+    return NodeErrors.bodyOfGet(path, answer.reply());
   }
 
   private Answer get(String path, List<String> urls, Deadline deadline, boolean limited)

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.frontend.leader.NodeErrors;
 import toystore.frontend.leader.OrderReader;
 import toystore.node.limit.Cost;
 import toystore.node.limit.CostlyWork;
@@ -44,6 +46,7 @@ public final class SalesReports {
   }
 
   private final OrderReader replicas;
+  private final Supplier<@Nullable String> leader;
   private final Duration timeout;
 
   /** New reports take turns. So do the others, which therefore wait for no whole pass. */
@@ -54,11 +57,12 @@ public final class SalesReports {
   /** Guarded by this, least recently used first. A rush of buyers may take the memory. */
   private final SequencedMap<SalesQuery, SoftReference<Kept>> kept = new LinkedHashMap<>();
 
-  /** The replica that has answered last. Its code for reports is compiled already. */
-  private volatile @Nullable String replica;
-
-  public SalesReports(OrderReader replicas, Duration timeout) {
+  /**
+   * @param leader returns the name of the order leader, or null
+   */
+  public SalesReports(OrderReader replicas, Supplier<@Nullable String> leader, Duration timeout) {
     this.replicas = replicas;
+    this.leader = leader;
     this.timeout = timeout;
   }
 
@@ -83,21 +87,31 @@ public final class SalesReports {
   }
 
   private void catchUp(SalesQuery query, Kept report, Deadline deadline) throws Exception {
-    SalesPage page = null;
-    while (page == null || !page.last()) {
+    SalesPage page = next(query, report.totals.place(), deadline);
+    while (!page.last()) {
+      // The replica reads the next page while this thread adds the present one.
+      String place = page.place();
+      FutureTask<SalesPage> ahead = new FutureTask<>(() -> next(query, place, deadline));
+      Thread.startVirtualThread(ahead);
+      add(query, report, page);
       try {
-        page = next(query, report.totals.place(), deadline);
-      } catch (ApiException e) {
-        throw page != null && deadline.passed()
-            ? new ApiException(
-                503, "the report is not ready yet; a repetition at this front end continues it", e)
-            : e;
+        page = ahead.get();
+      } catch (ExecutionException e) {
+        if (deadline.passed()) {
+          throw new ApiException(
+              503, "the report is not ready yet; a repetition at this front end continues it", e);
+        }
+        throw e.getCause() instanceof Exception cause ? cause : e;
       }
-      report.totals.add(page);
-      report.rows = report.totals.size();
-      report.wasComplete = page.last();
-      keep(query, report);
     }
+    add(query, report, page);
+  }
+
+  private void add(SalesQuery query, Kept report, SalesPage page) {
+    report.totals.add(page);
+    report.rows = report.totals.size();
+    report.wasComplete = page.last() || (report.wasComplete && !page.begins());
+    keep(query, report);
   }
 
   private SalesPage next(SalesQuery query, @Nullable String place, Deadline deadline)
@@ -107,10 +121,8 @@ public final class SalesReports {
       parameters.put(SalesPage.AFTER, place);
     }
     String path = ApiPaths.withQuery(SalePaths.SALES, parameters);
-    OrderReader.Answer answer = replicas.getFromUpgraded(path, replica, deadline);
-    replica = answer.replica();
-    SalesPage page =
-        MessageCodec.fromCbor(NodeErrors.bodyOfGet(path, answer.reply()), SalesPage.class);
+    byte[] body = replicas.readFromFollower(path, leader.get(), deadline);
+    SalesPage page = MessageCodec.fromCbor(body, SalesPage.class);
     String first = page.firstDay();
     if (first != null) {
       throw ApiException.withField(

@@ -34,10 +34,6 @@ final class SalesSum implements Comparable<SalesSum> {
     return day;
   }
 
-  String name() {
-    return name;
-  }
-
   void add(SalesPage.Line line) {
     long price = line.unitPriceCents();
     sold += line.sold();

@@ -6,16 +6,17 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.sale.SalesPage;
 
 /** The rows of one report, up to a place in the order log. Not thread-safe. */
 final class SalesTotals {
-  private record Key(long day, String name) {}
 
   private final int maxRows;
-  private final Map<Key, SalesSum> byKey = new HashMap<>();
+  private final NavigableMap<Long, Map<String, SalesSum>> byDay = new TreeMap<>();
 
   /** Stays nearly sorted, so that sorting it again is cheap. */
   private final List<SalesSum> rows = new ArrayList<>();
@@ -40,28 +41,30 @@ final class SalesTotals {
 
   void add(SalesPage page) {
     if (page.begins()) {
-      byKey.clear();
+      byDay.clear();
       rows.clear();
       droppedFrom = Long.MAX_VALUE;
     }
     for (SalesPage.Line line : page.lines()) {
       if (line.day() < droppedFrom) {
-        byKey.computeIfAbsent(new Key(line.day(), line.name()), this::newRow).add(line);
+        byDay
+            .computeIfAbsent(line.day(), _ -> new HashMap<>())
+            .computeIfAbsent(line.name(), name -> newRow(line.day(), name))
+            .add(line);
       }
     }
     if (rows.size() > maxRows) {
-      Collections.sort(rows);
-      droppedFrom = rows.get(maxRows).day();
-      while (!rows.isEmpty() && rows.getLast().day() >= droppedFrom) {
-        SalesSum last = rows.removeLast();
-        byKey.remove(new Key(last.day(), last.name()));
+      for (int left = rows.size(); left > maxRows; ) {
+        droppedFrom = byDay.lastKey();
+        left -= byDay.pollLastEntry().getValue().size();
       }
+      rows.removeIf(row -> row.day() >= droppedFrom);
     }
     place = page.place();
   }
 
-  private SalesSum newRow(Key key) {
-    rows.add(new SalesSum(key.day(), key.name()));
+  private SalesSum newRow(long day, String name) {
+    rows.add(new SalesSum(day, name));
     return rows.getLast();
   }
 

@@ -1,5 +1,6 @@
 package toystore.frontend.report;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static toystore.frontend.FrontendFixtures.error;
@@ -8,12 +9,14 @@ import static toystore.frontend.FrontendFixtures.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -22,6 +25,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -50,7 +55,7 @@ class SalesReportRouteTest {
   private final List<SalesPage.Line> history = new CopyOnWriteArrayList<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private volatile NodeCaller replicas = (url, _, _) -> page(url);
-  private volatile SalesReports reports = reports();
+  private volatile SalesReports reports = reports(Duration.ofMinutes(1));
   private final FrontendFixtures.Server server =
       new FrontendFixtures.Server(
           new NodeRoutes()
@@ -58,14 +63,14 @@ class SalesReportRouteTest {
                   "/report",
                   (request, response) -> new SalesReportRoute(reports).handle(request, response)));
 
-  private SalesReports reports() {
+  private SalesReports reports(Duration limit) {
     NodeCaller caller =
-        (url, body, limit) -> {
+        (url, body, time) -> {
           asked.add(url);
-          return replicas.call(url, body, limit);
+          return replicas.call(url, body, time);
         };
     return new SalesReports(
-        new OrderReader(caller, FrontendFixtures::patient, _ -> false), Duration.ofMinutes(1));
+        new OrderReader(caller, FrontendFixtures::patient, _ -> false), () -> "order-1", limit);
   }
 
   private CompletableFuture<NodeReply> page(String url) {
@@ -82,7 +87,7 @@ class SalesReportRouteTest {
     history.clear();
     asked.clear();
     replicas = (url, _, _) -> page(url);
-    reports = reports();
+    reports = reports(Duration.ofMinutes(1));
   }
 
   @AfterAll
@@ -173,16 +178,45 @@ class SalesReportRouteTest {
   }
 
   @Test
-  @DisplayName("A report that fails halfway shows no sum, and its repetition continues it")
-  void continuesAfterFailure() throws Exception {
-    Stream.of(1, 10, 100).forEach(units -> happens(DAY, "Tux", 1, units, 0));
-    replicas = (url, _, _) -> url.endsWith("after=2") ? error(403, "no", null) : page(url);
-    assertThat(server.get("/report").statusCode()).isEqualTo(503);
-    asked.clear();
-    replicas = (url, _, _) -> page(url);
+  @DisplayName("A report that runs out of time says so, and repetitions finish it")
+  void outlastsItsDeadline() throws Exception {
+    Stream.of(1, 10).forEach(units -> happens(DAY, "Tux", 1, units, 0));
+    reports = reports(Duration.ofMillis(50));
+    replicas = (url, _, _) -> url.endsWith("after=1") ? new CompletableFuture<>() : page(url);
+    // After a stall, the deadline can pass before the first page, which the next zone then needs.
+    Iterator<String> zones =
+        ZoneId.getAvailableZoneIds().stream().filter(zone -> zone.startsWith("A")).iterator();
+    AtomicReference<String> path = new AtomicReference<>();
+    Awaitility.await()
+        .pollDelay(Duration.ZERO)
+        .until(
+            () ->
+                server
+                    .get(path.updateAndGet(_ -> "/report?zone=" + zones.next()))
+                    .body()
+                    .contains("not ready yet"));
+    replicas = (url, _, _) -> url.endsWith("after=1") ? page(url) : status(500);
 
-    assertThat(values("sold")).containsExactly("111");
-    assertThat(asked).singleElement().asString().endsWith("after=2");
+    Awaitility.await()
+        .pollDelay(Duration.ZERO)
+        .until(() -> server.get(requireNonNull(path.get())).body().contains(":11,"));
+  }
+
+  @Test
+  @DisplayName("A long report has its length, which HTTP/1.0 needs, also in the answer to HEAD")
+  void longReport() throws Exception {
+    var lines =
+        IntStream.range(0, 2_500)
+            .mapToObj(i -> new SalesPage.Line(DAY, "\u00e4" + i, 1, 1, 0))
+            .toList();
+    replicas = (_, _, _) -> message(new SalesPage(true, lines, "0", true, null));
+    HttpResponse<String> whole = server.get("/report");
+    byte[] body = whole.body().getBytes(StandardCharsets.UTF_8);
+
+    assertThat(Json.tree(body).get("data")).hasSameSizeAs(lines);
+    assertThat(List.of(whole, server.send(HttpRequest.newBuilder(server.url("/report")).HEAD())))
+        .allMatch(
+            answer -> answer.headers().firstValueAsLong("Content-Length").orElse(0) == body.length);
   }
 
   @Test
@@ -215,7 +249,10 @@ class SalesReportRouteTest {
     happens(DAY, "Tux", 1, 1, 0);
     replicas = (_, _, _) -> error(404, "there is nothing at this path", SalePaths.SALES);
     assertThat(server.get("/report").body()).contains("503", "one runs an older version");
-    String upgraded = asked.getFirst();
+    assertThat(asked.getFirst())
+        .as("a follower")
+        .startsWith(FrontendFixtures.SHIPPED.url(FrontendFixtures.SHIPPED.node("order-2")));
+    String upgraded = asked.getLast();
     NodeCaller older = replicas;
     replicas =
         (url, body, limit) -> url.equals(upgraded) ? page(url) : older.call(url, body, limit);

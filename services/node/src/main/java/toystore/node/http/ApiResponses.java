@@ -1,8 +1,5 @@
 package toystore.node.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
@@ -12,6 +9,7 @@ import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +29,6 @@ public final class ApiResponses {
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/cbor");
 
   private static final String NO_MEMORY = "too many long answers are being sent";
-
-  private static final int ITEMS_PER_TURN = 1_000;
 
   private ApiResponses() {}
 
@@ -79,41 +75,25 @@ public final class ApiResponses {
 
   /**
    * Sends a list that is too long to be encoded at once, as the field {@code data}. The caller
-   * reserves the memory of the list, and sets the tag.
+   * reserves the memory of the list, and sets the tag. The list is encoded twice, first to learn
+   * its length, because HTTP/1.0 has no chunks.
    */
-  @SuppressWarnings("ThreadPriorityCheck") // the JVM never preempts a virtual thread
   public static <T> void sendList(
-      ServerRequest request, ServerResponse response, List<T> items, Function<T, ?> view) {
-    if (!Conditions.areMet(
-        request, response, response.headers().value(HeaderNames.ETAG).orElse(null))) {
+      ServerRequest request, ServerResponse response, List<T> items, Function<T, ?> view)
+      throws IOException {
+    if (!meetsConditions(request, response)) {
       return;
     }
+    LongList<T> list = new LongList<>(items, view);
     response.header(JSON);
-    if (Visit.current().shouldMakeRoom()) {
-      response.header(HeaderValues.CONNECTION_CLOSE);
-    }
+    response.contentLength(list.length());
+    closeIfCrowded(response);
     if (Method.HEAD.equals(request.prologue().method())) {
       response.send();
       return;
     }
-    try {
-      // After a failure, closing would make the part that was sent look complete.
-      JsonGenerator out = Json.mapper().createGenerator(response.outputStream());
-      ObjectWriter writer =
-          Json.mapper().writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
-      out.writeStartObject();
-      out.writeArrayFieldStart("data");
-      int count = 0;
-      for (T item : items) {
-        writer.writeValue(out, view.apply(item));
-        if (++count % ITEMS_PER_TURN == 0) {
-
-          Thread.yield();
-        }
-      }
-      out.writeEndArray();
-      out.writeEndObject();
-      out.close();
+    try (OutputStream out = response.outputStream()) {
+      list.writeTo(out);
     } catch (IOException | RuntimeException e) {
       // Usually the client has closed the connection. An error response is no longer possible.
       throw new CloseConnectionException("a list has ended early", e);
@@ -153,22 +133,28 @@ public final class ApiResponses {
 
   public static void send(
       ServerRequest request, ServerResponse response, int status, Header type, byte[] body) {
-    if (status == 200
-        && Conditions.isRead(request)
-        && !Conditions.areMet(
-            request, response, response.headers().value(HeaderNames.ETAG).orElse(null))) {
+    if (status == 200 && Conditions.isRead(request) && !meetsConditions(request, response)) {
       return;
     }
     response.header(type);
     sendBody(request, response, status, body);
   }
 
-  private static void sendBody(
-      ServerRequest request, ServerResponse response, int status, byte[] body) {
-    response.status(Status.create(status));
+  private static boolean meetsConditions(ServerRequest request, ServerResponse response) {
+    return Conditions.areMet(
+        request, response, response.headers().value(HeaderNames.ETAG).orElse(null));
+  }
+
+  private static void closeIfCrowded(ServerResponse response) {
     if (Visit.current().shouldMakeRoom()) {
       response.header(HeaderValues.CONNECTION_CLOSE);
     }
+  }
+
+  private static void sendBody(
+      ServerRequest request, ServerResponse response, int status, byte[] body) {
+    response.status(Status.create(status));
+    closeIfCrowded(response);
     if (Method.HEAD.equals(request.prologue().method())) {
       response.contentLength(body.length);
       response.send();

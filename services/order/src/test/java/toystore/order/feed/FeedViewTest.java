@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.order.journal.JournalWriter;
+import toystore.order.log.AppendingFeature;
 import toystore.order.log.InstantLog;
-import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
@@ -27,7 +24,6 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
-import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.journal.PoolDrawn;
 import toystore.protocol.message.LoggedOrder;
@@ -41,27 +37,12 @@ class FeedViewTest {
   private static final long WALL_MS = Instant.parse(TIME).toEpochMilli();
   private static final Draw DRAW = new Draw("Hall", "0f".repeat(32), 2);
 
-  private final List<JournalEntry> next = new ArrayList<>();
+  private final AppendingFeature feature = new AppendingFeature();
   private final InstantLog log;
   private final FeedGaps gaps;
 
-  private final class Appender implements OrderFeature {
-    @Override
-    public List<?> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
-      next.forEach(writer::append);
-      next.clear();
-      return List.of();
-    }
-
-    @Override
-    public void add(JournalRecord record) {}
-
-    @Override
-    public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {}
-  }
-
   FeedViewTest(@TempDir Path directory) {
-    log = new InstantLog(directory, _ -> List.of(new Appender()));
+    log = new InstantLog(directory, _ -> List.of(feature));
     gaps = new FeedGaps(log.state().journal());
   }
 
@@ -72,8 +53,7 @@ class FeedViewTest {
   }
 
   private void append(JournalEntry... entries) {
-    next.addAll(List.of(entries));
-    log.submit(new OrderLogCommand.Sell(1, WALL_MS, List.of(), List.of()).encode()).join();
+    feature.append(log, WALL_MS, entries);
   }
 
   private static RequestKey key() {

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.client.Deadline;
-import toystore.order.journal.JournalWriter;
+import toystore.order.log.AppendingFeature;
 import toystore.order.log.InstantLog;
-import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
@@ -37,7 +35,6 @@ import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
-import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.sale.BoughtOrder;
@@ -52,26 +49,11 @@ class SalesScanTest {
   /** A page then has one step. */
   private static final Deadline PASSED = Deadline.in(Duration.ZERO);
 
-  private final List<JournalEntry> next = new ArrayList<>();
+  private final AppendingFeature feature = new AppendingFeature();
   private final InstantLog log;
 
-  private final class Appender implements OrderFeature {
-    @Override
-    public List<?> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
-      next.forEach(writer::append);
-      next.clear();
-      return List.of();
-    }
-
-    @Override
-    public void add(JournalRecord record) {}
-
-    @Override
-    public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {}
-  }
-
   SalesScanTest(@TempDir Path directory) {
-    log = new InstantLog(directory, _ -> List.of(new Appender()));
+    log = new InstantLog(directory, _ -> List.of(feature));
   }
 
   @AfterEach
@@ -109,8 +91,7 @@ class SalesScanTest {
   }
 
   private void append(long timeMs, JournalEntry entry) {
-    next.add(entry);
-    commit(new OrderLogCommand.Sell(1, timeMs, List.of(), List.of()));
+    feature.append(log, timeMs, entry);
   }
 
   private static CheckoutRow basket(Checkout.State state, String name, int quantity, long cents) {

@@ -434,7 +434,8 @@ class ApiContractTest {
       document.statuses(operation).forEach(status -> untested.add(operation + " " + status));
     }
     untested.removeIf(response -> response.endsWith(" 503"));
-    // Other tests need the orders of this store, so ArchiveTest checks these responses.
+    // Other tests need the orders of this store, so ArchiveTest and EarlyStoredDataTest check
+    // these responses.
     untested.removeIf(
         response -> response.matches("(GET .*/(orders|reports).*|POST .*/cancellations) 410"));
     Stream.of(Refusal.Reason.values()).forEach(reason -> untested.add("409 " + reason));

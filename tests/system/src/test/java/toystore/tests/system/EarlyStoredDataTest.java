@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,6 +69,7 @@ class EarlyStoredDataTest {
       assertThat(replayed.header("Idempotent-Replayed")).isEqualTo("true");
       assertThat(replayed.json().at("/data/order_number").asLong()).isEqualTo(13);
       assertThat(store.buy("Tux", 1)).isEqualTo(FIRST_RELEASE_ORDERS);
+      FeedSums.assertReported(path -> store.get(store.frontEnd() + path));
       store.verify().succeeded();
       assertThat(RecordedStore.setAside(store)).isEmpty();
     }
@@ -105,6 +107,7 @@ class EarlyStoredDataTest {
       // Unlike a backup, a data directory also has the keys of product changes.
       addProductAgain(store);
       assertThat(store.get(store.frontEnd() + "/orders/0").status()).isEqualTo(410);
+      assertReportBeginsAfterArchive(store);
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
       toyctl.run("backup", "create").succeeded();
       toyctl.run("archive", "create", "--keep=1").succeeded();
@@ -128,6 +131,20 @@ class EarlyStoredDataTest {
       assertThat(store.get(store.frontEnd() + "/restores").json().findValuesAsText("first_order"))
           .containsExactly("" + WRITTEN_ORDERS);
     }
+  }
+
+  private static void assertReportBeginsAfterArchive(TestStore store) {
+    JsonNode kept =
+        store.get(store.frontEnd() + "/orders/" + ARCHIVED_ORDERS + "?view=full").json();
+    LocalDate day = LocalDate.parse(kept.at("/data/placed_at").asText().substring(0, 10));
+    String report = store.frontEnd() + "/reports/sales";
+    for (String range : List.of("", "?from=" + day)) {
+      TestStore.Answer gone = store.get(report + range);
+      assertThat(gone.status()).as("%s", gone).isEqualTo(410);
+      assertThat(gone.json().at("/error/first_day").asText()).isEqualTo(day.plusDays(1).toString());
+      ApiDocument.read(store).check(new ApiDocument.Operation("GET", "/reports/sales"), gone);
+    }
+    assertThat(store.get(report + "?from=" + day.plusDays(1)).status()).isEqualTo(200);
   }
 
   private static void assertLastChangesAreOnlyInTheLog(Path data) {

@@ -93,6 +93,8 @@ final class HttpSurface {
       /product-changes?view=full
       /events
       /events?view=full
+      /reports/sales
+      /reports/sales?by=product
       /restores
       /cluster
       /console

@@ -71,6 +71,7 @@ class ReleasedSurfaceTest {
       order cancel 1 1 --restock --reason=ill
       order cancel 1 9 --no-restock
       feed
+      report
       product history --full
       order export --full
       product get Tux

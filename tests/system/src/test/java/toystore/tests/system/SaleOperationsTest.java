@@ -34,6 +34,8 @@ import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.api.SalesRow;
 import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cluster.ParallelTasks;
@@ -291,6 +293,9 @@ class SaleOperationsTest {
           .containsOnlyNulls();
       expect("401", () -> nobody.sales().checkout(id));
       expect("403", () -> buyer.sales().events(null, 1));
+      SalesQuery all = SalesQuery.parse(_ -> null);
+      expect("403", () -> buyer.sales().report(all));
+      assertThat(seller.sales().report(all)).map(SalesRow::name).containsExactly("Tux");
       expect("403", () -> buyer.sales().checkouts("ann", null, null, null, 1));
       expect("403", () -> buyer.sales().cancel(0, 1, false, null, "same"));
       expect("0", () -> seller.sales().cancel(0, 1, false, null, "same").remaining());

@@ -112,6 +112,8 @@ class StoredDataTest {
         assertThat(refused.at("/error/reason").asText()).as("%s", refused).isEqualTo("expired");
       }
       assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
+      String operator = requests.getLast().secret();
+      FeedSums.assertReported(path -> transcript.send(Request.get(operator, path)));
     }
   }
 

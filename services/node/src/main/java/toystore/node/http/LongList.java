@@ -1,0 +1,61 @@
+package toystore.node.http;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.function.Function;
+import toystore.protocol.codec.Json;
+
+/**
+ * The body {@code {"data":[…]}}, encoded one item after the other.
+ *
+ * @param view makes what an item shows
+ */
+record LongList<T>(List<T> items, Function<T, ?> view) {
+  private static final int ITEMS_PER_TURN = 1_000;
+
+  private static final class ByteCount extends OutputStream {
+    long bytes;
+
+    @Override
+    public void write(int b) {
+      bytes++;
+    }
+
+    @Override
+    public void write(byte[] buffer, int from, int length) {
+      bytes += length;
+    }
+  }
+
+  long length() throws IOException {
+    ByteCount count = new ByteCount();
+    writeTo(count);
+    return count.bytes;
+  }
+
+  /** Leaves the stream open. */
+  @SuppressWarnings("ThreadPriorityCheck") // the JVM never preempts a virtual thread
+  void writeTo(OutputStream target) throws IOException {
+    ObjectWriter writer =
+        Json.mapper().writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+    try (JsonGenerator out = writer.createGenerator(target)) {
+      out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+      out.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
+      out.writeStartObject();
+      out.writeArrayFieldStart("data");
+      int count = 0;
+      for (T item : items) {
+        writer.writeValue(out, view.apply(item));
+        if (++count % ITEMS_PER_TURN == 0) {
+          Thread.yield();
+        }
+      }
+      out.writeEndArray();
+      out.writeEndObject();
+    }
+  }
+}

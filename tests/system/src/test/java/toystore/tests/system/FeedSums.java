@@ -1,0 +1,75 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.awaitility.Awaitility;
+import toystore.protocol.codec.Json;
+
+/** Adds up the full feed, as a shop without the report would. */
+final class FeedSums {
+  private static final ZoneId ZONE = ZoneId.of("Pacific/Chatham");
+
+  private FeedSums() {}
+
+  /**
+   * Fails unless the report of a store at rest has the sums of its feed.
+   *
+   * @param get sends a request for a path
+   */
+  static void assertReported(Function<String, TestStore.Answer> get) throws IOException {
+    Map<String, BigDecimal> expected = new HashMap<>();
+    String path = "/events?view=full&limit=1000";
+    for (JsonNode page = data(get, path); !page.isEmpty(); ) {
+      page.forEach(event -> add(expected, event));
+      page = data(get, path + "&after=" + page.get(page.size() - 1).get("id").asText());
+    }
+    Map<String, BigDecimal> reported = new HashMap<>();
+    for (JsonNode row : data(get, "/reports/sales?zone=" + ZONE)) {
+      for (String field : List.of("sold", "cancelled", "revenue", "refunded", "net")) {
+        String key = row.get("day").asText() + " " + row.get("name").asText() + " " + field;
+        assertThat(reported.put(key, row.get(field).decimalValue())).as(key).isNull();
+      }
+    }
+    List.of(expected, reported).forEach(sums -> sums.values().removeIf(sum -> sum.signum() == 0));
+    assertThat(reported).isNotEmpty().isEqualTo(expected);
+  }
+
+  private static void add(Map<String, BigDecimal> sums, JsonNode event) {
+    String type = event.get("type").asText();
+    if (type.startsWith("order.")) {
+      boolean sold = type.equals("order.placed");
+      JsonNode data = event.get("data");
+      LocalDate day = LocalDate.ofInstant(Instant.parse(event.get("time").asText()), ZONE);
+      String row = day + " " + data.get("name").asText() + " ";
+      BigDecimal units = data.get("quantity").decimalValue();
+      BigDecimal money = units.multiply(data.get("unit_price").decimalValue());
+      sums.merge(row + (sold ? "sold" : "cancelled"), units, BigDecimal::add);
+      sums.merge(row + (sold ? "revenue" : "refunded"), money, BigDecimal::add);
+      sums.merge(row + "net", sold ? money : money.negate(), BigDecimal::add);
+    }
+  }
+
+  /** The full feed gets 503 until an upgraded store has raised its feature level. */
+  private static JsonNode data(Function<String, TestStore.Answer> get, String path)
+      throws IOException {
+    TestStore.Answer answer =
+        Awaitility.await(path)
+            .pollDelay(Duration.ZERO)
+            .pollInSameThread()
+            .until(() -> get.apply(path), found -> found.status() != 503);
+    assertThat(answer.status()).as("%s: %s", path, answer).isEqualTo(200);
+    return Json.tree(answer.body().getBytes(StandardCharsets.UTF_8)).required("data");
+  }
+}
