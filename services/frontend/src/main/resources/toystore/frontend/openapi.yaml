@@ -1404,6 +1404,9 @@ components:
           description: The tag of the resource.
           required: true
           schema: {type: string}
+        Cache-Control:
+          description: Present if the response with the status 200 has it.
+          schema: {type: string}
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
     Invalid:

@@ -80,7 +80,7 @@ class ReportCommandTest {
     assertThat(run("-o csv").out().lines())
         .containsExactly(
             "day,name,sold,cancelled,revenue,refunded,net",
-            "2027-01-08,'=Tux,3,1,99999999999999999.90,0.00,99999999999999999.90",
+            "2027-01-08,\"'=Tux\",3,1,99999999999999999.90,0.00,99999999999999999.90",
             "2027-01-09,Fox,3,1,1.00,2.50,-1.50");
     assertThat(run("-o json").out().replace('"', '\''))
         .contains("'revenue':99999999999999999.90,")

@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.frontend.leader.OrderReader;
@@ -87,24 +91,49 @@ public final class SalesReports {
   }
 
   private void catchUp(SalesQuery query, Kept report, Deadline deadline) throws Exception {
-    SalesPage page = next(query, report.totals.place(), deadline);
+    SalesPage page = fetch(query, report.totals.place(), null, deadline);
     while (!page.last()) {
-      // The replica reads the next page while this thread adds the present one.
+      // The replicas read the next page while this thread adds the present one.
       String place = page.place();
-      FutureTask<SalesPage> ahead = new FutureTask<>(() -> next(query, place, deadline));
-      Thread.startVirtualThread(ahead);
+      Future<SalesPage> ahead = begin(() -> next(query, place, deadline));
       add(query, report, page);
       try {
-        page = ahead.get();
-      } catch (ExecutionException e) {
-        if (deadline.passed()) {
-          throw new ApiException(
-              503, "the report is not ready yet; a repetition at this front end continues it", e);
-        }
-        throw e.getCause() instanceof Exception cause ? cause : e;
+        page = resultOf(ahead);
+      } catch (ApiException e) {
+        throw deadline.passed()
+            ? new ApiException(
+                503, "the report is not ready yet; a repetition at this front end continues it", e)
+            : e;
       }
     }
     add(query, report, page);
+  }
+
+  /** Two followers share the orders. One reads the last of them, and the journal. */
+  private SalesPage next(SalesQuery query, String place, Deadline deadline) throws Exception {
+    Future<SalesPage> other = begin(() -> fetch(query, place, 1, deadline));
+    SalesPage first = fetch(query, place, 0, deadline);
+    SalesPage second = resultOf(other);
+    if (first.place().equals(place) || !first.place().equals(second.place())) {
+      return fetch(query, place, null, deadline);
+    }
+    List<SalesPage.Line> lines =
+        Stream.concat(first.lines().stream(), second.lines().stream()).toList();
+    return new SalesPage(false, lines, first.place(), false, null);
+  }
+
+  private static Future<SalesPage> begin(Callable<SalesPage> read) {
+    FutureTask<SalesPage> task = new FutureTask<>(read);
+    Thread.startVirtualThread(task);
+    return task;
+  }
+
+  private static SalesPage resultOf(Future<SalesPage> read) throws Exception {
+    try {
+      return read.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof Exception cause ? cause : e;
+    }
   }
 
   private void add(SalesQuery query, Kept report, SalesPage page) {
@@ -114,14 +143,18 @@ public final class SalesReports {
     keep(query, report);
   }
 
-  private SalesPage next(SalesQuery query, @Nullable String place, Deadline deadline)
+  private SalesPage fetch(
+      SalesQuery query, @Nullable String place, @Nullable Integer half, Deadline deadline)
       throws IOException, InterruptedException {
     Map<String, String> parameters = query.parameters();
+    if (half != null) {
+      parameters.put(SalesPage.HALF, half.toString());
+    }
     if (place != null) {
       parameters.put(SalesPage.AFTER, place);
     }
     String path = ApiPaths.withQuery(SalePaths.SALES, parameters);
-    byte[] body = replicas.readFromFollower(path, leader.get(), deadline);
+    byte[] body = replicas.readFromFollower(path, leader.get(), half == null ? 0 : half, deadline);
     SalesPage page = MessageCodec.fromCbor(body, SalesPage.class);
     String first = page.firstDay();
     if (first != null) {

@@ -86,13 +86,32 @@ final class SalesScan {
       readOrders(Math.min(orders + STEP, end.orders()));
       readRecords(Math.min(records + STEP, end.records()));
     } while (!isAtEnd() && lines.size() < MAX_LINES && !enough.passed());
+    return new SalesPage(begins, found(), place(), isAtEnd(), null);
+  }
+
+  /** Reads half of the {@code 2 * size} orders after a place; see {@link SalesPage#HALF}. */
+  SalesPage half(String after, boolean second, int size) {
+    if (!moveTo(after) || orders + 2L * size > end.orders()) {
+      return new SalesPage(false, List.of(), after, false, null);
+    }
+    long afterBoth = orders + 2L * size;
+    long until = second ? afterBoth : afterBoth - size;
+    orders = until - size;
+    while (orders < until) {
+      readOrders(Math.min(orders + STEP, until));
+    }
+    orders = afterBoth;
+    return new SalesPage(false, found(), place(), false, null);
+  }
+
+  private List<SalesPage.Line> found() {
     List<SalesPage.Line> found = new ArrayList<>(lines.size());
     lines.forEach(
         (key, units) ->
             found.add(
                 new SalesPage.Line(
                     key.day(), key.name(), key.unitPriceCents(), units.sold, units.cancelled)));
-    return new SalesPage(begins, found, place(), isAtEnd(), null);
+    return found;
   }
 
   private boolean isAtEnd() {

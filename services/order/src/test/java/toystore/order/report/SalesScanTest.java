@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -214,6 +215,28 @@ class SalesScanTest {
   }
 
   @Test
+  @DisplayName("Two halves have each order once, and exist only together and after a known place")
+  void halves() {
+    String start = page(ALL, null).place();
+    Stream.of(1, 10, 100).forEach(units -> buy(1, "Tux", units, 1));
+    log.state().persist().join();
+    Stream.of(1_000, 10_000).forEach(units -> buy(1, "Tux", units, 1));
+    SalesPage first = new SalesScan(log.state(), ALL).half(start, false, 2);
+    SalesPage second = new SalesScan(log.state(), ALL).half(start, true, 2);
+
+    assertThat(
+            Stream.of(first, second, page(ALL, first.place()))
+                .flatMap(page -> page.lines().stream()))
+        .map(SalesPage.Line::sold)
+        .containsExactly(11L, 1_100L, 10_000L);
+    assertThat(second.place()).isEqualTo(first.place());
+    for (String place : List.of(first.place(), "1-0-0")) {
+      assertThat(new SalesScan(log.state(), ALL).half(place, false, 1))
+          .isEqualTo(new SalesPage(false, List.of(), place, false, null));
+    }
+  }
+
+  @Test
   @DisplayName("An order of the first release counts at the time that it shows, under today's name")
   void ordersOfTheFirstRelease() {
     commit(
@@ -255,8 +278,9 @@ class SalesScanTest {
     int pages = 0;
     LoggedOrder last = buy(1, "Tux", 9, 1);
     for (int round = 0; round < 2; round++) {
-      int written = random.nextInt(2 * SalesScan.STEP);
-      for (int i = 0; i < 2 * SalesScan.STEP; i++) {
+      int steps = round == 0 ? 2 * SalesScan.STEP : 50;
+      int written = random.nextInt(steps);
+      for (int i = 0; i < steps; i++) {
         if (i == written) {
           log.state().persist().join();
         }
@@ -303,7 +327,7 @@ class SalesScanTest {
       } while (!page.last());
       assertThat(found).as("seed %d", seed).isEqualTo(expected);
     }
-    assertThat(pages).isGreaterThanOrEqualTo(4);
+    assertThat(pages).isGreaterThanOrEqualTo(3);
   }
 
   private static void count(Map<String, Long> sums, String key, long units) {

@@ -23,6 +23,13 @@ public record SalesPage(
   public static final String AFTER = "after";
 
   /**
+   * The parameter that asks only for half 0 or 1 of a fixed number of orders, so that two replicas
+   * can share them. The halves belong together if they end at the same place. A replica that cannot
+   * read one stays at the requested place.
+   */
+  public static final String HALF = "half";
+
+  /**
    * Units of a product at one price.
    *
    * @param day days since 1970-01-01; 0 in a report by product
