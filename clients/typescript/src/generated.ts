@@ -1233,6 +1233,8 @@ export interface components {
             headers: {
                 /** @description The tag of the resource. */
                 ETag: string;
+                /** @description Present if the response with the status 200 has it. */
+                "Cache-Control"?: string;
                 Vary: components["headers"]["VaryByAccept"];
                 "X-Request-Id": components["headers"]["RepeatedRequestId"];
                 [name: string]: unknown;
