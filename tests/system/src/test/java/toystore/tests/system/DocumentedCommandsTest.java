@@ -40,6 +40,8 @@ import org.junit.jupiter.api.Timeout;
 class DocumentedCommandsTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final Path README = HOME.resolve("README.md");
+  private static final List<Path> LONG_DOCUMENTS =
+      Stream.of("data", "lessons", "operations").map(name -> HOME.resolve("docs/" + name + ".md")).toList();
   private static final String TOYCTL = "bin/toyctl ";
 
   /**
@@ -58,7 +60,9 @@ class DocumentedCommandsTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern BLOCK =
       Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
-  private static final Pattern INLINE = Pattern.compile("`(?:bin/)?toyctl ([^`]+)`");
+  /** A command in a sentence, or in a block up to the first syntax of the shell. */
+  private static final Pattern NAMED =
+      Pattern.compile("(?:`(?:bin/)?|bin/)toyctl ((?<=`toyctl |`bin/toyctl )[^`]+|[^`|>;&\\n]+)");
 
   /**
    * The parts of commands that the test replaces, so that a command takes seconds instead of
@@ -136,8 +140,18 @@ class DocumentedCommandsTest {
   @DisplayName("The commands of each document succeed and print what the document shows")
   @Tag("slow")
   Stream<DynamicTest> commandsSucceed() {
-    return documents()
-        .map(document -> HOME.relativize(document))
+    return testsOf(documents().filter(document -> !LONG_DOCUMENTS.contains(document)));
+  }
+
+  @TestFactory
+  @DisplayName("So do those of the documents that start and stop many nodes")
+  @Tag("long")
+  Stream<DynamicTest> commandsOfLongDocumentsSucceed() {
+    return testsOf(LONG_DOCUMENTS.stream());
+  }
+
+  private static Stream<DynamicTest> testsOf(Stream<Path> documents) {
+    return documents.map(document -> HOME.relativize(document))
         .filter(document -> hasCommands(HOME.resolve(document)))
         .map(document -> dynamicTest(document.toString(), () -> runAll(HOME.resolve(document))));
   }
@@ -269,11 +283,11 @@ class DocumentedCommandsTest {
   }
 
   @Test
-  @DisplayName("Sentences in documents mention only commands and options that exist")
+  @DisplayName("Sentences and blocks in documents mention only commands and options that exist")
   void namedCommandsAndOptionsExist() throws IOException {
     Map<String, String> help = new TreeMap<>();
     for (Path document : documents().toList()) {
-      Matcher named = INLINE.matcher(Files.readString(document, UTF_8));
+      Matcher named = NAMED.matcher(Files.readString(document, UTF_8));
       while (named.find()) {
         List<String> words = List.of(named.group(1).split("\\s+"));
         if (!words.getFirst().matches("[a-z]+")) {
