@@ -40,6 +40,12 @@ public final class Entrance {
   /** How many can wait and still get a place in time, at the pace of the last second. */
   private long room;
 
+  /**
+   * Whether a wait in this line has been in vain. Until then the pace predicts nothing, because a
+   * new JVM gets several times faster, and refusals would only take its time.
+   */
+  private boolean tooLong;
+
   private long rateSince;
   private long admittedSince;
 
@@ -83,7 +89,7 @@ public final class Entrance {
     }
   }
 
-  /** The answer is false at once if the wait would be too long. */
+  /** The answer is false at once if the line has proved too long, and still is. */
   synchronized CompletableFuture<Boolean> ask() {
     long now = clock.getAsLong();
 
@@ -97,6 +103,7 @@ public final class Entrance {
       inside++;
       return CompletableFuture.completedFuture(true);
     }
+    tooLong &= !waiting.isEmpty();
     if (waiting.isEmpty() || now - rateSince >= RATE_NANOS) {
       room =
           waiting.isEmpty()
@@ -106,7 +113,7 @@ public final class Entrance {
       admittedSince = 0;
     }
     // A pause of a second, as in an election, is no reason to refuse a short line.
-    if (waiting.size() >= Math.max(room, places)) {
+    if (tooLong && waiting.size() >= Math.max(room, places)) {
       refusals++;
       return CompletableFuture.completedFuture(false);
     }
@@ -117,9 +124,10 @@ public final class Entrance {
 
   /** Returns whether the place has come just after the wait had ended. */
   @SuppressWarnings("CollectionUndefinedEquality") // each wait has a future of its own
-  private synchronized boolean withdraw(CompletableFuture<Boolean> place) {
+  synchronized boolean withdraw(CompletableFuture<Boolean> place) {
     boolean waited = waiting.remove(place);
     refusals += waited ? 1 : 0;
+    tooLong |= waited;
     return !waited;
   }
 

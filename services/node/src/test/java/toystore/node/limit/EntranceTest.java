@@ -47,9 +47,31 @@ class EntranceTest {
   }
 
   @Test
-  @DisplayName("A sale that would wait too long at the present pace is refused at once")
+  @DisplayName(
+      "A slow second refuses nobody before a wait has been in vain, as a new JVM gets faster")
+  void slowBeginningRefusesNobody() {
+    var _ = ask(PLACES + 1);
+    pass(Duration.ofSeconds(1));
+
+    assertThat(ask(5_000)).noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  @DisplayName("A line that has become empty forgets that a wait was in vain")
+  void emptyLineForgets() {
+    waitInVain(ask(PLACES + 1).getLast());
+
+    slowBeginningRefusesNobody();
+  }
+
+  private void waitInVain(CompletableFuture<Boolean> place) {
+    assertThat(entrance.withdraw(place)).isFalse();
+  }
+
+  @Test
+  @DisplayName("After a wait in vain, a sale that would wait too long is refused at once")
   void refusesEarly() {
-    var _ = ask(PLACES + 40);
+    waitInVain(ask(PLACES + 41).get(PLACES));
     for (int i = 0; i < 10; i++) {
       entrance.leave();
     }
@@ -60,13 +82,13 @@ class EntranceTest {
     // Ten places in a second are 50 within the patience, and 30 sales wait already.
     assertThat(late.subList(0, 20)).noneMatch(CompletableFuture::isDone);
     assertThat(late.subList(20, 25)).allMatch(place -> !place.getNow(true));
-    assertThat(entrance.refusals()).isEqualTo(5);
+    assertThat(entrance.refusals()).isEqualTo(1 + 5);
   }
 
   @Test
   @DisplayName("A second without any sale does not refuse a short line")
   void outlastsAnElection() {
-    var _ = ask(PLACES + 1);
+    waitInVain(ask(PLACES + 2).get(PLACES));
     pass(Duration.ofSeconds(1));
 
     assertThat(ask(PLACES - 1)).noneMatch(CompletableFuture::isDone);

@@ -41,7 +41,9 @@ class DocumentedCommandsTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final Path README = HOME.resolve("README.md");
   private static final List<Path> LONG_DOCUMENTS =
-      Stream.of("data", "lessons", "operations").map(name -> HOME.resolve("docs/" + name + ".md")).toList();
+      Stream.of("data", "lessons", "operations")
+          .map(name -> HOME.resolve("docs/" + name + ".md"))
+          .toList();
   private static final String TOYCTL = "bin/toyctl ";
 
   /**
@@ -60,6 +62,7 @@ class DocumentedCommandsTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern BLOCK =
       Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
+
   /** A command in a sentence, or in a block up to the first syntax of the shell. */
   private static final Pattern NAMED =
       Pattern.compile("(?:`(?:bin/)?|bin/)toyctl ((?<=`toyctl |`bin/toyctl )[^`]+|[^`|>;&\\n]+)");
@@ -151,7 +154,8 @@ class DocumentedCommandsTest {
   }
 
   private static Stream<DynamicTest> testsOf(Stream<Path> documents) {
-    return documents.map(document -> HOME.relativize(document))
+    return documents
+        .map(document -> HOME.relativize(document))
         .filter(document -> hasCommands(HOME.resolve(document)))
         .map(document -> dynamicTest(document.toString(), () -> runAll(HOME.resolve(document))));
   }
