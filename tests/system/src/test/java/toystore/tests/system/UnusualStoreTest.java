@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.message.MessageFrames;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
@@ -83,6 +84,8 @@ class UnusualStoreTest {
             .toString();
     String portBase = Integer.toString(place.portBase());
     toyctl.run("certs", "init", "--config", settings).succeeded();
+    // The Java client checks the address in the certificate.
+    toyctl.run("certs", "issue", FRONT_END, "--host=127.0.0.1", "--config", settings).succeeded();
     toyctl
         .run("up", "--config", settings, "--port-base", portBase, "--wait-timeout=180")
         .succeeded();
@@ -277,6 +280,21 @@ class UnusualStoreTest {
     Office() {
       super(toyctl, files, place.portBase() + 3);
     }
+  }
+
+  @Test
+  @DisplayName("The client on Java 17 trusts the store's authority, and sends its token")
+  void shopRunsOnJava17(@TempDir Path classes) throws Exception {
+    String secret = token("java17", "operate");
+    int port = place.portBase() + 3;
+    SSLContext nobody = TlsProbe.withoutCertificate(files);
+    await().until(() -> status(nobody, port, new Route("GET", "/products"), bearer(secret)) == 200);
+
+    Java17ClientTest.assertShopRuns(
+        classes,
+        "https://127.0.0.1:" + port,
+        files.directory().resolve("ca.pem").toString(),
+        secret);
   }
 
   private String token(String name, String role) {
