@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
 import {
   RefusedError,
+  StoreError,
   toCents,
   type Cancellation,
   type Checkout,
@@ -93,6 +94,10 @@ export class Payments {
       );
       return 'paid';
     } catch (error) {
+      if (error instanceof StoreError && error.status === 404) {
+        await this.report(session.id, `basket ${id} is paid, but a restore has lost it`);
+        return 'pending';
+      }
       // Only a final refusal allows a refund. After any other error the orders may exist, so the
       // callback must fail and come again.
       if (!(error instanceof RefusedError) || error.refusal.reason === 'waiting') throw error;
@@ -140,6 +145,11 @@ export class Payments {
       }
       return true;
     } catch (error) {
+      if (error instanceof Stripe.errors.StripeInvalidRequestError) {
+        // For example, the session belongs to another key. It must not hold up later refunds.
+        await this.report(`order-${order_number}`, `order ${order_number}: ${error.message}`);
+        return true;
+      }
       console.error(error);
       return false;
     }
@@ -163,9 +173,13 @@ export class Payments {
       // For example, the buyer disputes the payment. No repetition would help.
       if (!(error instanceof Stripe.errors.StripeInvalidRequestError)) throw error;
       const problem = `no refund of ${amount} cents for ${payment_intent}: ${error.message}`;
-      await this.records.rejectedRefunds.insert(idempotencyKey, problem);
-      console.error(problem);
+      await this.report(idempotencyKey, problem);
     }
+  }
+
+  private async report(key: string, problem: string): Promise<void> {
+    console.error(problem);
+    await this.records.problems.insert(key, problem);
   }
 
   private async release(id: string): Promise<void> {

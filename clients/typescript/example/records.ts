@@ -46,8 +46,8 @@ export function recordsIn(directory: string) {
     sessions: new Table(join(directory, 'sessions')),
     /** The message for each paid checkout. Your mailer would send these. */
     confirmations: new Table(join(directory, 'confirmations')),
-    /** Refunds that Stripe has rejected, and that a person must look at. */
-    rejectedRefunds: new Table(join(directory, 'rejected-refunds')),
+    /** Payments that a person must look at, because no repetition would help. */
+    problems: new Table(join(directory, 'problems')),
     /** Under the key `feed`, the id of the last event that the shop has handled. */
     places: new Table(join(directory, 'places')),
   };

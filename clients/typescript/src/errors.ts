@@ -55,12 +55,12 @@ export class PlaceLostError extends StoreError {
   override readonly name = 'PlaceLostError';
 
   /**
-   * @param restore the last restore, if a restore has lost the place. Otherwise the orders after it
-   *   are archived, or it belongs to another store
+   * @param restores all restores of the store, oldest first; any of them can have lost the place.
+   *   Without one, the orders after the place are archived, or it belongs to another store
    */
   constructor(
     gone: StoreError,
-    readonly restore: Restore | undefined,
+    readonly restores: readonly Restore[],
   ) {
     super(gone.message, { status: gone.status, details: gone.details });
   }

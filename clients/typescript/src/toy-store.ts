@@ -106,7 +106,8 @@ export class ToyStore extends Api {
 
   /**
    * Places the orders of a checkout. After a `RefusedError` no confirm can succeed, so the payment
-   * can be refunded, unless the reason is `waiting`. After any other error, confirm again.
+   * can be refunded, unless the reason is `waiting`. Status 404 means that a restore has lost the
+   * checkout. After any other error, confirm again.
    *
    * @param body with `if_expired: 'retry'`, an expired checkout takes its units again if it can.
    *   Send that with every confirm or with none
@@ -196,7 +197,7 @@ export class ToyStore extends Api {
       // Only the message tells the two causes apart.
       const archived = error.message.includes('is archived');
       const restores = archived ? [] : await data(this.get('/restores', { signal }));
-      throw new PlaceLostError(error, restores.at(-1));
+      throw new PlaceLostError(error, restores);
     }
   }
 }

@@ -274,21 +274,21 @@ suite('the feed and streams', { concurrency: true }, () => {
     );
   });
 
-  test('the feed reports the restore that has lost its place, but none for archived orders', async (t) => {
+  test('the feed reports the restores if one has lost its place, but none for archived orders', async (t) => {
     const restores = [
       { first_order: 3, time_ms: 1 },
       { first_order: 9, time_ms: 2 },
     ];
-    for (const [message, restore] of [
-      ['a restore has lost it', restores[1]],
-      ['order 4 is archived', undefined],
+    for (const [message, reported] of [
+      ['a restore has lost it', restores],
+      ['order 4 is archived', []],
     ] as const) {
       const front = await frontEnd(t, error(410, { message }), ok(restores));
       const lost = await failure(
         PlaceLostError,
         collect(new ToyStore(front.url, patient).feed({ after: 'a' })),
       );
-      assert.deepEqual(lost.restore, restore);
+      assert.deepEqual(lost.restores, reported);
     }
   });
 

@@ -175,7 +175,7 @@ function audit(standIn: StandIn, events: FeedEvent[], data: string) {
   );
   assert.deepEqual(unpaid, [], 'no order lacks its payment');
   assert.equal(confirmations.length, outcomes.tickets);
-  assert.equal(existsSync(join(data, 'rejected-refunds')), false, 'no refund was asked for twice');
+  assert.equal(existsSync(join(data, 'problems')), false, 'no refund was asked for twice');
   return outcomes;
 }
 
@@ -241,7 +241,8 @@ async function buy(
   // Without a visit, only the callbacks can settle the payment.
   if (plan === 'never back' || (plan !== 'returns one' && random() < 0.5)) return;
   const order = /name="order" value="(\d+)"/.exec((await visit(basket)).text)?.[1];
-  if (plan === 'returns one' && order) {
+  if (plan === 'returns one' && (await state()) === 'confirmed') {
+    assert.ok(order, 'the page of the tickets offers a return');
     const form = { order, key: randomUUID() };
     await Promise.all([visit(`${basket}/return`, form), visit(`${basket}/return`, form)]);
   }

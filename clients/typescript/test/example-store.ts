@@ -29,6 +29,7 @@ export class ExampleStore {
     // Nodes that live for a minute gain nothing from the second compiler.
     TOYSTORE_JVM_COMMON: process.env.TOYSTORE_JVM_COMMON ?? '-XX:TieredStopAtLevel=1',
     STORE_URLS: this.addresses.join(),
+    DEMO_STORE_URLS: this.addresses.join(),
     STORE_CA: join(this.directory, 'certificates', 'ca.pem'),
     DEMO_OPENS_IN: '86400',
   };

@@ -132,7 +132,7 @@ export function realClientTests(example: ExampleStore): void {
       PlaceLostError,
       collect(store.feed({ after: '0-0-ffffffffffffffff' })),
     );
-    assert.equal(lost.restore, undefined);
+    assert.deepEqual(lost.restores, []);
   });
 
   test('purchases and the feed go on, each once, while the leader and a front end are killed', async () => {
