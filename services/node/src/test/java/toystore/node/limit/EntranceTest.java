@@ -60,8 +60,10 @@ class EntranceTest {
   @DisplayName("A line that has become empty forgets that a wait was in vain")
   void emptyLineForgets() {
     waitInVain(ask(PLACES + 1).getLast());
+    var _ = ask(1);
+    pass(Duration.ofSeconds(1));
 
-    slowBeginningRefusesNobody();
+    assertThat(ask(5_000)).noneMatch(CompletableFuture::isDone);
   }
 
   private void waitInVain(CompletableFuture<Boolean> place) {
