@@ -772,7 +772,7 @@ export interface components {
             reference?: components["schemas"]["Reference"];
             /**
              * @description The units that are cancelled by now. Events and streams lack this field, and so do the
-             *     answers of older nodes during an upgrade.
+             *     answers of older nodes during an upgrade, and a single order while there is no leader.
              */
             cancelled?: number;
         };

@@ -1791,7 +1791,7 @@ components:
         cancelled:
           description: |
             The units that are cancelled by now. Events and streams lack this field, and so do the
-            answers of older nodes during an upgrade.
+            answers of older nodes during an upgrade, and a single order while there is no leader.
           type: integer
           minimum: 0
     Day: {type: string, format: date, pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"}

@@ -74,6 +74,16 @@ public final class ReadGuard {
     awaitAllCommitted(log, timeout);
   }
 
+  /** Like {@link #awaitAllCommitted}, but returns false instead of throwing status 503. */
+  public boolean isCurrentWithin(Duration timeout) throws InterruptedException {
+    try {
+      awaitAllCommitted(timeout);
+      return true;
+    } catch (ApiException _) {
+      return false;
+    }
+  }
+
   static void awaitAllCommitted(ReplicatedLog log, Duration timeout) throws InterruptedException {
     try {
       var _ = Deadline.in(timeout).await(log.barrier());

@@ -33,6 +33,9 @@ public final class OrderRoutes {
   /** Each listing can need some megabytes of memory, and needs a connection of the read pool. */
   private static final int MAX_LISTINGS = 8;
 
+  /** Outlasts most elections, and ends before a front end would ask another replica. */
+  private static final Duration CANCELLED_WAIT = Duration.ofMillis(600);
+
   private final Replica<OrderLog> replica;
   private final OrderLog log;
   private final OrderProposer proposer;
@@ -75,6 +78,10 @@ public final class OrderRoutes {
 
   /** The view of orders that a request asks for. */
   private Function<LoggedOrder, Object> view(ServerRequest request) {
+    return view(request, request.query().contains(SalePaths.WITH_CANCELLED));
+  }
+
+  private Function<LoggedOrder, Object> view(ServerRequest request, boolean withCancelled) {
     if (!request.path().path().startsWith(SalePaths.FULL)) {
       return LoggedOrder::order;
     }
@@ -82,7 +89,7 @@ public final class OrderRoutes {
         request.query().contains("buyers")
             ? new FullOrders(log.journal())::withBuyer
             : FullOrders::withoutBuyer;
-    return request.query().contains(SalePaths.WITH_CANCELLED)
+    return withCancelled
         ? row -> full.apply(row).withCancelled(cancelledUnits.applyAsInt(row.number()))
         : full::apply;
   }
@@ -133,10 +140,10 @@ public final class OrderRoutes {
    */
   private void order(ServerRequest request, ServerResponse response) throws Exception {
     long number = RequestParameters.orderNumber(request);
-    if (request.query().contains(SalePaths.WITH_CANCELLED)) {
-      // Unlike the order, its cancelled units change.
-      replica.readGuard().awaitAllCommitted(timeout);
-    }
+    // Unlike the order, its cancelled units change. Without a leader, they are left out.
+    boolean withCancelled =
+        request.query().contains(SalePaths.WITH_CANCELLED)
+            && replica.readGuard().isCurrentWithin(CANCELLED_WAIT);
     LoggedOrder row =
         replica.readGuard().findImmutable(() -> log.lookup().byNumber(number), timeout);
     log.lookup().requireKept(number);
@@ -144,7 +151,7 @@ public final class OrderRoutes {
       throw ApiException.notFound("order not found", Long.toString(number), null);
     }
     CheapRead.check(request, () -> bytes(request, number, 1));
-    ApiResponses.sendData(request, response, view(request).apply(row));
+    ApiResponses.sendData(request, response, view(request, withCancelled).apply(row));
   }
 
   /** About what it costs to show the orders from a number on. */

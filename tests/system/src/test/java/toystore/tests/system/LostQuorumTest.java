@@ -76,6 +76,12 @@ class LostQuorumTest {
     Awaitility.await()
         .atMost(Duration.ofSeconds(90))
         .until(() -> store.get(store.frontEnd() + "/orders/" + number).status() == 200);
+    TestStore.Answer full =
+        Awaitility.await()
+            .until(
+                () -> store.get(store.frontEnd() + "/orders/" + number + "?view=full"),
+                answer -> answer.status() == 200);
+    assertThat(full.json().get("data").has("cancelled")).as("unknown without a leader").isFalse();
 
     store.startNode("order-2");
     TestStore.Answer placed =
