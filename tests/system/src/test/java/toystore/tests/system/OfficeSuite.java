@@ -90,15 +90,18 @@ abstract class OfficeSuite {
   private final ToyctlProcess toyctl;
   private final CertificateFiles files;
   private final String store;
+  private final String api;
   private TestBrowser browser;
   private HttpClient http;
   private String clerk;
   private String manager;
 
-  OfficeSuite(ToyctlProcess toyctl, CertificateFiles files, int port) {
+  /** The front end listens on this port of all addresses, and its certificate names this host. */
+  OfficeSuite(ToyctlProcess toyctl, CertificateFiles files, String host, int port) {
     this.toyctl = toyctl;
     this.files = files;
     this.store = "https://127.0.0.1:" + port;
+    this.api = "https://" + host + ":" + port;
   }
 
   @BeforeAll
@@ -162,7 +165,7 @@ abstract class OfficeSuite {
   }
 
   private HttpRequest.Builder request(String path, String secret) {
-    return HttpRequest.newBuilder(URI.create(store + path))
+    return HttpRequest.newBuilder(URI.create(api + path))
         .header("Authorization", "Bearer " + secret);
   }
 

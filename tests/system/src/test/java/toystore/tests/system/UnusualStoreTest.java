@@ -278,7 +278,7 @@ class UnusualStoreTest {
   @Nested
   class Office extends OfficeSuite {
     Office() {
-      super(toyctl, files, place.portBase() + 3);
+      super(toyctl, files, "0.0.0.0", place.portBase() + 3);
     }
   }
 
