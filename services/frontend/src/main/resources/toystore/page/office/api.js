@@ -108,5 +108,23 @@ export const oldestOrder = async () => (await read('/orders', {limit: 1, view: '
 /** @return {Promise<Order | undefined>} */
 export const newestOrder = async () => (await read('/orders', {newest: 1, view: 'full'}))[0];
 
+/**
+ * Reads one order or a list of at most 100. An older node answers without the refunded units.
+ *
+ * @param {string} path
+ * @param {Query} query
+ * @return {Promise<Order[]>}
+ */
+export async function readOrders(path, query = {}) {
+  /** @type {Order[]} */
+  const orders = [await read(path, {...query, view: 'full'})].flat();
+  if (orders.every(({cancelled}) => cancelled !== undefined)) {
+    return orders;
+  }
+  /** @type {{order_number: number, quantity: number}[]} */
+  const units = await read('/cancelled-units', {orders: orders.map(({number}) => number).join()});
+  return orders.map((order) => ({...order, cancelled: units.find((each) => each.order_number === order.number)?.quantity}));
+}
+
 /** @param {Order} order */
 export const unitsLeft = ({quantity, cancelled = 0}) => quantity - cancelled;

@@ -2,9 +2,9 @@
 
 import {h} from '../elements.js';
 import {countdown, counted, quantity} from '../format.js';
-import {ignoring, read, readPage, unitsLeft} from './api.js';
+import {ignoring, read, readOrders, readPage, unitsLeft} from './api.js';
 import {moment} from './dates.js';
-import {live, liveAt} from './live.js';
+import {live} from './live.js';
 import {money, worth} from './money.js';
 import {badge, empty, facts, Field, loaded, orderLink, storePager, Submit, table, Title, userText} from './parts.js';
 import {kept, linkTo} from './view.js';
@@ -106,7 +106,7 @@ function byId(id) {
  * @return {Search}
  */
 function byNumber(number) {
-  const result = live(`order ${number}`, async () => [await read(`/orders/${number}`, {view: 'full'}).catch(ignoring(404)) ?? []].flat());
+  const result = live(`order ${number}`, async () => await readOrders(`/orders/${number}`).catch(ignoring(404)) ?? []);
   return {title: 'Order with this number', result, count: result.data?.length ?? 0, content: () => loaded(result, orderTable, {410: 'This order is archived.'})};
 }
 
@@ -137,5 +137,5 @@ export const Find = ({query: {find = ''}}) => [
     h(Submit, {onValues: (/** @type {import('./parts.js').Values} */ values) => location.assign(linkTo('orders', values))}, 'Find')),
   find.trim() ? results(find) : h('section', {class: 'card', 'aria-labelledby': 'newest'},
     h('h2', {id: 'newest'}, 'Newest orders'),
-    loaded(liveAt('/orders', {newest: NEWEST, view: 'full'}), (orders) => (orders.length ? orderTable(orders.toReversed()) : empty('There are no orders to show.')))),
+    loaded(live('newest', () => readOrders('/orders', {newest: NEWEST})), (orders) => (orders.length ? orderTable(orders.toReversed()) : empty('There are no orders to show.')))),
 ];

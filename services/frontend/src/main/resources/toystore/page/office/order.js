@@ -2,9 +2,9 @@
 
 import {h} from '../elements.js';
 import {quantity} from '../format.js';
-import {readPage, unitsLeft} from './api.js';
+import {readOrders, readPage, unitsLeft} from './api.js';
 import {moment} from './dates.js';
-import {live, liveAt} from './live.js';
+import {live} from './live.js';
 import {money, worth} from './money.js';
 import {empty, facts, loaded, nameLink, storePager, table, tiles, Title, userText} from './parts.js';
 import {Refund} from './refund.js';
@@ -36,7 +36,7 @@ export function OrderView({query: {number = ''}, user}) {
   const missing = 'There is no order with this number.';
   return [
     h(Title, {title: `Order ${number}`}),
-    !/^\d{1,15}$/.test(number) ? empty(missing) : loaded(liveAt(`/orders/${number}`, {view: 'full'}), (/** @type {import('./api.js').Order} */ order) => {
+    !/^\d{1,15}$/.test(number) ? empty(missing) : loaded(live(`order view ${number}`, () => readOrders(`/orders/${number}`)), ([order]) => {
       const left = unitsLeft(order);
       const refunded = order.quantity - left;
       return [

@@ -13,7 +13,7 @@ const MINUTE_MS = 60_000;
  * @typedef {{label: string, sold: number, revenue: bigint}} Bar
  * @typedef {{bars: Bar[], gap?: string}} Series `gap` says what the bars lack
  * @typedef {{title: string, each: string, spanMs: number, series: () => import('./live.js').Live<Series>}} Period
- * @typedef {{sums: {ms: number, sold: number, revenue: bigint}[], after?: number, more: boolean, gap?: string}} Minutes
+ * @typedef {{sums: {ms: number, sold: number, revenue: bigint}[], after?: number, more: boolean, gap?: string, restores?: string}} Minutes
  */
 
 /**
@@ -24,6 +24,11 @@ const MINUTE_MS = 60_000;
  * @return {Promise<Minutes>}
  */
 async function readMinutes(spanMs, before = {sums: [], more: false}) {
+  // A restore gives order numbers again.
+  const restores = before.more ? before.restores : JSON.stringify(await read('/restores'));
+  if (before.restores && restores !== before.restores) {
+    return readMinutes(spanMs);
+  }
   const sinceMs = Math.floor(now() - spanMs);
   let {gap} = before;
   let step = await read('/reports/minutes', before.after === undefined ? {since_ms: sinceMs} : {after: before.after}).catch(ignoring(410));
@@ -34,7 +39,7 @@ async function readMinutes(spanMs, before = {sums: [], more: false}) {
   }
   const added = step.minutes.map((/** @type {{minute: string, sold: number, revenue: string}} */ {minute, sold, revenue}) =>
     ({ms: Date.parse(minute), sold, revenue: cents(revenue)}));
-  return {sums: [...before.sums, ...added].filter(({ms}) => ms >= sinceMs), after: step.after, more: step.more, gap};
+  return {sums: [...before.sums, ...added].filter(({ms}) => ms >= sinceMs), after: step.after, more: step.more, gap, restores};
 }
 
 /**
@@ -69,10 +74,10 @@ function add(bar, {sold, revenue}) {
  * @return {import('./live.js').Live<Series>}
  */
 function byDays(days, labelOf) {
-  const {data, ...state} = liveTakings();
+  const first = daysAfter(today(), 1 - days);
+  const {data, ...state} = liveTakings('day', first);
   /** @type {Map<string, Bar>} */
   const bars = new Map();
-  const first = daysAfter(today(), 1 - days);
   for (let i = 0; i < days; i++) {
     const day = daysAfter(first, i);
     const label = labelOf(day);

@@ -29,7 +29,8 @@ function Confirmation({order, user, wish, form, close}) {
   const confirm = async () => {
     dialog()?.close();
     const made = await write({
-      path: `/orders/${order.number}/cancellations`, body: wish, what: `the refund of ${units} of order ${order.number}`,
+      path: `/orders/${order.number}/cancellations`, body: wish, order: {number: order.number, placedAt: order.placed_at},
+      what: `the refund of ${units} of order ${order.number}`,
       done: `The refund of ${units} of order ${order.number} is recorded. Pay back ${amount} with your payment provider, unless your shop does that itself.`,
     }, user);
     if (made) {

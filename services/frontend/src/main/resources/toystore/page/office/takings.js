@@ -1,7 +1,7 @@
 // The sums of the sales report, for the figures that stay on the screen.
 
 import {Failure, read, readPage} from './api.js';
-import {daysAfter, today, ZONE} from './dates.js';
+import {daysAfter, ZONE} from './dates.js';
 import {live} from './live.js';
 import {cents} from './money.js';
 
@@ -61,11 +61,12 @@ export async function readReport(query) {
 }
 
 /**
+ * @param {{by: string, from?: string}} query
  * @param {Takings | undefined} before
  * @param {string | undefined} from
  * @return {Promise<Takings>}
  */
-async function load(before, from = before?.from) {
+async function load(query, before, from = before?.from) {
   const event = (await readPage('/events', {after: 'now'})).next;
   if (before && event && before.event === event) {
     return before;
@@ -73,11 +74,11 @@ async function load(before, from = before?.from) {
   /** @type {import('./api.js').Row[]} */
   let rows;
   try {
-    rows = await readReport({by: 'day', from});
+    rows = await readReport({by: query.by, from: from ?? query.from});
   } catch (error) {
     const first = firstDayIn(error);
     if (first && first !== from) {
-      return load(undefined, first);
+      return load(query, undefined, first);
     }
     throw error;
   }
@@ -89,9 +90,10 @@ async function load(before, from = before?.from) {
   return takings;
 }
 
-/** @return {import('./live.js').Live<Takings>} */
-export const liveTakings = () => live('takings', load,
+/**
+ * @param {'product' | 'day'} by a report by day can have far more rows, so it needs a first day
+ * @param {string} [from]
+ * @return {import('./live.js').Live<Takings>}
+ */
+export const liveTakings = (by = 'product', from) => live(`takings ${by} ${from}`, (/** @type {Takings | undefined} */ before) => load({by, from}, before),
   {keep: true, pause: (tookMs, {first}) => Math.max(SHORTEST_PAUSE_MS, first ? 0 : PAUSE_FACTOR * tookMs)});
-
-/** @param {Takings} takings */
-export const sumOfToday = ({days}) => days.get(today()) ?? NOTHING;

@@ -24,13 +24,14 @@ const DOUBLE_CLICK_MS = 1000;
  * @property {unknown} body
  * @property {string} what such as "the refund of 2 units of order 17"
  * @property {string} done the sentences after a success
+ * @property {{number: number, placedAt: string}} [order] the order that it concerns
  * @property {string} [then] the view after a success
  * @typedef {Change & {key: string, by: string | undefined, from: string, sinceMs: number}} Write
  */
 
 /** @type {Write | null} */
 let pending = JSON.parse(recall(SAVED) ?? 'null');
-/** @type {'sending' | 'repeating' | 'halted' | 'foreign'} */
+/** @type {'sending' | 'repeating' | 'halted' | 'foreign' | 'restored'} */
 let phase = 'sending';
 /** @type {{kind: 'done' | 'refused', text: string, at: string} | null} */
 let outcome = null;
@@ -76,9 +77,9 @@ async function send(write, repeated) {
   showAndFocus('.outcome');
   for (let pauseMs = FIRST_PAUSE_MS; !isSignedOut() && Math.abs(Date.now() - write.sinceMs) < PATIENCE_MS; pauseMs *= 2) {
     try {
-      // A key belongs to one user. Under another name, the store would make the change again.
-      if (phase === 'repeating' && (await read('/access')).name !== write.by) {
-        return halt('foreign');
+      const obstacle = phase === 'repeating' && await obstacleTo(write);
+      if (obstacle) {
+        return halt(obstacle);
       }
       await request(write.path, {
         method: 'POST', headers: {'Content-Type': 'application/json', 'Idempotency-Key': write.key}, body: JSON.stringify(write.body),
@@ -97,7 +98,25 @@ async function send(write, repeated) {
   return halt('halted');
 }
 
-/** @param {'halted' | 'foreign'} why */
+/**
+ * @param {Write} write
+ * @return {Promise<'foreign' | 'restored' | undefined>} why a repetition would not be the same change
+ * @throws {Failure} a passing one, because no error of these reads is an answer to the write
+ */
+async function obstacleTo({by, order}) {
+  try {
+    // A key belongs to one user. Under another name, the store would make the change again.
+    if ((await read('/access')).name !== by) {
+      return 'foreign';
+    }
+    // After a restore, the number can be that of another sale.
+    return order && (await read(`/orders/${order.number}`, {view: 'full'})).placed_at !== order.placedAt ? 'restored' : undefined;
+  } catch {
+    throw new Failure(0);
+  }
+}
+
+/** @param {'halted' | 'foreign' | 'restored'} why */
 function halt(why) {
   phase = why;
   show();
@@ -149,6 +168,7 @@ export function Outcome() {
     repeating: `No answer yet to ${write.what}. Please do not enter it again: this page keeps asking, and it will count only once.`,
     halted: `It is not known whether the store has made ${write.what}. If you send it again here, it will count only once.`,
     foreign: `It is not known whether the store has made ${write.what}, which was sent under the sign-in “${write.by}”. Please look before you enter it again.`,
+    restored: `The store was restored from a backup, and that order number now belongs to another sale. So this page has stopped sending ${write.what}.`,
   }[phase];
   return h('div', {class: 'outcome', role: 'status', tabIndex: -1, 'data-kind': write ? phase : outcome?.kind},
     text && h('p', {}, text),

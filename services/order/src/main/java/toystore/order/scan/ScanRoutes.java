@@ -18,6 +18,7 @@ import toystore.order.log.JournalReads;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.ProductName;
 import toystore.protocol.message.LoggedOrder;
 
 /**
@@ -61,7 +62,7 @@ public final class ScanRoutes {
     OrderScan scan = scan(request, RequestParameters.after(request));
     scan.run(
         order -> {
-          if ((product == null || product.equals(order.name()))
+          if ((product == null || product.equals(ProductName.canonical(order.name())))
               && (pool == null || views.hasTakenFrom(pool, order))) {
             found.add(
                 views.withBuyer(order).withCancelled(cancelledUnits.applyAsInt(order.number())));
