@@ -12,7 +12,7 @@ import Stripe from 'stripe';
 import { fromCents } from 'toystore-client';
 import { html, HttpError, readForm, redirect, sendPage } from './web.js';
 
-type Session = Pick<
+export type Session = Pick<
   Stripe.Checkout.Session,
   | 'id'
   | 'object'
@@ -215,7 +215,8 @@ export class StandIn {
     const answer = await fetch(this.callbackUrl, { method: 'POST', headers, body: payload }).catch(
       () => {},
     );
-    if (!answer?.ok) void this.later(() => this.deliver(payload));
+    if (answer?.ok) this.server.emit('accepted', (JSON.parse(payload) as Stripe.Event).data.object);
+    else void this.later(() => this.deliver(payload));
   }
 
   private async later(action: () => unknown): Promise<void> {

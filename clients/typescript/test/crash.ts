@@ -12,7 +12,7 @@ import { test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { toCents, type FeedEvent, type ToyStore } from 'toystore-client';
 import { recordsIn } from '../example/records.js';
-import { StandIn } from '../example/stand-in.js';
+import { StandIn, type Session } from '../example/stand-in.js';
 import type { ExampleStore } from './example-store.js';
 import { collect, PACKAGE, until } from './support.js';
 
@@ -71,8 +71,7 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
     SHOP_PORT: String(port),
     SHOP_DATA: data,
     SHOP_POOL: pool,
-    SHOP_TURN_SECONDS: '4',
-    SHOP_HOLD_SECONDS: '2',
+    SHOP_HOLD_SECONDS: '1',
   });
   t.after(async () => {
     standIn.server.close().closeAllConnections();
@@ -85,6 +84,14 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   let refunds = 0;
   // Chance alone would seldom hit the moment between a refund and its answer.
   standIn.server.on('refund', () => ++refunds === refundToKill && shop.kill());
+  // The second copy of a callback would hide a shop that accepts the first before its work is done.
+  const acceptedEarly: Session[] = [];
+  standIn.server.on('accepted', (session: Session) => {
+    const isSettled =
+      existsSync(join(data, 'confirmations', `${session.client_reference_id}.txt`)) ||
+      standIn.refunds.some(({ payment_intent }) => payment_intent === session.payment_intent);
+    if (session.payment_status === 'paid' && !isSettled) acceptedEarly.push(session);
+  });
   const actors = await Promise.allSettled([
     (async () => {
       await sleep(leaderMs);
@@ -123,6 +130,7 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   const outcomes = audit(standIn, events, data);
   t.diagnostic(`${JSON.stringify(outcomes)}, kills of the shop: ${shop.kills}, of the leader: 1`);
   assert.ok(outcomes.tickets > 0 && outcomes.refunded > 0, 'both outcomes have occurred');
+  assert.deepEqual(acceptedEarly, [], 'a callback is accepted only after its work');
   assert.ok(shop.kills >= SHOP_KILLS, 'the shop was killed');
   assert.deepEqual(shop.otherExits, [], shop.errors);
 }
@@ -204,20 +212,37 @@ async function buy(
   const idOf = (basket: string) => basket.split('/')[2] ?? '';
 
   await sleep(random() * 2_000);
-  // A turn can pass while the shop is down. The buyer then joins again.
-  const { basket, tabs } = await until('the buyer may pay', async () => {
-    const basket = (await visit('/baskets', { key: randomUUID(), [`quantity:${product}`]: '3' }))
-      .to;
+  const isLate = plan === 'late' || plan === 'too late';
+  // Late buyers need a short turn, so they enter at the store. If the turn passes while the shop is
+  // down, they enter again with a longer one.
+  let expires_in = 2;
+  const enter = async () => {
+    if (!isLate) {
+      return (await visit('/baskets', { key: randomUUID(), [`quantity:${product}`]: '3' })).to;
+    }
+    expires_in += 2;
+    const lines = [{ name: product, quantity: 3 }];
+    const { id } = await store.createCheckout({
+      customer: randomUUID(),
+      wait: true,
+      lines,
+      expires_in,
+    });
+    return `/baskets/${id}`;
+  };
+  const tryToPay = async () => {
+    const basket = await enter();
     await store.awaitTurn(idOf(basket), { longestMs: 60_000 });
     const pages = await Promise.all(
       Array.from({ length: plan === 'two tabs' ? 2 : 1 }, () => visit(`${basket}/pay`, {})),
     );
     const tabs = pages.map(({ to }) => to).filter((to) => to !== basket);
     return tabs.length > 0 && { basket, tabs };
-  });
+  };
+  const { basket, tabs } = await until('the buyer may pay', tryToPay, 300_000);
   const state = async () => (await store.checkout(idOf(basket))).state;
 
-  if (plan === 'late' || plan === 'too late') {
+  if (isLate) {
     await until(
       'the reservation has expired',
       async () => (await state()) === 'expired' || sleep(250),
