@@ -38,6 +38,10 @@ public final class ClockCalls {
     }
   }
 
+  public static void sleep(long millis, int nanos) throws InterruptedException {
+    sleep(Duration.ofMillis(millis).plusNanos(nanos));
+  }
+
   public static void parkNanos(long nanos) {
     TestClock clock = TestClock.current();
     if (clock == null) {

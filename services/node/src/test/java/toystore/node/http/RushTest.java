@@ -1,6 +1,7 @@
 package toystore.node.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,30 +28,33 @@ class RushTest {
   private static final String SALE = "POST /sales HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n";
 
   private final StoreConfig config = StoreConfig.load(null).withPortBase(TestPorts.storeBase());
-  private final AtomicLong nanos = new AtomicLong();
-  private final Entrance entrance =
-      new Entrance(Set.of("/sales"), 1, Duration.ofMinutes(1), nanos::get);
   private final Semaphore decisions = new Semaphore(0);
   private final List<Socket> clients = new ArrayList<>();
-  private final NodeServer server =
-      NodeServer.start(
-          config,
-          config.node("frontend"),
-          new NodeRoutes()
-              .enterBy(entrance)
-              .post(
-                  "/sales",
-                  (request, response) -> {
-                    byte[] body = request.content().inputStream().readAllBytes();
-                    var _ = Visit.current().deadline(Duration.ofSeconds(10));
-                    if (body.length == 2) {
-                      decisions.acquire();
-                    }
-                    response.send();
-                  })
-              .post("/sales/1/confirm", (_, response) -> response.send()),
-          new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-          () -> NodeServerTest.status("ready"));
+  private Entrance entrance = Entrance.NONE;
+  private @Nullable NodeServer server;
+
+  private void start(Duration patience) {
+    entrance = new Entrance(Set.of("/sales"), 1, patience, System::nanoTime);
+    server =
+        NodeServer.start(
+            config,
+            config.node("frontend"),
+            new NodeRoutes()
+                .enterBy(entrance)
+                .post(
+                    "/sales",
+                    (request, response) -> {
+                      byte[] body = request.content().inputStream().readAllBytes();
+                      var _ = Visit.current().deadline(Duration.ofSeconds(10));
+                      if (body.length == 2) {
+                        decisions.acquire();
+                      }
+                      response.send();
+                    })
+                .post("/sales/1/confirm", (_, response) -> response.send()),
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+            () -> NodeServerTest.status("ready"));
+  }
 
   @AfterEach
   void stop() throws IOException {
@@ -58,7 +62,7 @@ class RushTest {
     for (Socket client : clients) {
       client.close();
     }
-    server.close();
+    requireNonNull(server).close();
   }
 
   private Socket send(String text) throws IOException {
@@ -76,6 +80,7 @@ class RushTest {
   @Test
   @DisplayName("Confirms, reads and long sales pass the sales that wait, however those were sent")
   void othersPass() throws IOException {
+    start(Duration.ofMinutes(1));
     Socket first = send(SALE + "{}");
     await().until(decisions::hasQueuedThreads);
     Socket inParts = send(SALE.replace("/sales", "/sales?a=b"));
@@ -101,6 +106,7 @@ class RushTest {
   @Test
   @DisplayName("A client that sends no body, or leaves after its request, keeps no place")
   void slowClientHasNoPlace() throws IOException {
+    start(Duration.ofMinutes(1));
     var _ = send(SALE);
     send(SALE + "{}").close();
     await().until(decisions::hasQueuedThreads);
@@ -112,11 +118,9 @@ class RushTest {
   @Test
   @DisplayName("A sale that cannot be served in time gets 503 with Retry-After")
   void refusalTellsWhenToReturn() throws IOException {
+    start(Duration.ofMillis(10));
     var _ = send(SALE + "{}");
     await().until(decisions::hasQueuedThreads);
-    var _ = send(SALE + "{}");
-    await().until(() -> entrance.waiting() == 1);
-    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
     Socket late = send(SALE.replace("Host", "Connection: close\r\nHost") + "{}");
 
     assertThat(new String(late.getInputStream().readAllBytes(), ISO_8859_1))
