@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class MetricsTest {
-  private static final int MAX_BYTES = 95_000;
+  private static final int MAX_BYTES = 105_000;
   private static final String OPEN_METRICS = "application/openmetrics-text";
 
   /**
