@@ -216,6 +216,16 @@ abstract class OfficeSuite {
     return get("/orders/" + order + "?view=full").get("cancelled").asInt();
   }
 
+  /** The sum of a column of the report, as the page shows money. */
+  private String reported(String column) throws IOException {
+    BigDecimal sum =
+        get("/reports/sales")
+            .valueStream()
+            .map(row -> row.get(column).decimalValue())
+            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    return String.format(Locale.ROOT, "\u20ac%,.2f", sum);
+  }
+
   private Page open(String secret, String view) {
     return browser.signIn(store + "/office#/" + view, secret, ZONE);
   }
@@ -292,16 +302,10 @@ abstract class OfficeSuite {
         .hasText(new String[] {"On sale", "3", "2", "395", "1", "\u20ac39.50", "\u20ac118.50"});
     assertThat(row(page, "Hall").locator("td"))
         .hasText(new String[] {"On sale", "3", "2", "495", "1", "\u2013", "500"});
-    BigDecimal net =
-        get("/reports/sales")
-            .valueStream()
-            .map(sum -> sum.get("net").decimalValue())
-            .reduce(BigDecimal.ZERO, BigDecimal::add);
-    String all = String.format(Locale.ROOT, "\u20ac%,.2f", net);
-    assertThat(tile(page, "Net revenue")).hasText(all);
+    assertThat(tile(page, "Net revenue")).hasText(reported("net"));
     for (String period : List.of("Hour", "24 hours", "30 days", "Year")) {
       page.getByText(period, new Page.GetByTextOptions().setExact(true)).click();
-      assertThat(page.locator("figcaption")).containsText("units sold for " + all);
+      assertThat(page.locator("figcaption")).containsText("units sold for " + reported("revenue"));
     }
 
     assertThat(page.locator(".products tbody tr")).hasCount(20);
