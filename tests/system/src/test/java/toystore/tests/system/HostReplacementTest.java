@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
 import toystore.tests.ports.TestPorts;
@@ -34,6 +35,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
  */
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@ResourceLock(ToyctlInTest.CERTIFICATE)
 class HostReplacementTest {
   private static final Duration SOON = Duration.ofSeconds(90);
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
 import toystore.db.log.files.DurableFiles;
@@ -49,6 +50,7 @@ import toystore.toyctl.cluster.datadir.RunFiles;
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Order(3)
+@ResourceLock(ToyctlInTest.CERTIFICATE)
 class LastHostTest {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final long STOCKED = 1_000_000;

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.CommandSurface;
 
@@ -173,6 +174,7 @@ class ReleasedSurfaceTest {
   @Test
   @Tag("slow")
   @DisplayName("The commands for certificates and tokens have the released exit codes and fields")
+  @ResourceLock(ToyctlInTest.CERTIFICATE)
   void outputOfCertificatesIsKept() throws IOException {
     try (TestStore store = prepare()) {
       ReleaseFiles.assertKept("json-certificates.txt", run(store, WITH_CERTIFICATES));

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
 import toystore.protocol.api.ApiPaths;
@@ -33,6 +34,7 @@ import toystore.toyctl.cluster.process.DetachedProcess;
 
 /** Runs the manual's configuration of nginx before two front ends with certificates. */
 @Tag("long")
+@ResourceLock(ToyctlInTest.CERTIFICATE)
 class ReverseProxyTest {
   private static final Pattern CONFIGURATION = Pattern.compile("(?s)```nginx\n(.*?)```");
   private static final Duration LIMIT = Duration.ofMinutes(2);

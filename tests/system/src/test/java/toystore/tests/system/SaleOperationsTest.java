@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.FollowedOrders;
 import toystore.client.Sales;
 import toystore.client.StoreAccess;
@@ -44,6 +45,7 @@ import toystore.toyctl.cluster.ParallelTasks;
 @Tag("long")
 @Timeout(600)
 @Order(3)
+@ResourceLock(ToyctlInTest.CERTIFICATE)
 class SaleOperationsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

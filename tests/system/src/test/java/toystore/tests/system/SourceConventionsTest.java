@@ -153,4 +153,20 @@ class SourceConventionsTest {
           .isEmpty();
     }
   }
+
+  @Test
+  @DisplayName("Tests that run toyctl in this JVM on a store with certificates take turns")
+  void certificatesTakeTurns() throws IOException {
+    Pattern inThisJvm = Pattern.compile("new ToyctlInTest\\(|\\.toyctl\\(\\)");
+    for (Path file : SourceTree.files()) {
+      String text = Files.readString(file, UTF_8);
+      if (file.toString().endsWith("Test.java")
+          && text.contains("certificates")
+          && inThisJvm.matcher(text).find()) {
+        assertThat(text.lines().map(String::strip).filter(line -> line.startsWith("@")))
+            .as(SourceTree.relative(file).toString())
+            .anyMatch(line -> line.startsWith("@Isolated") || line.contains("CERTIFICATE"));
+      }
+    }
+  }
 }

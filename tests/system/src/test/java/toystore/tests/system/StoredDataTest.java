@@ -16,9 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.protocol.codec.Json;
@@ -26,6 +28,8 @@ import toystore.tests.system.Transcript.Request;
 
 /** Opens the stores that {@link StoredDataRecorder} has written with each release. */
 @Tag("slow")
+@ResourceLock(ToyctlInTest.CERTIFICATE)
+@Order(2)
 class StoredDataTest {
   @TempDir private static Path shared = Path.of("");
 

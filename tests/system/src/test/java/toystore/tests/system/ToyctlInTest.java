@@ -17,6 +17,12 @@ import toystore.toyctl.cluster.process.Distribution;
  * @param globalOptions the options of each command
  */
 record ToyctlInTest(List<String> globalOptions) {
+  /**
+   * The resource lock of tests whose store has certificates. A command makes its certificate the
+   * default of the JVM, with which a command on another store would then be refused.
+   */
+  static final String CERTIFICATE = "the default certificate of the JVM";
+
   ToyctlInTest {
     globalOptions = List.copyOf(globalOptions);
   }
