@@ -387,6 +387,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/reports/days": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the sums of all products for each day.
+         * @description Counts as `/reports/sales` does, and shares its reading of the orders with the report by
+         *     product of the same range and zone. Needs the role `sell`.
+         */
+        get: operations["getSalesByDay"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/cluster": {
         parameters: {
             query?: never;
@@ -782,6 +803,20 @@ export interface components {
         SalesRow: {
             day?: components["schemas"]["Day"];
             name: components["schemas"]["Name"];
+            /** @description The ordered units, also those cancelled later. */
+            sold: number;
+            /** @description The cancelled units, restocked or not. */
+            cancelled: number;
+            /** @description The price of the sold units. */
+            revenue: Money;
+            /** @description The price that was paid for the cancelled units. */
+            refunded: Money;
+            /** @description The revenue less the refunds. It can be negative. */
+            net: Money;
+        };
+        /** @description The sums of one day's rows in the report of sales. */
+        DaySum: {
+            day: components["schemas"]["Day"];
             /** @description The ordered units, also those cancelled later. */
             sold: number;
             /** @description The cancelled units, restocked or not. */
@@ -1471,6 +1506,15 @@ export interface components {
         };
     };
     parameters: {
+        /** @description The first day. Without it, the report begins with the first order. */
+        FirstDay: components["schemas"]["Day"];
+        /** @description The last day. Without it, the report ends now. */
+        LastDay: components["schemas"]["Day"];
+        /**
+         * @description The name of the IANA time zone whose days count.
+         * @example Europe/Berlin
+         */
+        Zone: string;
         /** @example 0 */
         OrderNumber: components["schemas"]["OrderNumber"];
         CheckoutId: components["schemas"]["CheckoutId"];
@@ -2431,14 +2475,16 @@ export interface operations {
                 /** @description Whether a row is one product on one day, or one product on all days. */
                 by?: "day" | "product";
                 /** @description The first day. Without it, the report begins with the first order. */
-                from?: components["schemas"]["Day"];
+                from?: components["parameters"]["FirstDay"];
                 /** @description The last day. Without it, the report ends now. */
-                to?: components["schemas"]["Day"];
+                to?: components["parameters"]["LastDay"];
                 /**
                  * @description The name of the IANA time zone whose days count.
                  * @example Europe/Berlin
                  */
-                zone?: string;
+                zone?: components["parameters"]["Zone"];
+                /** @description Selects the rows of these products. Repeat the parameter for each one. */
+                product?: components["schemas"]["Name"][];
             };
             header?: {
                 /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
@@ -2464,6 +2510,50 @@ export interface operations {
                 content: {
                     "application/json": {
                         data: components["schemas"]["SalesRow"][];
+                    };
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["Invalid"];
+            410: components["responses"]["DaysArchived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getSalesByDay: {
+        parameters: {
+            query?: {
+                /** @description The first day. Without it, the report begins with the first order. */
+                from?: components["parameters"]["FirstDay"];
+                /** @description The last day. Without it, the report ends now. */
+                to?: components["parameters"]["LastDay"];
+                /**
+                 * @description The name of the IANA time zone whose days count.
+                 * @example Europe/Berlin
+                 */
+                zone?: components["parameters"]["Zone"];
+            };
+            header?: {
+                /** @description The `ETag` of an earlier response. If nothing has changed, the status is 304. */
+                "If-None-Match"?: components["parameters"]["IfNoneMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The days on which something was sold or cancelled, oldest first. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    /** @description Changes with every change of the orders and the checkouts. */
+                    ETag: string;
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["DaySum"][];
                     };
                 };
             };

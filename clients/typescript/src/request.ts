@@ -21,7 +21,7 @@ export interface Request {
   isSlow?: boolean;
 }
 
-type Value = string | number | boolean | number[] | undefined;
+type Value = string | number | boolean | number[] | string[] | undefined;
 
 export interface Parts extends WriteOptions {
   path?: Record<string, Value> | undefined;
@@ -35,7 +35,7 @@ export function read(route: string, parts: Parts, headers: Record<string, string
     target: target(route, parts),
     name: `GET ${route}`,
     headers: { Accept: 'application/json', ...headers },
-    isSlow: route === '/reports/sales',
+    isSlow: route === '/reports/sales' || route === '/reports/days',
   };
 }
 
@@ -75,9 +75,20 @@ function target(route: string, { path, query }: Parts): string {
     return segment;
   });
   const parameters = Object.entries(query ?? {}).flatMap(([name, value]) =>
-    value === undefined ? [] : `${encode(name, name)}=${encode(name, value)}`,
+    valuesOf(name, value).map((one) => `${encode(name, name)}=${encode(name, one)}`),
   );
   return parameters.length === 0 ? filled : `${filled}?${parameters.join('&')}`;
+}
+
+/** Numbers share one parameter. A name can contain a comma, so each one has its own. */
+function valuesOf(name: string, value: Value): NonNullable<Value>[] {
+  if (!Array.isArray(value)) {
+    return value === undefined ? [] : [value];
+  }
+  if (value.length === 0) {
+    throw new TypeError(`${name} must not be an empty list`);
+  }
+  return typeof value[0] === 'string' ? value : [value];
 }
 
 function encode(name: string, value: NonNullable<Value>): string {

@@ -22,6 +22,7 @@ import toystore.frontend.product.ProductChangesRoute;
 import toystore.frontend.product.ProductQueries;
 import toystore.frontend.purchase.OrderQueries;
 import toystore.frontend.purchase.ScanQueries;
+import toystore.frontend.report.SalesReportRoute;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.ReopenedStreams;
 import toystore.frontend.token.AccessRoute;
@@ -41,7 +42,7 @@ record FrontendRoutes(
     CheckoutRoutes sales,
     CheckoutQueries checkouts,
     FeedRoutes feed,
-    Handler report,
+    SalesReportRoute report,
     ProductQueries products,
     PoolQueries pools,
     ProductChangesRoute changes,
@@ -75,7 +76,8 @@ record FrontendRoutes(
         .get(READ, ApiPaths.CANCELLED_UNITS, checkouts::cancelledUnits)
         .get(SELL, ApiPaths.EVENTS, feed::page)
         .get(SELL, ApiPaths.STREAMS + ApiPaths.EVENTS, feed.stream(streams))
-        .get(SELL, ApiPaths.SALES_REPORT, report)
+        .get(SELL, ApiPaths.SALES_REPORT, report::sales)
+        .get(SELL, ApiPaths.DAY_REPORT, report::days)
         .get(READ, ApiPaths.RESTORES, orders::restores)
         .get(READ, ApiPaths.CLUSTER, streams::clusterState)
         .get(READ, ApiPaths.STREAMS + "/orders", streams::allOrders)

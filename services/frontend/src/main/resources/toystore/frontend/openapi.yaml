@@ -950,19 +950,13 @@ paths:
           in: query
           description: Whether a row is one product on one day, or one product on all days.
           schema: {enum: [day, product], default: day}
-        - name: from
+        - {$ref: "#/components/parameters/FirstDay"}
+        - {$ref: "#/components/parameters/LastDay"}
+        - {$ref: "#/components/parameters/Zone"}
+        - name: product
           in: query
-          description: The first day. Without it, the report begins with the first order.
-          schema: {$ref: "#/components/schemas/Day"}
-        - name: to
-          in: query
-          description: The last day. Without it, the report ends now.
-          schema: {$ref: "#/components/schemas/Day"}
-        - name: zone
-          in: query
-          description: The name of the IANA time zone whose days count.
-          schema: {type: string, default: UTC}
-          example: Europe/Berlin
+          description: Selects the rows of these products. Repeat the parameter for each one.
+          schema: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/Name"}}
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
@@ -985,6 +979,44 @@ paths:
                   data:
                     type: array
                     items: {$ref: "#/components/schemas/SalesRow"}
+        "304": {$ref: "#/components/responses/NotModified"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "410": {$ref: "#/components/responses/DaysArchived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /reports/days:
+    get:
+      operationId: getSalesByDay
+      tags: [reports]
+      summary: Returns the sums of all products for each day.
+      description: |
+        Counts as `/reports/sales` does, and shares its reading of the orders with the report by
+        product of the same range and zone. Needs the role `sell`.
+      parameters:
+        - {$ref: "#/components/parameters/FirstDay"}
+        - {$ref: "#/components/parameters/LastDay"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/IfNoneMatch"}
+      responses:
+        "200":
+          description: The days on which something was sold or cancelled, oldest first.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            ETag:
+              description: Changes with every change of the orders and the checkouts.
+              required: true
+              schema: {type: string}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data:
+                    type: array
+                    items: {$ref: "#/components/schemas/DaySum"}
         "304": {$ref: "#/components/responses/NotModified"}
         "400": {$ref: "#/components/responses/Invalid"}
         "410": {$ref: "#/components/responses/DaysArchived"}
@@ -1306,6 +1338,22 @@ components:
       scheme: bearer
 
   parameters:
+    FirstDay:
+      name: from
+      in: query
+      description: The first day. Without it, the report begins with the first order.
+      schema: {$ref: "#/components/schemas/Day"}
+    LastDay:
+      name: to
+      in: query
+      description: The last day. Without it, the report ends now.
+      schema: {$ref: "#/components/schemas/Day"}
+    Zone:
+      name: zone
+      in: query
+      description: The name of the IANA time zone whose days count.
+      schema: {type: string, default: UTC}
+      example: Europe/Berlin
     OrderNumber:
       name: number
       in: path
@@ -1802,15 +1850,26 @@ components:
       properties:
         day: {$ref: "#/components/schemas/Day"}
         name: {$ref: "#/components/schemas/Name"}
-        sold: {description: "The ordered units, also those cancelled later.", type: integer, minimum: 0}
-        cancelled: {description: "The cancelled units, restocked or not.", type: integer, minimum: 0}
-        revenue: {description: The price of the sold units., type: number, minimum: 0, multipleOf: 0.01}
-        refunded:
+        sold: &soldUnits {description: "The ordered units, also those cancelled later.", type: integer, minimum: 0}
+        cancelled: &cancelledUnits {description: "The cancelled units, restocked or not.", type: integer, minimum: 0}
+        revenue: &revenue {description: The price of the sold units., type: number, minimum: 0, multipleOf: 0.01}
+        refunded: &refunded
           description: The price that was paid for the cancelled units.
           type: number
           minimum: 0
           multipleOf: 0.01
-        net: {description: The revenue less the refunds. It can be negative., type: number, multipleOf: 0.01}
+        net: &net {description: The revenue less the refunds. It can be negative., type: number, multipleOf: 0.01}
+    DaySum:
+      description: The sums of one day's rows in the report of sales.
+      type: object
+      required: [day, sold, cancelled, revenue, refunded, net]
+      properties:
+        day: {$ref: "#/components/schemas/Day"}
+        sold: *soldUnits
+        cancelled: *cancelledUnits
+        revenue: *revenue
+        refunded: *refunded
+        net: *net
 
     CheckoutId: {description: A random text. Whoever knows it can use the checkout., type: string}
     CheckoutState: {enum: [reserved, confirmed, released, expired, waiting]}

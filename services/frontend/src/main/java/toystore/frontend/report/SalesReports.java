@@ -44,9 +44,13 @@ public final class SalesReports {
 
   /** A report that a request has begun. Its monitor guards the totals. */
   private static final class Kept {
-    final SalesTotals totals = new SalesTotals(MAX_ROWS);
+    final SalesTotals totals;
     volatile int rows;
     volatile boolean wasComplete;
+
+    Kept(SalesQuery.By by) {
+      totals = new SalesTotals(by, MAX_ROWS);
+    }
   }
 
   private final OrderReader replicas;
@@ -173,7 +177,7 @@ public final class SalesReports {
   }
 
   private synchronized Kept findOrBegin(SalesQuery query) {
-    return requireNonNullElseGet(find(query), Kept::new);
+    return requireNonNullElseGet(find(query), () -> new Kept(query.by()));
   }
 
   private @Nullable Kept find(SalesQuery query) {

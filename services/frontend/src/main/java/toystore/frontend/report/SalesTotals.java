@@ -7,16 +7,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.SalesQuery;
 import toystore.protocol.sale.SalesPage;
 
 /** The rows of one report, up to a place in the order log. Not thread-safe. */
 final class SalesTotals {
 
+  private final SalesQuery.By by;
   private final int maxRows;
+
+  /** The rows by their name. A report by product has all of them in day 0. */
   private final NavigableMap<Long, Map<String, SalesSum>> byDay = new TreeMap<>();
+
+  /** The sums of all products, which only a report by product has. */
+  private final NavigableMap<Long, SalesSum> days = new TreeMap<>();
 
   /** Stays nearly sorted, so that sorting it again is cheap. */
   private final List<SalesSum> rows = new ArrayList<>();
@@ -26,7 +35,8 @@ final class SalesTotals {
 
   private @Nullable String place;
 
-  SalesTotals(int maxRows) {
+  SalesTotals(SalesQuery.By by, int maxRows) {
+    this.by = by;
     this.maxRows = maxRows;
   }
 
@@ -36,21 +46,26 @@ final class SalesTotals {
   }
 
   int size() {
-    return rows.size();
+    return rows.size() + days.size();
   }
 
   void add(SalesPage page) {
     if (page.begins()) {
       byDay.clear();
       rows.clear();
+      days.clear();
       droppedFrom = Long.MAX_VALUE;
     }
     for (SalesPage.Line line : page.lines()) {
-      if (line.day() < droppedFrom) {
+      long day = by == SalesQuery.By.DAY ? line.day() : 0;
+      if (day < droppedFrom) {
         byDay
-            .computeIfAbsent(line.day(), _ -> new HashMap<>())
-            .computeIfAbsent(line.name(), name -> newRow(line.day(), name))
+            .computeIfAbsent(day, _ -> new HashMap<>())
+            .computeIfAbsent(line.name(), name -> newRow(day, name))
             .add(line);
+      }
+      if (by == SalesQuery.By.PRODUCT) {
+        days.computeIfAbsent(line.day(), _ -> new SalesSum(line.day(), "")).add(line);
       }
     }
     if (rows.size() > maxRows) {
@@ -71,9 +86,10 @@ final class SalesTotals {
   /**
    * A copy of the rows, in the order of day and name.
    *
+   * @param names selects the rows of these products, unless it is empty
    * @throws ApiException with status 400 if there are too many
    */
-  List<SalesSum> sortedRows() {
+  List<SalesSum> sortedRows(Set<String> names) {
     if (droppedFrom != Long.MAX_VALUE) {
       String last = LocalDate.ofEpochDay(droppedFrom - 1).toString();
       throw ApiException.withField(
@@ -86,7 +102,20 @@ final class SalesTotals {
           "last_day",
           last);
     }
+    if (!names.isEmpty()) {
+      return byDay.values().stream()
+          .flatMap(day -> names.stream().map(day::get))
+          .filter(Objects::nonNull)
+          .map(SalesSum::copy)
+          .sorted()
+          .toList();
+    }
     Collections.sort(rows);
     return rows.stream().map(SalesSum::copy).toList();
+  }
+
+  /** A copy of the sums of each day. */
+  List<SalesSum> days() {
+    return days.values().stream().map(SalesSum::copy).toList();
   }
 }

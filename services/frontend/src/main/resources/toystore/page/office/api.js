@@ -18,7 +18,7 @@ import {ask} from '../requests.js';
  *     total: string, lines: Line[]}} Checkout
  * @typedef {{day?: string, name: string, sold: number, cancelled: number, revenue: string, refunded: string, net: string}} Row
  * @typedef {{message?: string, reason?: string, remaining?: number, requested?: string, first_day?: string, last_day?: string}} Details
- * @typedef {Record<string, string | number | undefined>} Query
+ * @typedef {Record<string, string | string[] | number | undefined>} Query
  */
 
 /** Inside a JSON text, a quote has a backslash before it. So this finds only the store's own fields. */
@@ -48,7 +48,7 @@ export class Failure extends Error {
 /** @param {Query} query parameters without a value are left out */
 export function queryOf(query) {
   const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== '');
-  const text = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString();
+  const text = new URLSearchParams(given.flatMap(([name, value]) => [value].flat().map((one) => [name, String(one)]))).toString();
   return text && `?${text.replaceAll('+', '%20')}`;
 }
 
@@ -83,7 +83,7 @@ export async function request(path, options = {}) {
  * @param {Query} query
  */
 export const readPage = (path, query = {}) =>
-  request(path + queryOf(query), path === '/reports/sales' ? {signal: AbortSignal.timeout(MAX_WAIT_MS)} : {});
+  request(path + queryOf(query), ['/reports/sales', '/reports/days'].includes(path) ? {signal: AbortSignal.timeout(MAX_WAIT_MS)} : {});
 
 /**
  * @param {string} path

@@ -8,7 +8,7 @@ import {live} from './live.js';
 import {money} from './money.js';
 import {actionLink, facts, loaded, nameLink, tiles, Title, userText} from './parts.js';
 import {gauge, productTable, stateOf, withQueues} from './stock.js';
-import {liveTakings} from './takings.js';
+import {liveNet} from './takings.js';
 import {linkTo} from './view.js';
 
 /**
@@ -56,10 +56,10 @@ function details(stock, figures, rules) {
 /** @param {Product} product */
 function productDetails(product) {
   const {name, queue, uses = []} = product;
-  const takings = liveTakings().data;
+  const net = liveNet([name]);
   return details(product, [
     ['Waiting', queue ? quantity(queue.waiting) : '–', queue ? ['in the queue of ', userText(queue.name)] : 'no queue'],
-    ['Net revenue', takings ? money(takings.net.get(name) ?? 0n) : '…', takings?.from && `since ${dayName(takings.from)}`],
+    ['Net revenue', net.of(name), net.from && `since ${dayName(net.from)}`],
   ], [
     ['Price', money(product.price)],
     ['Each unit takes', uses.length > 0 && uses.map((use, i) => [i > 0 && ', ', `${quantity(use.quantity)} of `, nameLink('pool', use.name)])],

@@ -7,7 +7,7 @@ import {dayName, now, today, ZONE} from './dates.js';
 import {money} from './money.js';
 import {actionLink, loaded, searchField, tiles, Title} from './parts.js';
 import {poolTable, productTable} from './stock.js';
-import {liveTakings} from './takings.js';
+import {liveTakings, NOTHING} from './takings.js';
 import {linkTo} from './view.js';
 
 /** Older sums say when they were counted. */
@@ -19,13 +19,12 @@ function Takings() {
   const takings = liveTakings();
   const {readMs = now()} = takings;
   return h('section', {class: 'takings', 'aria-label': 'Takings'}, loaded(takings, (data) => {
-    const {total, from} = data;
-    const ofToday = liveTakings('product', today()).data;
-    const day = ofToday && !ofToday.from ? ofToday.total : undefined;
+    const {total, from, days} = data;
+    const day = from && from > today() ? undefined : days.get(today()) ?? NOTHING;
     return [
       tiles([
         ['Net revenue', money(total.net), now() - readMs > FRESH_MS ? `counted at ${timeOfDay(readMs)}` : 'after refunds'],
-        ['Today', day ? money(day.net) : ofToday ? '–' : '…', day && `${counted(day.sold, 'unit')} sold`],
+        ['Today', day ? money(day.net) : '–', day && `${counted(day.sold, 'unit')} sold`],
         ['Units sold', quantity(total.sold - total.cancelled), 'after refunds'],
         ['Refunded', money(total.refunded), counted(total.cancelled, 'unit')],
       ]),

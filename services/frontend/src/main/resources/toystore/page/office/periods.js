@@ -75,7 +75,7 @@ function add(bar, {sold, revenue}) {
  */
 function byDays(days, labelOf) {
   const first = daysAfter(today(), 1 - days);
-  const {data, ...state} = liveTakings('day', first);
+  const {data, ...state} = liveTakings();
   /** @type {Map<string, Bar>} */
   const bars = new Map();
   for (let i = 0; i < days; i++) {

@@ -7,7 +7,7 @@ import {dayName, moment} from './dates.js';
 import {live} from './live.js';
 import {money} from './money.js';
 import {badge, empty, loaded, nameLink, storePager, table} from './parts.js';
-import {liveTakings} from './takings.js';
+import {liveNet} from './takings.js';
 import {kept} from './view.js';
 
 const PAGE = 20;
@@ -91,13 +91,13 @@ export const poolTable = (search, none) => listing('pools', {search}, (/** @type
  * @param {{search?: string, pool?: string}} filter
  * @param {string} none what to say if there are no products
  */
-export function productTable(filter, none) {
-  const takings = liveTakings().data;
-  return listing('products', filter, (/** @type {Product[]} */ products) => table('Products', [
+export const productTable = (filter, none) => listing('products', filter, (/** @type {Product[]} */ products) => {
+  const net = liveNet(products.map(({name}) => name));
+  return table('Products', [
     {title: 'Product', cell: ({name}) => nameLink('product', name)},
     ...FIGURES,
     {title: 'Waiting', number: true, cell: (/** @type {Product} */ {queue}) => (queue ? quantity(queue.waiting) : '–')},
     {title: 'Price', number: true, cell: (/** @type {Product} */ {price}) => money(price)},
-    {title: takings?.from ? `Net since ${dayName(takings.from)}` : 'Net revenue', number: true, cell: ({name}) => (takings ? money(takings.net.get(name) ?? 0n) : '…')},
-  ], products, ({name}) => name), none);
-}
+    {title: net.from ? `Net since ${dayName(net.from)}` : 'Net revenue', number: true, cell: ({name}) => net.of(name)},
+  ], products, ({name}) => name);
+}, none);

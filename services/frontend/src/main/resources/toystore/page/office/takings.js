@@ -1,23 +1,19 @@
 // The sums of the sales report, for the figures that stay on the screen.
 
-import {Failure, read, readPage} from './api.js';
+import {Failure, queryOf, read} from './api.js';
 import {daysAfter, ZONE} from './dates.js';
 import {live} from './live.js';
-import {cents} from './money.js';
+import {cents, money} from './money.js';
 
-/** A report can have very many rows, so the page reads it for at most a twentieth of the time. */
-const PAUSE_FACTOR = 20;
-const SHORTEST_PAUSE_MS = 2000;
+/** Proxies refuse long addresses. */
+const LONGEST_QUERY = 2000;
 
 /**
  * @typedef {{sold: number, cancelled: number, revenue: bigint, refunded: bigint, net: bigint}} Sum
  * @typedef {object} Takings
  * @property {string | undefined} from the first day, if earlier orders are archived
- * @property {string | undefined} event the newest event before the report
- * @property {boolean} first whether the store may have read all orders for it; later, it reads only the new ones
  * @property {Sum} total
  * @property {Map<string, Sum>} days
- * @property {Map<string, bigint>} net by product
  */
 
 /** @type {Sum} */
@@ -61,39 +57,51 @@ export async function readReport(query) {
 }
 
 /**
- * @param {{by: string, from?: string}} query
- * @param {Takings | undefined} before
  * @param {string | undefined} from
  * @return {Promise<Takings>}
  */
-async function load(query, before, from = before?.from) {
-  const event = (await readPage('/events', {after: 'now'})).next;
-  if (before && event && before.event === event) {
-    return before;
-  }
+async function readTakings(from) {
   /** @type {import('./api.js').Row[]} */
   let rows;
   try {
-    rows = await readReport({by: query.by, from: from ?? query.from});
+    rows = await read('/reports/days', {from, zone: ZONE});
   } catch (error) {
     const first = firstDayIn(error);
     if (first && first !== from) {
-      return load(query, undefined, first);
+      return readTakings(first);
     }
     throw error;
   }
-  const takings = {from, event, first: !before, total: rows.reduce(plus, NOTHING), days: new Map(), net: new Map()};
-  for (const row of rows) {
-    takings.days.set(row.day, plus(takings.days.get(row.day) ?? NOTHING, row));
-    takings.net.set(row.name, (takings.net.get(row.name) ?? 0n) + cents(row.net));
+  return {from, total: rows.reduce(plus, NOTHING), days: new Map(rows.map((row) => [String(row.day), plus(NOTHING, row)]))};
+}
+
+/** @return {import('./live.js').Live<Takings>} */
+export const liveTakings = () => live('takings', (/** @type {Takings | undefined} */ before) => readTakings(before?.from), {keep: true});
+
+/**
+ * @param {string[]} names
+ * @param {string | undefined} from
+ * @return {Promise<Map<string, bigint>>}
+ */
+async function readNet(names, from) {
+  const query = {by: 'product', from, zone: ZONE, product: names};
+  if (names.length > 1 && queryOf(query).length > LONGEST_QUERY) {
+    const half = names.length >> 1;
+    return new Map([...await readNet(names.slice(0, half), from), ...await readNet(names.slice(half), from)]);
   }
-  return takings;
+  /** @type {import('./api.js').Row[]} */
+  const rows = await read('/reports/sales', query);
+  return new Map(rows.map((row) => [row.name, cents(row.net)]));
 }
 
 /**
- * @param {'product' | 'day'} by a report by day can have far more rows, so it needs a first day
- * @param {string} [from]
- * @return {import('./live.js').Live<Takings>}
+ * The net revenue of some products. It waits for the takings, whose reading of the orders it shares.
+ *
+ * @param {string[]} names
+ * @return {{from: string | undefined, of: (name: string) => string}}
  */
-export const liveTakings = (by = 'product', from) => live(`takings ${by} ${from}`, (/** @type {Takings | undefined} */ before) => load({by, from}, before),
-  {keep: true, pause: (tookMs, {first}) => Math.max(SHORTEST_PAUSE_MS, first ? 0 : PAUSE_FACTOR * tookMs)});
+export function liveNet(names) {
+  const takings = liveTakings().data;
+  const net = takings && live(`net ${JSON.stringify([takings.from, names])}`, () => readNet(names, takings.from)).data;
+  return {from: takings?.from, of: (name) => (net ? money(net.get(name) ?? 0n) : '…')};
+}

@@ -21,6 +21,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -62,7 +63,10 @@ class SalesReportRouteTest {
           new NodeRoutes()
               .get(
                   "/report",
-                  (request, response) -> new SalesReportRoute(reports).handle(request, response)));
+                  (request, response) -> new SalesReportRoute(reports).sales(request, response))
+              .get(
+                  "/days",
+                  (request, response) -> new SalesReportRoute(reports).days(request, response)));
 
   private SalesReports reports(Duration limit) {
     NodeCaller caller =
@@ -133,6 +137,41 @@ class SalesReportRouteTest {
         .doesNotContain("day");
     List.of("\ud83d\udc27", "\uff21", "Tu", "a").forEach(name -> happens(DAY, name, 1, 1, 0));
     assertThat(values("name")).containsExactly("Tu", "Tux", "a", "\uff21", "\ud83d\udc27", "Tux");
+  }
+
+  @Test
+  @DisplayName(
+      "The sums of days and the rows of some products need no further pass over the orders")
+  void partsOfAReport() throws Exception {
+    happens(DAY + 1, "Tux", 1_050, 0, 2);
+    happens(DAY, "Tux", 1_050, 2, 0);
+    happens(DAY, "a,\u00e4", 1, 3, 1);
+    happens(DAY, "Fox", 100, 1, 0);
+
+    assertThat(server.get("/days").body().replace('"', '\''))
+        .isEqualTo(
+            "{'data':[{'day':'2027-01-08','sold':6,'cancelled':1,'revenue':22.03,'refunded':0.01,'net':22.02},"
+                + "{'day':'2027-01-09','sold':0,'cancelled':2,'revenue':0.00,'refunded':21.00,'net':-21.00}]}");
+    asked.clear();
+    HttpResponse<String> some =
+        server.get("/report?by=product&product=a,a%CC%88&product=Tux&product=Tux&product=Yak");
+    assertThat(Json.mapper().readTree(some.body()).findValuesAsText("name"))
+        .containsExactly("Tux", "a,\u00e4");
+    assertThat(asked).singleElement().asString().endsWith("after=4");
+    String tag = some.headers().firstValue("ETag").orElseThrow();
+    assertThat(List.of("/days", "/report?by=product", "/report?by=product&product=Tux"))
+        .allSatisfy(
+            other ->
+                assertThat(server.get(other, "If-None-Match", tag).statusCode()).isEqualTo(200));
+    assertThat(
+            Json.mapper()
+                .readTree(server.get("/report?product=Tux").body())
+                .findValuesAsText("day"))
+        .containsExactly("2027-01-08", "2027-01-09");
+    assertThat(List.of("/report?product=", "/report?product", "/days?by=day", "/days?product=Tux"))
+        .allSatisfy(bad -> assertThat(server.get(bad).statusCode()).as(bad).isEqualTo(400));
+    history.removeLast();
+    assertThat(server.get("/days").body()).as("after a restore").contains("\"sold\":5,");
   }
 
   @Test
@@ -318,19 +357,19 @@ class SalesReportRouteTest {
   @Test
   @DisplayName("Too many rows are never kept, and the error names the last day that fits")
   void tooManyRows() {
-    SalesTotals totals = new SalesTotals(3);
+    SalesTotals totals = new SalesTotals(SalesQuery.By.DAY, 3);
     for (String row : List.of("9a", "9b", "7a", "7b", "2a", "1a", "2b", "8a", "2a")) {
       var line = new SalesPage.Line(row.charAt(0) - '0', row.substring(1), 1, 1, 0);
       totals.add(new SalesPage(false, List.of(line), row, false, null));
       assertThat(totals.size()).isLessThanOrEqualTo(3);
     }
 
-    assertThatThrownBy(totals::sortedRows)
+    assertThatThrownBy(() -> totals.sortedRows(Set.of()))
         .hasMessageContaining("more than 3 rows; ask for the days up to 1970-01-07")
         .isInstanceOfSatisfying(
             ApiException.class,
             e -> assertThat(e.fields()).isEqualTo(Map.of("last_day", "1970-01-07")));
     totals.add(new SalesPage(true, List.of(), "", true, null));
-    assertThat(totals.sortedRows()).isEmpty();
+    assertThat(totals.sortedRows(Set.of())).isEmpty();
   }
 }

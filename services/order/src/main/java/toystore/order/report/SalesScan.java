@@ -205,7 +205,7 @@ final class SalesScan {
 
   /** The first release stored names as they were typed. */
   private Units units(long timeMs, String name, long unitPriceCents) {
-    long day = query.by() == SalesQuery.By.DAY ? dayOf(timeMs).toEpochDay() : 0;
+    long day = dayOf(timeMs).toEpochDay();
     return lines.computeIfAbsent(
         new Key(day, ProductName.canonical(name), unitPriceCents), _ -> new Units());
   }

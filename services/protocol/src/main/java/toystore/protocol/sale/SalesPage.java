@@ -32,7 +32,7 @@ public record SalesPage(
   /**
    * Units of a product at one price.
    *
-   * @param day days since 1970-01-01; 0 in a report by product
+   * @param day days since 1970-01-01
    */
   public record Line(long day, String name, long unitPriceCents, long sold, long cancelled) {}
 

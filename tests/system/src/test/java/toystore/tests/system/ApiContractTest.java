@@ -207,7 +207,11 @@ class ApiContractTest {
       GET /reports/sales 200 | /reports/sales
       GET /reports/sales 200 | /reports/sales?by=product&from=2001-01-01&zone=Asia/Kathmandu
       GET /reports/sales 304 | /reports/sales | If-None-Match: *
+      GET /reports/sales 200 | /reports/sales?product=Marbles&product=Tux
       GET /reports/sales 400 | /reports/sales?zone=Berlin
+      GET /reports/days 200 | /reports/days?zone=Asia/Kathmandu
+      GET /reports/days 304 | /reports/days | If-None-Match: *
+      GET /reports/days 400 | /reports/days?by=day
       GET /checkouts 400 | /checkouts?state=confirmed
       GET /checkouts 404 | /checkouts?customer=gil&after=none
       GET /checkouts/{id} 400 | /checkouts/$ID?view=full

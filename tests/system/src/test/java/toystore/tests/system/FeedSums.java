@@ -42,6 +42,9 @@ final class FeedSums {
         assertThat(reported.put(key, row.get(field).decimalValue())).as(key).isNull();
       }
     }
+    for (JsonNode row : data(get, "/reports/days?zone=" + ZONE)) {
+      reported.put(row.get("day").asText(), row.get("net").decimalValue());
+    }
     List.of(expected, reported).forEach(sums -> sums.values().removeIf(sum -> sum.signum() == 0));
     assertThat(reported).isNotEmpty().isEqualTo(expected);
   }
@@ -57,7 +60,9 @@ final class FeedSums {
       BigDecimal money = units.multiply(data.get("unit_price").decimalValue());
       sums.merge(row + (sold ? "sold" : "cancelled"), units, BigDecimal::add);
       sums.merge(row + (sold ? "revenue" : "refunded"), money, BigDecimal::add);
-      sums.merge(row + "net", sold ? money : money.negate(), BigDecimal::add);
+      for (String net : List.of(row + "net", day.toString())) {
+        sums.merge(net, sold ? money : money.negate(), BigDecimal::add);
+      }
     }
   }
 
