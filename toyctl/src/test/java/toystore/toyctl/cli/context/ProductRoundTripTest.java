@@ -19,13 +19,13 @@ class ProductRoundTripTest {
       "Exported products have no cell that is a formula, and are imported with their rules")
   void textStaysText() throws IOException {
     List<ProductCsv.Item> items =
-        Stream.of("=1+1", "'=1+1", "'Tux", "-2", "+a", "@b")
+        Stream.of("=1+1", "'=1+1", "'Tux", "-2", "+a", "@b", "a;=1;b", "a;'=1", "a; \"-1;+", "a;'b")
             .map(name -> new ProductCsv.Item(name, new Price(5), 1, RestockPolicy.NEVER, 4L))
             .toList();
 
     String csv = DataText.csv(items, true);
 
-    assertThat(csv).doesNotContainPattern("(?m)^\"?[-=+@]");
+    assertThat(csv).doesNotContainPattern("(?m)(^|;)[\" ]*[-=+@]");
     assertThat(ProductCsv.read(new ByteArrayInputStream(csv.getBytes(UTF_8)), "file"))
         .isEqualTo(items);
   }
