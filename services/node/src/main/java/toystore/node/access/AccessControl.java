@@ -12,6 +12,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.SecuritySettings;
@@ -104,8 +105,7 @@ public final class AccessControl {
       if (!withoutToken.contains(access)) {
         throw peer == null
             ? new ApiException(401, "this request needs an access token; " + HELP)
-            : new ApiException(
-                403, "the role " + peer.role().word() + " does not permit this request");
+            : forbidden(peer.role().word(), access);
       }
       return null;
     }
@@ -115,13 +115,22 @@ public final class AccessControl {
       throw new ApiException(401, "the access token is not valid; " + HELP);
     }
     if (!Access.of(token.role()).contains(access) && !withoutToken.contains(access)) {
-      throw new ApiException(
-          403, "the role " + token.role().word() + " does not permit this request");
+      throw forbidden(token.role().word(), access);
     }
     return new IdentifiedClient(
         token.name(),
         Access.of(token.role()),
         () -> registry.isCurrent() && token.equals(registry.find(secret)));
+  }
+
+  private static ApiException forbidden(String role, Access access) {
+    String help =
+        Stream.of(TokenRole.values())
+            .filter(other -> Access.of(other).contains(access))
+            .findFirst()
+            .map(other -> "; it needs the role " + other.word())
+            .orElse("");
+    return new ApiException(403, "the role " + role + " does not permit this request" + help);
   }
 
   private static void requireCurrent(TokenRegistry registry) throws InterruptedException {
