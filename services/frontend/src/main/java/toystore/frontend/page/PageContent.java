@@ -65,6 +65,7 @@ final class PageContent {
           "office/overview.js",
           "office/parts.js",
           "office/periods.js",
+          "office/question.js",
           "office/refund.js",
           "office/report.js",
           "office/stock.js",

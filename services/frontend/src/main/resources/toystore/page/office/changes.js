@@ -1,12 +1,14 @@
 // Turns the form of a product or pool into changes for the store. It sends only what the user has
 // changed, and stock only as a difference, so it undoes nothing that happened while the form was open.
 
-import {localTime} from './dates.js';
+import {counted} from '../format.js';
+import {localTime, moment, now} from './dates.js';
 import {cents, decimal} from './money.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
- * @typedef {import('./api.js').Product & import('./api.js').Pool} Item
+ * @typedef {import('./stock.js').Product & import('./api.js').Pool} Item
+ * @typedef {{action: string, queue?: boolean, opens_at?: string, closes_at?: string, [field: string]: unknown}} Change
  */
 
 export class Mistake extends Error {
@@ -62,6 +64,10 @@ function rulesIn(before, values) {
   /** @param {string} field */
   const differs = (field) => (values[field] ?? '') !== before[field];
   const uses = usesIn(values);
+  const twice = Object.keys(values).findLast((field) => field.startsWith('pool-') && uses.filter(({name}) => name === values[field].trim()).length > 1);
+  if (twice) {
+    throw new Mistake(twice, 'This pool is already named above.');
+  }
   if (uses.length > 0 && values.refills && differs('refills')) {
     throw new Mistake('refills', 'A product that takes places from a pool cannot refill itself.');
   }
@@ -85,7 +91,7 @@ const priceIn = (values) => Number(decimal(cents(values.price)));
 /**
  * @param {import('./item.js').Kind} kind
  * @param {Values} values
- * @return {object[]}
+ * @return {Change[]}
  * @throws {Mistake}
  */
 export const addition = (kind, values) => [{
@@ -99,7 +105,7 @@ export const addition = (kind, values) => [{
  * @param {string} name
  * @param {Values} before
  * @param {Values} values
- * @return {object[]} empty if the user has changed nothing
+ * @return {Change[]} empty if the user has changed nothing
  * @throws {Mistake}
  */
 export function differences(name, before, values) {
@@ -109,5 +115,23 @@ export function differences(name, before, values) {
     ...values.price && cents(values.price) !== cents(before.price) ? [{action: 'price', name, price: priceIn(values)}] : [],
     ...quantity ? [{action: 'adjust', name, quantity, reason: values.reason.trim() || undefined}] : [],
     ...Object.keys(rules).length ? [{action: 'set', name, ...rules}] : [],
+  ];
+}
+
+/**
+ * What changes do at once to a sale, and no later change undoes. A mistyped year is enough for that.
+ *
+ * @param {Item} item
+ * @param {Change[]} changes
+ * @return {string[]}
+ */
+export function lastingEffects(item, changes) {
+  const {queue, opens_at: opensAt, closes_at: closesAt} = changes.find(({action}) => action === 'set') ?? {};
+  const opens = item.state === 'upcoming' && (opensAt === 'none' || Date.parse(opensAt ?? '') <= now());
+  const closes = item.state !== 'closed' && Date.parse(closesAt ?? '') <= now();
+  return [
+    ...opens && !closes ? [`The sale opens now${opensAt === 'none' ? '' : `, because ${moment(String(opensAt))} has passed`}.`] : [],
+    ...closes ? [`The sale closes now, because ${moment(String(closesAt))} has passed.`] : [],
+    ...item.queue && (closes || queue === false) ? [`The queue ends, with ${counted(item.waiting, 'checkout')} in it. Nobody gets a place in it back.`] : [],
   ];
 }

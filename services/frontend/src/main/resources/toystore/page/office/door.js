@@ -90,6 +90,8 @@ export function Door({query: {product, pool, all}}) {
       h(Button, {class: 'quiet', onPress: update}, 'Update'),
       h(Button, {class: 'quiet', disabled: !whole, onPress: () => whole && save(name, whole)}, 'Save as CSV'),
       h(Button, {disabled: !whole || whole.guests.length > MAX_PRINTED, onPress: () => print()}, 'Print')),
-    loaded(reading, (list) => (whole ? h(Guests, {list}) : progress(list)), {410: 'Orders were archived while the list was read. Please choose Update.'}),
+    loaded(reading, (list) => (whole ? h(Guests, {list}) : progress(list)), {
+      404: `There is no ${pool ? 'pool' : 'product'} with this name.`, 410: 'Orders were archived while the list was read. Please choose Update.',
+    }),
   ];
 }

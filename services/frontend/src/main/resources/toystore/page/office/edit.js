@@ -4,18 +4,19 @@ import {announce} from '../controls.js';
 import {CURRENCY} from '../currency.js';
 import {h} from '../elements.js';
 import {quantity} from '../format.js';
-import {addition, differences, Mistake, valuesOf} from './changes.js';
+import {addition, differences, lastingEffects, Mistake, valuesOf} from './changes.js';
 import {ZONE} from './dates.js';
 import {liveItem, whyMissing} from './item.js';
 import {liveAt, ONCE} from './live.js';
 import {actionLink, Choice, empty, Field, loaded, Submit, Title, userText} from './parts.js';
-import {kept, linkTo, showAndFocus} from './view.js';
+import {Question} from './question.js';
+import {kept, linkTo, show, showAndFocus} from './view.js';
 import {isWriting, write} from './writes.js';
 
 const MAX_POOLS = 8;
 const SUGGESTED_POOLS = 100;
 const UNITS = {type: 'number', inputMode: 'numeric', min: 0, max: 1_000_000_000};
-const TIME = {type: 'datetime-local', max: '9999-12-30T00:00'};
+const TIME = {type: 'datetime-local', min: '1971-01-01T00:00', max: '9999-12-30T00:00'};
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -46,6 +47,12 @@ function poolFields(first) {
 function form({kind, user}, item) {
   const first = kept('first values', () => valuesOf(item ?? {}));
   const isProduct = kind === 'product';
+  const state = kept('question', () => /** @type {{asked?: {effects: string[], onYes: () => void}}} */ ({}));
+  /** @param {typeof state.asked} asked */
+  const ask = (asked) => {
+    state.asked = asked;
+    show();
+  };
 
   /** @type {(values: Values, element: HTMLFormElement) => void} */
   const save = (values, element) => {
@@ -56,10 +63,16 @@ function form({kind, user}, item) {
         announce('You have changed nothing yet.', true);
         return;
       }
-      write({
+      const send = () => write({
         path: '/product-changes', body: {user: user.name ?? 'box office', changes}, then: linkTo(kind, {name}),
         what: item ? `the change of “${name}”` : `the new ${kind} “${name}”`, done: item ? 'Your changes are saved.' : `The ${kind} is added.`,
       }, user);
+      const effects = item ? lastingEffects(item, changes) : [];
+      if (effects.length > 0) {
+        ask({effects, onYes: send});
+      } else {
+        send();
+      }
     } catch (error) {
       if (!(error instanceof Mistake)) {
         throw error;
@@ -71,9 +84,9 @@ function form({kind, user}, item) {
     }
   };
 
-  return h('form', {class: 'card form'},
+  return [h('form', {class: 'card form'},
     (!item || isProduct) && group(isProduct ? 'Product' : 'Pool', '',
-      !item && h(Field, {label: 'Name', name: 'name', required: true, maxLength: 128, pattern: '.*\\S.*', hint: 'It cannot be changed later.'}),
+      !item && h(Field, {label: 'Name', name: 'name', required: true, pattern: '(?=.*\\S).{1,64}', title: '1 to 64 characters', hint: 'It cannot be changed later.'}),
       isProduct && h(Field, {
         label: CURRENCY ? `Price in ${CURRENCY}` : 'Price', name: 'price', required: true, inputMode: 'decimal', defaultValue: first.price,
         pattern: ' *\\d{1,8}([.,]\\d{1,2})? *', title: 'A price such as 39.50', hint: item ? 'Reservations keep their price.' : 'Such as 39.50',
@@ -84,17 +97,18 @@ function form({kind, user}, item) {
         h(Field, {label: 'Number of units', name: 'units', ...UNITS}),
         h(Field, {label: 'Reason (optional)', name: 'reason', maxLength: 500}),
       ] : h(Field, {label: isProduct ? 'Units for sale' : 'Places', name: 'quantity', ...UNITS, required: true}),
-      h(Field, {label: 'Limit for each customer', name: 'limit', ...UNITS, defaultValue: first.limit, hint: 'Leave it empty for no limit.'}),
+      h(Field, {label: 'Limit for each customer', name: 'limit', ...UNITS, min: 1, defaultValue: first.limit, hint: 'Leave it empty for no limit.'}),
       isProduct && h(Choice, {label: 'Refill when sold out', hint: 'Not for tickets: the store would never sell out.', name: 'refills', defaultChecked: Boolean(first.refills)})),
     group('Sale times', `In your time zone, ${ZONE}. Leave a time empty for none.`,
       h(Field, {label: 'Opens', name: 'opens_at', ...TIME, defaultValue: first.opens_at}),
       h(Field, {label: 'Closes', name: 'closes_at', ...TIME, defaultValue: first.closes_at, hint: isProduct ? undefined : 'The close also ends the queue.'})),
     isProduct ? poolFields(first) : group('Queue', '',
       h(Choice, {label: 'Buyers can wait in a queue', hint: 'Before the opening, and when no place is free. Switching it off sends away all who wait.', name: 'queue', defaultChecked: Boolean(first.queue)}),
-      h(Field, {label: 'Most turns in a minute', name: 'pace', ...UNITS, max: 1_000_000, defaultValue: first.pace, hint: 'Leave it empty for no limit.'})),
+      h(Field, {label: 'Most turns in a minute', name: 'pace', ...UNITS, min: 1, max: 1_000_000, defaultValue: first.pace, hint: 'Leave it empty for no limit.'})),
     h('div', {class: 'actions'},
       h(Submit, {onValues: save, disabled: isWriting()}, item ? 'Save changes' : `Add the ${kind}`),
-      actionLink(item ? linkTo(kind, {name: item.name}) : linkTo(''), 'Cancel')));
+      actionLink(item ? linkTo(kind, {name: item.name}) : linkTo(''), 'Cancel'))),
+  state.asked && h(Question, {title: 'Change the sale now?', yes: 'Change it now', ...state.asked, onClose: () => ask(undefined)})];
 }
 
 const NOT_ALLOWED = 'To add or change products and pools, you need a sign-in with the role “operate”.';

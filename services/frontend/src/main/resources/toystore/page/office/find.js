@@ -14,6 +14,8 @@ const PAGE = 10;
 /** A list shows only the first lines of a long checkout. */
 const LISTED_LINES = 10;
 const ORDERS_PER_REQUEST = 100;
+/** Of a customer or a reference. */
+const LONGEST_TEXT = 128;
 const CHECKOUT_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /**
@@ -117,14 +119,15 @@ function results(typed) {
     .../^#?\d{1,15}$/.test(text) ? [byNumber(text.replace('#', ''))] : [],
     ...CHECKOUT_ID.test(text) ? [byId(text.toLowerCase())] : [],
     // Blanks at the ends usually come from copying, but they can be a part of the text.
-    ...[...new Set([text, typed])].flatMap((exact) => [byField('customer', exact), byField('reference', exact)]),
+    ...[...new Set([text, typed])].filter((exact) => [...exact].length <= LONGEST_TEXT).flatMap((exact) => [byField('customer', exact), byField('reference', exact)]),
   ];
   const shown = searches.filter(({count, result}) => count > 0 || result.failure);
+  const found = shown.filter(({count}) => count > 0).map(({title}) => title).join(', ');
   const done = searches.every(({result}) => result.data !== undefined || result.failure);
   return [
     shown.map(({title, content}) => h('section', {class: 'card', 'aria-label': title}, h('h2', {}, title), content())),
     h('p', {role: 'status', class: shown.length ? 'hidden' : 'empty', 'data-loading': done ? undefined : true},
-      !done ? 'Searching…' : shown.length ? `Found: ${shown.map(({title}) => title).join(', ')}.`
+      !done ? 'Searching…' : shown.length ? found && `Found: ${found}.`
         : `Nothing was found for “${text}”. A customer or reference must be typed in full, with the same capitals. A purchase without a checkout is found only by its order number.`),
   ];
 }

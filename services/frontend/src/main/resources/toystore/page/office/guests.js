@@ -1,6 +1,6 @@
 // Reads the orders for a door list, step by step.
 
-import {Failure, newestOrder, oldestOrder, read, readPage, unitsLeft} from './api.js';
+import {Failure, ignoring, newestOrder, oldestOrder, read, readPage, unitsLeft} from './api.js';
 import {moment, now} from './dates.js';
 import {MAX_PRINTED} from './view.js';
 
@@ -18,8 +18,15 @@ const alphabet = new Intl.Collator('en', {numeric: true});
  * @property {string | undefined} gap says which orders the list lacks
  */
 
-/** @return {Promise<GuestList>} */
-async function begin() {
+/**
+ * @param {import('./api.js').Query} filter
+ * @return {Promise<GuestList>}
+ */
+async function begin(filter) {
+  // An unknown name would give an empty list that looks right. A retired one still has its guests.
+  for (const kind of Object.keys(filter).filter((name) => filter[name])) {
+    await read(`/${kind}s/${encodeURIComponent(String(filter[kind]))}`).catch(ignoring(410));
+  }
   const timeMs = now();
   const [oldest, newest] = [await oldestOrder(), await newestOrder()];
   const list = {guests: [], units: 0, timeMs, first: oldest?.number ?? 0, last: newest?.number ?? -1, after: (oldest?.number ?? 0) - 1};
@@ -45,7 +52,7 @@ export const isWhole = ({after, last}) => after >= last;
  * @return {Promise<GuestList>} the list after one more step
  */
 export async function readGuests(filter, before) {
-  const list = before ?? await begin();
+  const list = before ?? await begin(filter);
   if (isWhole(list)) {
     return list;
   }

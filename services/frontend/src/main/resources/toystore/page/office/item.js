@@ -7,7 +7,7 @@ import {dayName, moment, ZONE} from './dates.js';
 import {live} from './live.js';
 import {money} from './money.js';
 import {actionLink, facts, loaded, nameLink, tiles, Title, userText} from './parts.js';
-import {gauge, productTable, stateOf, withQueues} from './stock.js';
+import {gauge, productTable, queueOf, stateOf, waitingIn, withPools} from './stock.js';
 import {liveNet} from './takings.js';
 import {linkTo} from './view.js';
 
@@ -28,7 +28,7 @@ export const liveItem = (kind, name) => live(`${kind} ${name}`, async () => {
     throw new Failure(404);
   }
   const path = `/${kind}s/${encodeURIComponent(name)}`;
-  return kind === 'pool' ? read(path) : (await withQueues([await read(path, {view: 'full'})]))[0];
+  return kind === 'pool' ? read(path) : (await withPools([await read(path, {view: 'full'})]))[0];
 });
 
 /** @param {Kind} kind */
@@ -40,13 +40,12 @@ export const whyMissing = (kind) => ({404: `There is no ${kind} with this name.`
  * @param {[string, unknown][]} rules likewise
  */
 function details(stock, figures, rules) {
-  const {sold, reserved, quantity: free, limit, opens_at: opensAt, closes_at: closesAt} = stock;
+  const {sold, reserved, quantity: free, opens_at: opensAt, closes_at: closesAt} = stock;
   return [
     tiles([['Sold', quantity(sold)], ['Reserved', quantity(reserved), 'not paid yet'], ['Free', quantity(free)], ...figures]),
     h('section', {class: 'card', 'aria-label': 'Rules'}, gauge(stock), facts([
       ['Status', stateOf(stock)],
       ...rules,
-      ['Limit', limit ? `${counted(limit, 'unit')} for each customer` : 'None'],
       ['Opens', opensAt && `${moment(opensAt)} (${ZONE})`],
       ['Closes', closesAt && `${moment(closesAt)} (${ZONE})`],
     ])),
@@ -55,23 +54,30 @@ function details(stock, figures, rules) {
 
 /** @param {Product} product */
 function productDetails(product) {
-  const {name, queue, uses = []} = product;
+  const {name, limit, pools, uses = []} = product;
+  const queue = queueOf(product);
+  const limits = [
+    ...limit ? [counted(limit, 'unit')] : [],
+    ...pools.filter((pool) => pool.limit).map((pool) => [`${counted(pool.limit, 'place')} of `, nameLink('pool', pool.name)]),
+  ];
   const net = liveNet([name]);
   return details(product, [
-    ['Waiting', queue ? quantity(queue.waiting) : '–', queue ? ['in the queue of ', userText(queue.name)] : 'no queue'],
+    ['Waiting', waitingIn(queue), queue ? ['in the queue of ', userText(queue.name)] : 'no queue'],
     ['Net revenue', net.of(name), net.from && `since ${dayName(net.from)}`],
   ], [
     ['Price', money(product.price)],
     ['Each unit takes', uses.length > 0 && uses.map((use, i) => [i > 0 && ', ', `${quantity(use.quantity)} of `, nameLink('pool', use.name)])],
     ['Own stock', uses.length > 0 && `${quantity(product.own_quantity)} free, as far as its pools allow`],
     ['When sold out', product.restock === 'auto' ? 'Refills itself' : 'Stays sold out'],
+    ['Limit', limits.length ? [limits.map((one, i) => [i > 0 && ' and ', one]), ' for each customer'] : 'None'],
   ]);
 }
 
 /** @param {Pool} pool */
 const poolDetails = (pool) => [
-  details(pool, [['Waiting', pool.queue ? quantity(pool.waiting) : '–', pool.queue ? 'in the queue' : 'no queue']],
-    [['Pace', pool.pace > 0 && `At most ${counted(pool.pace, 'turn')} in a minute`]]),
+  details(pool, [['Waiting', waitingIn(pool), pool.queue ? 'in the queue' : 'no queue']],
+    [['Pace', pool.pace > 0 && `At most ${counted(pool.pace, 'turn')} in a minute`],
+      ['Limit', pool.limit ? `${counted(pool.limit, 'place')} for each customer` : 'None']]),
   h('section', {class: 'card', 'aria-labelledby': 'users'},
     h('h2', {id: 'users'}, 'Products in this pool'), productTable({pool: pool.name}, 'No product uses this pool yet.')),
 ];

@@ -24,7 +24,7 @@ function Takings() {
     return [
       tiles([
         ['Net revenue', money(total.net), now() - readMs > FRESH_MS ? `counted at ${timeOfDay(readMs)}` : 'after refunds'],
-        ['Today', day ? money(day.net) : '–', day && `${counted(day.sold, 'unit')} sold`],
+        ['Today', day ? money(day.net) : '–', day && `${quantity(day.sold)} sold, ${quantity(day.cancelled)} refunded`],
         ['Units sold', quantity(total.sold - total.cancelled), 'after refunds'],
         ['Refunded', money(total.refunded), counted(total.cancelled, 'unit')],
       ]),

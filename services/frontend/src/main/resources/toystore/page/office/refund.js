@@ -1,11 +1,11 @@
 // Refunds units of an order, after a confirmation that says what will happen.
 
-import {Button} from '../controls.js';
 import {h} from '../elements.js';
 import {counted, quantity} from '../format.js';
 import {unitsLeft} from './api.js';
 import {worth} from './money.js';
 import {Choice, empty, Field, Submit, userText} from './parts.js';
+import {Question} from './question.js';
 import {kept, show} from './view.js';
 import {isWriting, write} from './writes.js';
 
@@ -14,20 +14,12 @@ import {isWriting, write} from './writes.js';
  * @typedef {{order: import('./api.js').Order, user: import('./api.js').Access}} Props
  */
 
-/** @param {HTMLDialogElement | null} dialog */
-function openModally(dialog) {
-  // The element is not in the document yet.
-  queueMicrotask(() => dialog?.isConnected && !dialog.open && dialog.showModal());
-}
-
 /** @param {Props & {wish: Wish, form: HTMLFormElement, close: () => void}} props */
 function Confirmation({order, user, wish, form, close}) {
   const units = counted(wish.quantity, 'unit');
   const amount = worth(wish.quantity, order.unit_price);
   const left = unitsLeft(order) - wish.quantity;
-  const dialog = () => document.querySelector('dialog');
   const confirm = async () => {
-    dialog()?.close();
     const made = await write({
       path: `/orders/${order.number}/cancellations`, body: wish, order: {number: order.number, placedAt: order.placed_at},
       what: `the refund of ${units} of order ${order.number}`,
@@ -37,17 +29,17 @@ function Confirmation({order, user, wish, form, close}) {
       form.reset();
     }
   };
-  return h('dialog', {ref: openModally, onClose: close, 'aria-labelledby': 'question', 'aria-describedby': 'effects'}, h('div', {class: 'card'},
-    h('h2', {id: 'question'}, `Refund ${units} of `, userText(order.name), '?'),
-    h('ul', {id: 'effects'},
-      h('li', {}, left < 0 ? 'Another refund came first, so the order no longer has this many units.'
-        : [`Order ${order.number}`, order.customer && [' of ', userText(order.customer)], ` will have ${quantity(left)} of ${counted(order.quantity, 'unit')} left.`]),
-      h('li', {}, wish.restock ? 'The refunded units go back on sale. If people wait in a queue, they come first.' : 'The refunded units do not go back on sale.'),
-      h('li', {}, h('strong', {}, amount), ' counts as refunded. The store moves no money itself: you or your shop must pay it back.'),
-      h('li', {}, 'This cannot be undone.')),
-    h('div', {class: 'actions'},
-      h('button', {type: 'button', class: 'quiet', autofocus: true, onClick: (/** @type {MouseEvent} */ {detail}) => detail < 2 && dialog()?.close()}, 'Go back'),
-      h(Button, {class: 'danger', onPress: confirm, disabled: left < 0}, `Refund ${amount}`))));
+  return h(Question, {
+    title: [`Refund ${units} of `, userText(order.name), '?'],
+    effects: [
+      left < 0 ? 'Another refund came first, so the order no longer has this many units.'
+        : [`Order ${order.number}`, order.customer && [' of ', userText(order.customer)], ` will have ${quantity(left)} of ${counted(order.quantity, 'unit')} left.`],
+      wish.restock ? 'The refunded units go back on sale. If people wait in a queue, they come first.' : 'The refunded units do not go back on sale.',
+      [h('strong', {}, amount), ' counts as refunded. The store moves no money itself: you or your shop must pay it back.'],
+      'This cannot be undone.',
+    ],
+    yes: `Refund ${amount}`, disabled: left < 0, onYes: confirm, onClose: close,
+  });
 }
 
 /** @param {Props} props */

@@ -1,6 +1,7 @@
 // The sales report, by day or by product.
 
 import {Button} from '../controls.js';
+import {CURRENCY} from '../currency.js';
 import {h} from '../elements.js';
 import {dateAndTime, quantity} from '../format.js';
 import {saveCsv} from './csv.js';
@@ -43,7 +44,7 @@ export function Report({query: {by = 'product', from, to}}) {
   }, ONCE);
   const firstDay = firstDayIn(report.failure);
 
-  const save = () => report.data && saveCsv(`sales by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()}`, [
+  const save = () => report.data && saveCsv(`sales by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()} ${ZONE}${CURRENCY ? ` ${CURRENCY}` : ''}`, [
     [...byDay ? ['day'] : [], 'name', 'sold', 'cancelled', 'revenue', 'refunded', 'net'],
     ...report.data.rows.map((row) => [...byDay ? [row.day] : [], row.name, row.sold, row.cancelled, ...[row.revenue, row.refunded, row.net].map(cents)]),
   ]);
@@ -55,8 +56,7 @@ export function Report({query: {by = 'product', from, to}}) {
   };
 
   return [
-    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in your time zone, ${ZONE}.`},
-      h(Button, {class: 'quiet', disabled: !report.data, onPress: save}, 'Save as CSV')),
+    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in your time zone, ${ZONE}.`}),
     h('form', {class: 'inline'},
       h(Field, {label: 'Rows', name: 'by', options: [['product', 'By product'], ['day', 'By day']], defaultValue: by}),
       h(Field, {label: 'First day', name: 'from', ...DAY, defaultValue: from}),
@@ -69,11 +69,13 @@ export function Report({query: {by = 'product', from, to}}) {
         ['Net revenue', money(total.net), `as of ${dateAndTime(report.readMs)}`],
       ]),
       h('section', {class: 'card', 'aria-labelledby': 'days'},
-        h('h2', {id: 'days'}, `From ${from ? dayName(from) : 'the first sale'} to ${dayName(to ?? today())}`),
+        h('div', {class: 'panel-head'},
+          h('h2', {id: 'days'}, `By ${by}, from ${from ? dayName(from) : 'the first sale'} ${to ? `to ${dayName(to)}` : 'on'}`),
+          h(Button, {class: 'quiet', onPress: save}, 'Save as CSV')),
         rows.length ? rowTable(rows, byDay) : empty('Nothing was sold or refunded on these days.')),
     ], firstDay ? {410: [
       'Some orders of these days are archived, so the sums would be too small. ',
       h('a', {href: linkTo('report', {by, from: firstDay, to: to && to >= firstDay ? to : undefined})}, `Show the report from ${dayName(firstDay)} on`),
-    ]} : {}),
+    ]} : from && to && from > to ? {400: 'The first day must not be after the last day.'} : {}),
   ];
 }

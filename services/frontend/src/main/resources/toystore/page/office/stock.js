@@ -15,7 +15,7 @@ const PAGE = 20;
 /**
  * @typedef {import('./api.js').Stock} Stock
  * @typedef {import('./api.js').Pool} Pool
- * @typedef {import('./api.js').Product & {queue?: Pool}} Product with the pool in whose queue its buyers wait
+ * @typedef {import('./api.js').Product & {pools: Pool[]}} Product with the pools that it uses
  */
 
 /** @param {Stock} stock */
@@ -37,17 +37,25 @@ export function gauge({sold, reserved, quantity: free}) {
 }
 
 /**
- * @param {Product[]} products
+ * @param {import('./api.js').Product[]} products
  * @return {Promise<Product[]>}
  */
-export async function withQueues(products) {
-  const queues = new Map();
+export async function withPools(products) {
+  const pools = new Map();
   for (const name of new Set(products.flatMap(({uses = []}) => uses.map((use) => use.name)))) {
-    const pool = await read(`/pools/${encodeURIComponent(name)}`).catch(ignoring(404, 410));
-    queues.set(name, pool?.queue ? pool : undefined);
+    pools.set(name, await read(`/pools/${encodeURIComponent(name)}`).catch(ignoring(404, 410)));
   }
-  return products.map((product) => ({...product, queue: product.uses?.map(({name}) => queues.get(name)).find(Boolean)}));
+  return products.map((product) => ({...product, pools: (product.uses ?? []).flatMap(({name}) => pools.get(name) ?? [])}));
 }
+
+/**
+ * @param {Product} product
+ * @return {Pool | undefined} the pool in whose queue its buyers wait
+ */
+export const queueOf = ({pools}) => pools.find(({queue}) => queue);
+
+/** @param {Pool | undefined} pool */
+export const waitingIn = (pool) => (pool?.queue ? quantity(pool.waiting) : '–');
 
 /** @type {import('./parts.js').Column<Stock>[]} */
 const FIGURES = [
@@ -70,7 +78,7 @@ function listing(list, filter, present, none) {
   const page = live(list + queryOf(query), async () => {
     const all = await read(`/${list}`, query);
     const rows = all.slice(0, PAGE);
-    return {rows: list === 'products' ? await withQueues(rows) : rows, next: all.length > PAGE ? rows.at(-1).name : undefined};
+    return {rows: list === 'products' ? await withPools(rows) : rows, next: all.length > PAGE ? rows.at(-1).name : undefined};
   });
   return [h('div', {class: list}, loaded(page, ({rows}) => (rows.length ? present(rows) : empty(none)))), storePager(list, cursors, page.data?.next)];
 }
@@ -82,7 +90,7 @@ function listing(list, filter, present, none) {
 export const poolTable = (search, none) => listing('pools', {search}, (/** @type {Pool[]} */ pools) => table('Pools', [
   {title: 'Pool', cell: ({name}) => nameLink('pool', name)},
   ...FIGURES,
-  {title: 'Waiting', number: true, cell: (/** @type {Pool} */ pool) => (pool.queue ? quantity(pool.waiting) : '–')},
+  {title: 'Waiting', number: true, cell: waitingIn},
   {title: 'Limit', number: true, cell: ({limit}) => (limit ? quantity(limit) : '–')},
   {title: 'All places', number: true, cell: (pool) => quantity(pool.sold + pool.reserved + pool.quantity)},
 ], pools, ({name}) => name), none);
@@ -96,7 +104,7 @@ export const productTable = (filter, none) => listing('products', filter, (/** @
   return table('Products', [
     {title: 'Product', cell: ({name}) => nameLink('product', name)},
     ...FIGURES,
-    {title: 'Waiting', number: true, cell: (/** @type {Product} */ {queue}) => (queue ? quantity(queue.waiting) : '–')},
+    {title: 'Waiting', number: true, cell: (/** @type {Product} */ product) => waitingIn(queueOf(product))},
     {title: 'Price', number: true, cell: (/** @type {Product} */ {price}) => money(price)},
     {title: net.from ? `Net since ${dayName(net.from)}` : 'Net revenue', number: true, cell: ({name}) => net.of(name)},
   ], products, ({name}) => name);

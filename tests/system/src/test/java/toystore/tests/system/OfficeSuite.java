@@ -412,6 +412,12 @@ abstract class OfficeSuite {
     other.evaluate("(saved) => Object.assign(sessionStorage, JSON.parse(saved)) && 0", saved);
     other.reload();
     assertThat(other.locator(".outcome")).containsText("sent under the sign-in \u201cclerk\u201d");
+    // After a restore, another sale has the order's number.
+    page.evaluate(
+        "(saved) => Object.assign(sessionStorage, JSON.parse(saved)) && 0",
+        saved.toString().replaceFirst("(placedAt\\W+)\\d{4}", "$11999"));
+    page.reload();
+    assertThat(page.locator(".outcome")).containsText("now belongs to another sale");
     assertThat(refunded(order)).isEqualTo(2);
   }
 
@@ -471,6 +477,55 @@ abstract class OfficeSuite {
                 .map(field -> box.at(field).asText()))
         .containsExactly("12", "6", "2099-07-01T18:00:00Z", "never", "2");
     assertThat(box.get("price").decimalValue()).isEqualByComparingTo("21");
+  }
+
+  @Test
+  @DisplayName("A ticket of a queue can be changed, and a change that ends the queue asks first")
+  void lastingChangesAskFirst() throws IOException {
+    post(
+        "/product-changes",
+        Map.of(
+            "changes",
+            List.of(
+                Map.of(
+                    "action",
+                    "add-pool",
+                    "name",
+                    "Tent",
+                    "quantity",
+                    9,
+                    "queue",
+                    true,
+                    "limit",
+                    6,
+                    "opens_at",
+                    "2099-01-08T10:00:07Z"),
+                product("Early", "5", 9, "Tent"))));
+    checkout("customer-25", "wait", 1, "Early");
+    Page page = open(manager, "change-product?name=Early");
+    button(page, "Save changes").click();
+    assertThat(page.locator("body")).containsText("You have changed nothing yet");
+    page.getByLabel("Price in EUR").fill("42");
+    button(page, "Save changes").click();
+    assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
+    assertThat(page.locator(".facts")).containsText("6 places of Tent for each customer");
+
+    go(page, "change-pool?name=Tent");
+    Locator effects = page.getByRole(AriaRole.DIALOG).locator("li");
+    page.getByLabel("Opens", new Page.GetByLabelOptions().setExact(true)).fill("2009-01-08T10:00");
+    button(page, "Save changes").click();
+    assertThat(effects).containsText(new String[] {"The sale opens now, because"});
+    button(page, "Go back").click();
+    page.getByLabel("Closes").fill("2009-01-09T10:00");
+    button(page, "Save changes").click();
+    assertThat(effects)
+        .containsText(new String[] {"The sale closes now", "The queue ends, with 1 checkout"});
+    assertThat(get("/pools/Tent").get("waiting").asInt()).isOne();
+    button(page, "Change it now").dblclick();
+    assertThat(page.locator(".facts")).containsText("Closed");
+
+    go(page, "door?pool=Tant");
+    assertThat(page.locator(".caution")).hasText("There is no pool with this name.");
   }
 
   @Test
