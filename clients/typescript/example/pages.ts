@@ -12,28 +12,32 @@ const home = html`<p><a href="/">Back to the shop</a></p>`;
 const key = () => html`<input type="hidden" name="key" value="${randomUUID()}" />`;
 
 export function front(pool: Pool, products: Product[], baskets: Checkout[]): Page {
+  // Reserved places can become free again, so only paid ones make a sale sold out.
   const news = {
-    upcoming: 'The sale has not opened yet. Join the queue now: a draw decides who comes first.',
-    open: `Free places: ${pool.quantity}. Waiting buyers: ${pool.waiting}.`,
+    upcoming: `The sale opens at ${pool.opens_at}. Join the queue now: a draw decides who is first.`,
+    open:
+      pool.quantity + pool.reserved === 0
+        ? 'Sold out. You can wait in the queue for returned tickets.'
+        : `Free places: ${pool.quantity}. Waiting buyers: ${pool.waiting}.`,
     closed: 'The sale has closed.',
   };
-  const rows = products.map(
-    (product, i) => html`<tr>
-      <td><label for="line-${i}">${product.name}</label></td>
-      <td>${price(product.price)}</td>
-      <td>
-        <input id="line-${i}" name="quantity:${product.name}" type="number" min="0" value="0" />
-      </td>
-    </tr>`,
-  );
+  const rows = products.map(({ name, price: amount, uses }, i) => {
+    const places = uses?.find((use) => use.name === pool.name)?.quantity ?? 1;
+    return html`<tr>
+      <td><label for="line-${i}">${name}${places > 1 && ` (${places} places)`}</label></td>
+      <td>${price(amount)}</td>
+      <td><input id="line-${i}" name="quantity:${name}" type="number" min="0" value="0" /></td>
+    </tr>`;
+  });
+  const form = html`<form method="post" action="/baskets">
+    <table>${rows}</table>
+    ${key()}<button>Join the queue</button>
+  </form>`;
   const links = baskets.map(
     ({ id, total, state }) => html`<li><a href="/baskets/${id}">${price(total)}</a>, ${state}</li>`,
   );
   const content = html`<p>${news[pool.state]}</p>
-    <form method="post" action="/baskets">
-      <table>${rows}</table>
-      ${key()}<button>Join the queue</button>
-    </form>
+    ${pool.state !== 'closed' && form}
     ${links.length > 0 && html`<h2>Your baskets</h2><ul>${links}</ul>`}`;
   return { title: `Tickets: ${pool.name}`, content };
 }
@@ -60,11 +64,11 @@ export function basket(checkout: Checkout, payment: PaymentState): Page {
   if (payment === 'pending') {
     const text =
       'Your bank has not paid yet. If the places are gone by then, you get your money back.';
-    return page('Waiting for your payment', text, home, 5);
+    return page('Waiting for your payment', text, home, 30);
   }
   if (state === 'waiting') {
-    const text =
-      ahead === undefined ? 'You have no number yet.' : `Buyers before you: at most ${ahead}.`;
+    const rank = ahead ? `Buyers before you: at most ${ahead}.` : 'You get the next free places.';
+    const text = ahead === undefined ? 'You have no number yet.' : rank;
     // Those far back ask less often.
     const seconds = Math.min(2 + Math.floor((ahead ?? 0) / 50), 30);
     return page(
@@ -76,31 +80,35 @@ export function basket(checkout: Checkout, payment: PaymentState): Page {
   }
   if (state === 'reserved') {
     const text = `The places are yours for about ${Math.ceil(expires_in / 60)} min.`;
-    return page(
-      'It is your turn',
-      text,
-      html`${button('pay', 'Pay')}${button('abandon', 'Give up')}`,
-    );
+    const actions = html`${button('pay', 'Pay')}${button('abandon', 'Give up')}`;
+    return page('It is your turn', text, actions, Math.min(expires_in + 1, 60));
   }
-  return page('This basket has ended', 'It holds no places.', home);
+  const why = state === 'expired' ? 'Its time is up' : 'It was given up';
+  return page('This basket has ended', `${why}, so it holds no places.`, home);
 }
 
 /** @param cancelled the returned units by the number of their order */
 export function tickets({ id, lines }: Checkout, cancelled: Map<number, number>): Page {
   const rows = lines.map(({ name, quantity, order_number = -1 }) => {
     const returned = cancelled.get(order_number) ?? 0;
-    const form = html`<form method="post" action="/baskets/${id}/return">
-      ${key()}<button name="order" value="${order_number}">Return one</button>
-    </form>`;
+    const link = html`<a href="/baskets/${id}/return?order=${order_number}">Return one</a>`;
     return html`<tr>
       <td>
-        <b>${quantity - returned} × ${name}</b><br />
-        Order ${order_number}${returned > 0 && `, ${returned} returned for a refund`}
+        <b>${quantity - returned} × ${name}</b> (order ${order_number})<br />
+        ${returned > 0 && `${returned} returned for a refund`}
       </td>
-      <td>${returned < quantity && form}</td>
+      <td>${returned < quantity && link}</td>
     </tr>`;
   });
   return { title: 'Your tickets', content: html`<table>${rows}</table>${home}` };
+}
+
+/** On the tickets' own page, a slow double click would meet a new key, and return two. */
+export function askToReturn(id: string, { name, unit_price }: Checkout['lines'][number]): Page {
+  const content = html`<p>You give back one ${name}, and get ${price(unit_price)}.</p>
+    <form method="post">${key()}<button>Return it</button></form>
+    <p><a href="/baskets/${id}">Keep it</a></p>`;
+  return { title: 'Return a ticket?', content };
 }
 
 export function problem(text: string): Page {

@@ -78,6 +78,8 @@ export class Payments {
    * state instead of believing one.
    */
   async settle(id: string): Promise<PaymentState> {
+    // A buyer who has tickets sees them also while Stripe is down.
+    if (await this.records.confirmations.get(id)) return 'paid';
     const session = await this.sessionOf(id);
     if (session?.status === 'expired') await this.release(id);
     if (session?.status !== 'complete') return 'unpaid';
@@ -94,7 +96,8 @@ export class Payments {
       );
       return 'paid';
     } catch (error) {
-      if (error instanceof StoreError && error.status === 404) {
+      // A proxy's 404 has no details.
+      if (error instanceof StoreError && error.details?.code === 404) {
         await this.report(session.id, `basket ${id} is paid, but a restore has lost it`);
         return 'pending';
       }

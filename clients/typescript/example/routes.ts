@@ -26,7 +26,7 @@ export function routes(shop: Shop): RequestListener {
   const { store, payments } = shop;
 
   async function route(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const path = new URL(shop.url + request.url).pathname;
+    const { pathname: path, searchParams: query } = new URL(shop.url + request.url);
     const id = /^\/baskets\/([0-9a-f-]{36})/.exec(path)?.[1] ?? '';
     const basket = `/baskets/${id}`;
     switch (`${request.method} ${id ? path.replace(id, '{id}') : path}`) {
@@ -41,8 +41,10 @@ export function routes(shop: Shop): RequestListener {
       case 'POST /baskets/{id}/abandon':
         await payments.abandon(id);
         return redirect(response, basket);
+      case 'GET /baskets/{id}/return':
+        return sendPage(response, pages.askToReturn(id, await returnable(id, query)));
       case 'POST /baskets/{id}/return':
-        await returnTicket(id, await readForm(request));
+        await returnTicket(id, query, keyOf(await readForm(request)));
         return redirect(response, basket);
       case 'POST /stripe':
         await callback(request);
@@ -92,18 +94,18 @@ export function routes(shop: Shop): RequestListener {
     );
   }
 
+  async function returnable(id: string, query: URLSearchParams) {
+    const [{ lines }, pool] = await Promise.all([store.checkout(id), store.pool(shop.pool)]);
+    const line = lines.find(({ order_number }) => `${order_number ?? ''}` === query.get('order'));
+    if (line?.order_number === undefined) throw new HttpError(404, 'There is no such order.');
+    if (pool.state === 'closed') throw new HttpError(409, 'Returns have ended with the sale.');
+    return { ...line, order_number: line.order_number };
+  }
+
   /** The money follows from the feed, so a crash after the cancellation loses no refund. */
-  async function returnTicket(id: string, form: URLSearchParams): Promise<void> {
-    const { lines } = await store.checkout(id);
-    const order = lines
-      .map((line) => line.order_number)
-      .find((n) => String(n) === form.get('order'));
-    if (order === undefined) throw new HttpError(404, 'This basket has no such order.');
-    await store.cancel(
-      order,
-      { quantity: 1, restock: true, reason: 'returned' },
-      { key: keyOf(form) },
-    );
+  async function returnTicket(id: string, query: URLSearchParams, key: string): Promise<void> {
+    const { order_number } = await returnable(id, query);
+    await store.cancel(order_number, { quantity: 1, restock: true, reason: 'returned' }, { key });
   }
 
   async function callback(request: IncomingMessage): Promise<void> {

@@ -24,7 +24,11 @@ export class NoAnswer extends Error {
   ) {
     // The error for a name with several addresses has only a code.
     const { message, code } = Object(cause) as { message?: string; code?: string };
-    const help = kind === 'untrusted' ? "; give the store's ca.pem as the option ca" : '';
+    const plain =
+      code === 'ECONNRESET' && frontEnd.protocol === 'http:'
+        ? ' (a store with certificates needs https://)'
+        : '';
+    const help = kind === 'untrusted' ? "; give the store's ca.pem as the option ca" : plain;
     super(`${frontEnd.origin}: ${message || code || String(cause)}${help}`, { cause });
   }
 }

@@ -62,7 +62,9 @@ export function browserTests(example: ExampleStore): void {
     );
     await press('Pay by card');
     await shows('Your tickets', `1 × ${MARKUP}`);
-    await press('Return one');
+    await page.getByRole('link', { name: 'Return one' }).first().dblclick();
+    await shows('Return a ticket?', 'get 39.50');
+    await page.getByRole('button', { name: 'Return it' }).dblclick({ delay: 100 });
     await shows('Your tickets', '1 returned for a refund');
 
     await until('the refund is made', () => example.output.includes('refunded 3950 cents'));
@@ -72,6 +74,18 @@ export function browserTests(example: ExampleStore): void {
       confirmations.filter((name) => name.endsWith('.txt')),
       [`${id}.txt`],
     );
+
+    const tickets = page.url();
+    await store.changeProducts('test', [{ action: 'adjust', name: 'Hall', quantity: -5 }]);
+    await until('the pool has no reserved places', async () => !(await store.pool('Hall')).reserved);
+    await page.goto(example.shopUrl);
+    await shows('Tickets: Hall', 'Sold out.');
+    await store.changeProducts('test', [
+      { action: 'set', name: 'Hall', closes_at: new Date().toISOString() },
+    ]);
+    await page.goto(tickets);
+    await page.getByRole('link', { name: 'Return one' }).first().click();
+    await shows('Sorry', 'Returns have ended with the sale.');
   });
 
   test('the shop refuses forged callbacks and wrong forms', async () => {

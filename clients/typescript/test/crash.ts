@@ -265,11 +265,11 @@ async function buy(
   ]);
   // Without a visit, only the callbacks can settle the payment.
   if (plan === 'never back' || (plan !== 'returns one' && random() < 0.5)) return;
-  const order = /name="order" value="(\d+)"/.exec((await visit(basket)).text)?.[1];
+  const order = /return\?order=(\d+)/.exec((await visit(basket)).text)?.[1];
   if (plan === 'returns one' && (await state()) === 'confirmed') {
     assert.ok(order, 'the page of the tickets offers a return');
-    const form = { order, key: randomUUID() };
-    await Promise.all([visit(`${basket}/return`, form), visit(`${basket}/return`, form)]);
+    const form = { key: randomUUID() };
+    await Promise.all([1, 2].map(() => visit(`${basket}/return?order=${order}`, form)));
   }
 }
 

@@ -33,6 +33,21 @@ test('a payment for a basket that the store has lost is left to a person', async
   assert.match((await records.problems.get('cs_1')) ?? '', /basket b is paid/);
 });
 
+test('a 404 of a proxy fails the callback, so that Stripe repeats it', async (t) => {
+  const paid = reply(200, { id: 'cs_1', status: 'complete', payment_status: 'paid' });
+  const { records, payments } = await shop(t, paid, reply(404, {}));
+
+  await failure(StoreError, payments.settle('b'));
+  assert.equal(await records.problems.get('cs_1'), undefined);
+});
+
+test('a confirmed basket needs no answer from Stripe', async (t) => {
+  const { records, payments } = await shop(t, reply(401, { error: {} }), error(500));
+  await records.confirmations.insert('b', 'Your tickets');
+
+  assert.equal(await payments.settle('b'), 'paid');
+});
+
 test('a session that Stripe does not know holds up no later refund', { timeout: 60_000 }, async (t) => {
   const unknown = reply(404, { error: { type: 'invalid_request_error', message: 'no session' } });
   const data = { checkout: 'b', order_number: 7, quantity: 1, remaining: 0, unit_price: 5 };
