@@ -374,7 +374,7 @@ export interface paths {
          *     cancellation counts on its own day, also if its order is before `from` or archived. The
          *     report shows one moment, and has everything that was acknowledged before the request.
          *
-         *     The first request for a range and a zone reads all orders, and a repetition at the same front
+         *     The first request for a range and a zone counts all orders, and a repetition at the same front
          *     end only the new ones. After status 503, a repetition continues the work. A report with more
          *     than 200,000 rows gets status 400 with `last_day`. Needs the role `sell`.
          */

@@ -37,6 +37,13 @@ record H2File(Path path, String h2Path, int cacheKb) {
       ";WRITE_DELAY=0;MAX_COMPACT_TIME=0;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE"
           + ";QUERY_CACHE_SIZE=32";
 
+  static {
+    // H2 would look up each value that it reads or gets in a table of recent ones. Ids, hashes and
+    // numbers
+    // never repeat, and the table keeps them alive through garbage collections.
+    System.setProperty("h2.objectCache", "false");
+  }
+
   /**
    * Describes the file at a path without opening the file.
    *

@@ -116,17 +116,14 @@ public final class OrderReader {
    * older replicas that lack the path.
    *
    * @param leader the name of the order leader, or null if it is not known
-   * @param follower which of the followers to ask first, from 0
    */
-  public byte[] readFromFollower(
-      String path, @Nullable String leader, int follower, Deadline deadline)
+  public byte[] readFromFollower(String path, @Nullable String leader, Deadline deadline)
       throws IOException, InterruptedException {
     StoreConfig config = settings.get();
     List<String> urls =
         nextUrls(
             config.nodes(Role.ORDER).stream()
                 .filter(node -> !node.name().equals(leader) && !silent.test(node))
-                .skip(follower)
                 .findFirst()
                 .map(config::url)
                 .orElse(null));

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
@@ -15,7 +14,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.frontend.leader.OrderReader;
@@ -95,11 +93,11 @@ public final class SalesReports {
   }
 
   private void catchUp(SalesQuery query, Kept report, Deadline deadline) throws Exception {
-    SalesPage page = fetch(query, report.totals.place(), null, deadline);
+    SalesPage page = fetch(query, report.totals.place(), deadline);
     while (!page.last()) {
-      // The replicas read the next page while this thread adds the present one.
+      // The replica reads the next page while this thread adds the present one.
       String place = page.place();
-      Future<SalesPage> ahead = begin(() -> next(query, place, deadline));
+      Future<SalesPage> ahead = begin(() -> fetch(query, place, deadline));
       add(query, report, page);
       try {
         page = resultOf(ahead);
@@ -111,19 +109,6 @@ public final class SalesReports {
       }
     }
     add(query, report, page);
-  }
-
-  /** Two followers share the orders. One reads the last of them, and the journal. */
-  private SalesPage next(SalesQuery query, String place, Deadline deadline) throws Exception {
-    Future<SalesPage> other = begin(() -> fetch(query, place, 1, deadline));
-    SalesPage first = fetch(query, place, 0, deadline);
-    SalesPage second = resultOf(other);
-    if (first.place().equals(place) || !first.place().equals(second.place())) {
-      return fetch(query, place, null, deadline);
-    }
-    List<SalesPage.Line> lines =
-        Stream.concat(first.lines().stream(), second.lines().stream()).toList();
-    return new SalesPage(false, lines, first.place(), false, null);
   }
 
   private static Future<SalesPage> begin(Callable<SalesPage> read) {
@@ -147,18 +132,15 @@ public final class SalesReports {
     keep(query, report);
   }
 
-  private SalesPage fetch(
-      SalesQuery query, @Nullable String place, @Nullable Integer half, Deadline deadline)
+  private SalesPage fetch(SalesQuery query, @Nullable String place, Deadline deadline)
       throws IOException, InterruptedException {
     Map<String, String> parameters = query.parameters();
-    if (half != null) {
-      parameters.put(SalesPage.HALF, half.toString());
-    }
+
     if (place != null) {
       parameters.put(SalesPage.AFTER, place);
     }
     String path = ApiPaths.withQuery(SalePaths.SALES, parameters);
-    byte[] body = replicas.readFromFollower(path, leader.get(), half == null ? 0 : half, deadline);
+    byte[] body = replicas.readFromFollower(path, leader.get(), deadline);
     SalesPage page = MessageCodec.fromCbor(body, SalesPage.class);
     String first = page.firstDay();
     if (first != null) {

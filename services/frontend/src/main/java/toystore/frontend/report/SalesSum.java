@@ -14,10 +14,11 @@ import toystore.protocol.sale.SalesPage;
  */
 final class SalesSum implements Comparable<SalesSum> {
   /** About what a copy takes of the heap, with its place in a list. */
-  static final int BYTES = 80;
+  static final int BYTES = 88;
 
   private final long day;
   private final String name;
+  private final String sortKey;
   private long sold;
   private long cancelled;
   private long revenueHigh;
@@ -26,8 +27,13 @@ final class SalesSum implements Comparable<SalesSum> {
   private long refundedLow;
 
   SalesSum(long day, String name) {
+    this(day, name, sortKey(name));
+  }
+
+  private SalesSum(long day, String name, String sortKey) {
     this.day = day;
     this.name = name;
+    this.sortKey = sortKey;
   }
 
   long day() {
@@ -51,7 +57,7 @@ final class SalesSum implements Comparable<SalesSum> {
   }
 
   SalesSum copy() {
-    SalesSum copy = new SalesSum(day, name);
+    SalesSum copy = new SalesSum(day, name, sortKey);
     copy.sold = sold;
     copy.cancelled = cancelled;
     copy.revenueHigh = revenueHigh;
@@ -78,14 +84,19 @@ final class SalesSum implements Comparable<SalesSum> {
   /** By day, and then by the code points of the name, which is the order of its bytes in UTF-8. */
   @Override
   public int compareTo(SalesSum other) {
-    if (day != other.day) {
-      return Long.compare(day, other.day);
-    }
-    for (int i = 0; i < Math.min(name.length(), other.name.length()); i++) {
-      if (name.charAt(i) != other.name.charAt(i)) {
-        return Integer.compare(name.codePointAt(i), other.name.codePointAt(i));
+    return day != other.day ? Long.compare(day, other.day) : sortKey.compareTo(other.sortKey);
+  }
+
+  /** UTF-16 has the order of code points, once its surrogates come after all other characters. */
+  private static String sortKey(String name) {
+    char[] key = name.toCharArray();
+    boolean changed = false;
+    for (int i = 0; i < key.length; i++) {
+      if (key[i] >= Character.MIN_SURROGATE) {
+        key[i] = (char) (Character.isSurrogate(key[i]) ? key[i] + 0x2000 : key[i] - 0x800);
+        changed = true;
       }
     }
-    return Integer.compare(name.length(), other.name.length());
+    return changed ? new String(key) : name;
   }
 }

@@ -9,7 +9,6 @@ import static toystore.frontend.FrontendFixtures.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -80,17 +79,6 @@ class SalesReportRouteTest {
 
   private CompletableFuture<NodeReply> page(String url) {
     int after = url.contains("after=") ? Integer.parseInt(url.replaceAll(".*after=", "")) : -1;
-    if (url.contains("half=")) {
-      boolean has = after + 2 <= history.size();
-      int own = after + (url.contains("half=1") ? 1 : 0);
-      return message(
-          new SalesPage(
-              false,
-              has ? List.of(history.get(own)) : List.of(),
-              "" + (has ? after + 2 : after),
-              false,
-              null));
-    }
     boolean begins = after < 0 || after > history.size();
     int from = begins ? 0 : after;
     int end = Math.min(from + 1, history.size());
@@ -226,32 +214,6 @@ class SalesReportRouteTest {
     asked.clear();
     assertThat(values("sold")).containsExactly("1110");
     assertThat(asked.getFirst()).doesNotContain("after=");
-  }
-
-  @Test
-  @DisplayName(
-      "Two followers share the orders, and half a page never counts without the other half")
-  void halves() throws Exception {
-    Stream.of(1, 10, 100, 1_000, 10_000).forEach(units -> happens(DAY, "Tux", 1, units, 0));
-    // The second follower lags behind at the first attempt.
-    replicas =
-        (url, _, _) ->
-            url.endsWith("half=1&after=1")
-                ? message(new SalesPage(false, List.of(), "1", false, null))
-                : page(url);
-
-    assertThat(values("sold")).containsExactly("11111");
-    assertThat(asked)
-        .filteredOn(url -> url.endsWith("after=2"))
-        .map(url -> URI.create(url).getPort())
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.of("order-1", "order-2")
-                .map(
-                    name ->
-                        URI.create(
-                                FrontendFixtures.SHIPPED.url(FrontendFixtures.SHIPPED.node(name)))
-                            .getPort())
-                .toList());
   }
 
   @Test

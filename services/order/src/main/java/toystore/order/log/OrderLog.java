@@ -22,6 +22,7 @@ import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalWriter;
+import toystore.order.log.sums.SalesSums;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
@@ -45,6 +46,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   private final FetchedOrders fetched = new FetchedOrders();
   private final LogClock clock = new LogClock();
   private final ApplyTimes applyTimes = new ApplyTimes();
+  private final SalesSums sums;
   private final Journal journal;
   private final List<OrderFeature> features;
   private final IdIndex<PlacedOrder> orderIds;
@@ -72,6 +74,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     this.database = database;
     OrderVerification.verifyNewest(database);
     this.orderIds = OrderIds.open(database);
+    this.sums = SalesSums.open(database);
     this.journal = new Journal(database);
     this.features = features.apply(journal);
     this.features.forEach(journal::register);
@@ -79,12 +82,16 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     this.restoring = otherReplicas instanceof OrderBackup;
     this.writer =
         new WriteBehind<>(
-            database, OrderTables.sink(journal, orderIds), flushPolicy, this::persisted);
+            database, OrderTables.sink(journal, orderIds, sums), flushPolicy, this::persisted);
     this.state =
         new OrderStateMachine(database, journal, this.features, orderIds, writer.persisted());
     clock.observe(state.logTimeMs());
     this.ordersAtStart = state.prefix().orders();
     this.fetcher = new MissedStateFetcher<>(otherReplicas);
+  }
+
+  public SalesSums sums() {
+    return sums;
   }
 
   private void persisted(LogPosition position) {

@@ -21,6 +21,7 @@ import toystore.db.storage.WriteBehind;
 import toystore.node.replica.RecordTable;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalRows;
+import toystore.order.log.sums.SalesSums;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
@@ -45,7 +46,8 @@ public final class OrderTables {
               "V5__journal.sql",
               "V6__id_indexes.sql",
               "V7__small_extensions.sql",
-              "V8__queues.sql"),
+              "V8__queues.sql",
+              "V9__sums.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */
@@ -65,8 +67,9 @@ public final class OrderTables {
 
   private OrderTables() {}
 
-  /** Writes the changes of orders and of this journal, and indexes the new orders. */
-  static WriteBehind.Sink<OrderRowChange> sink(Journal journal, IdIndex<PlacedOrder> orderIds) {
+  /** Writes the changes of orders and of this journal, and indexes and adds up the new rows. */
+  static WriteBehind.Sink<OrderRowChange> sink(
+      Journal journal, IdIndex<PlacedOrder> orderIds, SalesSums sums) {
     return new WriteBehind.Sink<>() {
       @Override
       public void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
@@ -75,6 +78,9 @@ public final class OrderTables {
         for (OrderRowChange change : changes) {
           if (change instanceof OrderRowChange.Placed placed) {
             orders.add(placed.row());
+            sums.add(transaction, placed.row());
+          } else if (change instanceof OrderRowChange.Recorded recorded) {
+            sums.add(transaction, recorded.rows().record());
           } else if (change instanceof OrderRowChange.Remains remains) {
             // A replica that catches up may never have had the full order.
             orders.add(remains.order());

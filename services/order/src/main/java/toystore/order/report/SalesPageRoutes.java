@@ -19,9 +19,6 @@ public final class SalesPageRoutes {
   /** A page ends after this time, long before a front end would ask another replica. */
   private static final Duration WORK = Duration.ofMillis(100);
 
-  /** This many orders take less time than that. */
-  private static final int HALF_SIZE = 6_000;
-
   private final Replica<OrderLog> replica;
   private final Duration timeout;
 
@@ -40,16 +37,9 @@ public final class SalesPageRoutes {
   private void page(ServerRequest request, ServerResponse response) throws Exception {
     SalesQuery query = SalesQuery.parse(name -> RequestParameters.text(request, name));
     String after = RequestParameters.text(request, SalesPage.AFTER);
-    long half = RequestParameters.number(request, SalesPage.HALF, -1);
-    SalesPage page;
-    if (after != null && half >= 0) {
-      // A half is never the last page, so the replica need not be up to date.
-      page =
-          pages.run(() -> new SalesScan(replica.state(), query).half(after, half > 0, HALF_SIZE));
-    } else {
-      replica.readGuard().awaitAllCommitted(timeout);
-      page = pages.run(() -> new SalesScan(replica.state(), query).page(after, Deadline.in(WORK)));
-    }
+    replica.readGuard().awaitAllCommitted(timeout);
+    SalesPage page =
+        pages.run(() -> new SalesScan(replica.state(), query).page(after, Deadline.in(WORK)));
     ApiResponses.sendMessage(request, response, page);
   }
 }

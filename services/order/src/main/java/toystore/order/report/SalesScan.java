@@ -3,9 +3,8 @@ package toystore.order.report;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -13,40 +12,31 @@ import toystore.client.Deadline;
 import toystore.order.journal.Journal;
 import toystore.order.log.LogPrefix;
 import toystore.order.log.OrderLog;
+import toystore.order.log.sums.TableSums;
+import toystore.order.log.sums.UnitCounter;
+import toystore.order.log.sums.UnitTally;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.message.OrdersSince;
 import toystore.protocol.sale.SalesPage;
 
 /**
  * Reads one page of a report: the next orders, and the next cancellations in the journal. Wall
- * clocks can go back, so it looks at every row, whatever the range. A place is a number of orders
+ * clocks can go back, so it looks at every block, whatever the range. A place is a number of orders
  * and of records, with both running hashes.
  */
-final class SalesScan {
-  /** The rows of one query. H2 keeps a whole result in memory. */
-  static final int STEP = 500;
-
+final class SalesScan implements UnitCounter {
   private static final int MAX_LINES = 10_000;
   private static final Pattern PLACE = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})-[0-9a-f]+");
-
-  private record Key(long day, String name, long unitPriceCents) {}
-
-  private static final class Units {
-    long sold;
-    long cancelled;
-  }
 
   private final OrderLog log;
   private final Journal.View journal;
   private final SalesQuery query;
   private final LogPrefix archived;
   private final OrderLog.Counts end;
-  private final Map<Key, Units> lines = new HashMap<>();
+  private final UnitTally tally = new UnitTally();
   private long orders;
   private long records;
 
@@ -83,34 +73,24 @@ final class SalesScan {
       records = 0;
     }
     do {
-      readOrders(Math.min(orders + STEP, end.orders()));
-      readRecords(Math.min(records + STEP, end.records()));
-    } while (!isAtEnd() && lines.size() < MAX_LINES && !enough.passed());
+      orders = step(log.sums().orders(), orders, end.orders(), number -> count(order(number)));
+      records = step(log.sums().journal(), records, end.records(), number -> count(record(number)));
+    } while (!isAtEnd() && tally.lines().size() < MAX_LINES && !enough.passed());
     return new SalesPage(begins, found(), place(), isAtEnd(), null);
   }
 
-  /** Reads half of the {@code 2 * size} orders after a place; see {@link SalesPage#HALF}. */
-  SalesPage half(String after, boolean second, int size) {
-    if (!moveTo(after) || orders + 2L * size > end.orders()) {
-      return new SalesPage(false, List.of(), after, false, null);
-    }
-    long afterBoth = orders + 2L * size;
-    long until = second ? afterBoth : afterBoth - size;
-    orders = until - size;
-    while (orders < until) {
-      readOrders(Math.min(orders + STEP, until));
-    }
-    orders = afterBoth;
-    return new SalesPage(false, found(), place(), false, null);
-  }
-
+  /** The first release stored names as they were typed. */
   private List<SalesPage.Line> found() {
-    List<SalesPage.Line> found = new ArrayList<>(lines.size());
-    lines.forEach(
-        (key, units) ->
-            found.add(
-                new SalesPage.Line(
-                    key.day(), key.name(), key.unitPriceCents(), units.sold, units.cancelled)));
+    List<SalesPage.Line> found = new ArrayList<>(tally.lines().size());
+    for (UnitTally.Units units : tally.lines()) {
+      found.add(
+          new SalesPage.Line(
+              units.period,
+              ProductName.canonical(units.name),
+              units.unitPriceCents,
+              units.sold,
+              units.cancelled));
+    }
     return found;
   }
 
@@ -156,23 +136,18 @@ final class SalesScan {
         + (records == 0 ? "" : record(records - 1).hash());
   }
 
-  private void readOrders(long until) {
-    if (orders < until) {
-      orders = journal.read(c -> SalesTables.orders(c, orders, until, this::sold));
+  /**
+   * Counts the next block or step of a table, and returns the number of the row after it.
+   *
+   * @param unwritten counts a row that H2 does not have yet
+   */
+  private long step(TableSums table, long from, long end, LongConsumer unwritten) {
+    long next =
+        from == end ? end : journal.read(connection -> table.read(connection, from, end, this));
+    for (; next < TableSums.endOfStep(from, end); next++) {
+      unwritten.accept(next);
     }
-    for (; orders < until; orders++) {
-      LoggedOrder row = order(orders);
-      sold(row.placedAtMs(), row.name(), row.unitPriceCents(), row.quantity());
-    }
-  }
-
-  private void readRecords(long until) {
-    if (records < until) {
-      records = journal.read(c -> SalesTables.cancellations(c, records, until, this::recorded));
-    }
-    for (; records < until; records++) {
-      recorded(record(records));
-    }
+    return next;
   }
 
   private LoggedOrder order(long number) {
@@ -188,26 +163,12 @@ final class SalesScan {
     return journal.between(number, number + 1).findFirst().orElseThrow();
   }
 
-  private void sold(long timeMs, String name, long unitPriceCents, int quantity) {
-    if (query.covers(dayOf(timeMs))) {
-      units(timeMs, name, unitPriceCents).sold += quantity;
+  @Override
+  public void count(long timeMs, String name, long unitPriceCents, long sold, long cancelled) {
+    LocalDate day = dayOf(timeMs);
+    if (query.covers(day)) {
+      tally.add(day.toEpochDay(), name, unitPriceCents, sold, cancelled);
     }
-  }
-
-  private void recorded(JournalRecord record) {
-    long timeMs = record.stamp().wallMs();
-    if (record.entry() instanceof OrderCancelled made && query.covers(dayOf(timeMs))) {
-      OrdersSince.Sale order = made.from().order();
-      units(timeMs, order.name(), order.unitPriceCents()).cancelled +=
-          made.cancellation().quantity();
-    }
-  }
-
-  /** The first release stored names as they were typed. */
-  private Units units(long timeMs, String name, long unitPriceCents) {
-    long day = dayOf(timeMs).toEpochDay();
-    return lines.computeIfAbsent(
-        new Key(day, ProductName.canonical(name), unitPriceCents), _ -> new Units());
   }
 
   private LocalDate dayOf(long timeMs) {

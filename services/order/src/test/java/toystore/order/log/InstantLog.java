@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ import toystore.order.journal.Journal;
 public final class InstantLog implements ReplicatedLog {
   private final Database database;
   private final Function<Journal, List<OrderFeature>> features;
-  private final OrderLog state;
+  private OrderLog state;
   private final List<OrderLogCommand> commands = new ArrayList<>();
   private boolean leads = true;
   private long term = 1;
@@ -62,6 +63,24 @@ public final class InstantLog implements ReplicatedLog {
   /** The state that a new process would read from the file. */
   public OrderLog restarted() {
     return open(database);
+  }
+
+  /** Writes all changes, and continues with the state of a new process. */
+  public void restart() {
+    state.persist().join();
+    state = restarted();
+  }
+
+  /** Changes the file behind the back of the state. */
+  public void execute(String sql) {
+    database
+        .write(
+            transaction -> {
+              try (Statement statement = transaction.createStatement()) {
+                return statement.execute(sql);
+              }
+            })
+        .join();
   }
 
   public OrderLog state() {

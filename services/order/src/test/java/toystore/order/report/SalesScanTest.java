@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -27,6 +27,7 @@ import toystore.client.Deadline;
 import toystore.order.log.AppendingFeature;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
+import toystore.order.log.sums.TableSums;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.InputLimits;
@@ -215,25 +216,61 @@ class SalesScanTest {
   }
 
   @Test
-  @DisplayName("Two halves have each order once, and exist only together and after a known place")
-  void halves() {
-    String start = page(ALL, null).place();
-    Stream.of(1, 10, 100).forEach(units -> buy(1, "Tux", units, 1));
-    log.state().persist().join();
-    Stream.of(1_000, 10_000).forEach(units -> buy(1, "Tux", units, 1));
-    SalesPage first = new SalesScan(log.state(), ALL).half(start, false, 2);
-    SalesPage second = new SalesScan(log.state(), ALL).half(start, true, 2);
-
-    assertThat(
-            Stream.of(first, second, page(ALL, first.place()))
-                .flatMap(page -> page.lines().stream()))
-        .map(SalesPage.Line::sold)
-        .containsExactly(11L, 1_100L, 10_000L);
-    assertThat(second.place()).isEqualTo(first.place());
-    for (String place : List.of(first.place(), "1-0-0")) {
-      assertThat(new SalesScan(log.state(), ALL).half(place, false, 1))
-          .isEqualTo(new SalesPage(false, List.of(), place, false, null));
+  @DisplayName(
+      "Blocks have the sums of their rows, also after a start, an upgrade, damage and archiving")
+  void blocksEqualRows() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("seed " + seed);
+    Random random = new Random(seed);
+    ZoneId zone = ZoneId.of("Asia/Kathmandu");
+    SalesQuery query = query("day", "2027-01-08", null, zone.getId());
+    Map<String, Long> expected = new TreeMap<>();
+    LoggedOrder first = buy(1, "Tux", 1, 7);
+    for (int i = 0; i < 10; i++) {
+      buy(1, "Tux", 1, 7);
     }
+    int restart = random.nextInt(TableSums.BLOCK_ROWS);
+    for (int i = 0; i < TableSums.BLOCK_ROWS; i++) {
+      if (i == restart) {
+        log.restart();
+      }
+      // Within a quarter of an hour around a midnight.
+      long timeMs = ms("2027-01-08T18:15:00Z") + random.nextInt(-900_000, 900_000);
+      long day = LocalDate.ofInstant(Instant.ofEpochMilli(timeMs), zone).toEpochDay();
+      String name = "P" + random.nextInt(3);
+      int cents = random.nextInt(2);
+      commit(
+          new OrderLogCommand.Place(
+              1, timeMs, List.of(purchase(name, 1, cents), purchase(name, 2, cents))));
+      cancel(timeMs, first, 1, true);
+      count(expected, day + "+" + name + " " + cents, 3);
+      count(expected, day + "-Tux 7", 1);
+    }
+    log.state().persist().join();
+
+    // A page has one step, which is a block or an eighth of one.
+    assertPages(query, expected, 3);
+    log.execute("DELETE FROM orders_sums; DELETE FROM journal_sums");
+    assertPages(query, expected, 17);
+    log.restart();
+    assertPages(query, expected, 3);
+    log.execute("UPDATE orders_sums SET block = (SELECT block FROM orders_sums WHERE number = 1)");
+    assertPages(query, expected, 10);
+    archive(5);
+    log.execute("DELETE FROM orders_sums");
+    log.restart();
+    assertPages(query, expected, 10);
+  }
+
+  private void assertPages(SalesQuery query, Map<String, Long> expected, int count) {
+    Map<String, Long> found = new TreeMap<>();
+    List<SalesPage> pages = new ArrayList<>(List.of(page(query, null)));
+    while (!pages.getLast().last()) {
+      pages.add(page(query, pages.getLast().place()));
+    }
+    pages.forEach(page -> count(found, page));
+    assertThat(found).isEqualTo(expected);
+    assertThat(pages.size()).isEqualTo(count);
   }
 
   @Test
@@ -244,7 +281,8 @@ class SalesScanTest {
             ms("2026-11-30T12:00:00Z"), null, List.of(purchase("Ba\u0308r", 2, 7))));
     buy(ms("2026-11-30T13:00:00Z"), "B\u00e4r", 1, 7);
 
-    assertThat(lines(page(ALL, null))).containsExactly("2026-11-30 B\u00e4r at 7: +3 -0");
+    assertThat(lines(page(ALL, null)))
+        .containsExactly("2026-11-30 B\u00e4r at 7: +1 -0", "2026-11-30 B\u00e4r at 7: +2 -0");
   }
 
   @Test
@@ -278,7 +316,7 @@ class SalesScanTest {
     int pages = 0;
     LoggedOrder last = buy(1, "Tux", 9, 1);
     for (int round = 0; round < 2; round++) {
-      int steps = round == 0 ? 2 * SalesScan.STEP : 50;
+      int steps = round == 0 ? 2 * TableSums.STEP : 50;
       int written = random.nextInt(steps);
       for (int i = 0; i < steps; i++) {
         if (i == written) {
@@ -319,11 +357,7 @@ class SalesScanTest {
         page = page(query, place);
         assertThat(page.begins()).isEqualTo(pages++ == 0);
         place = page.place();
-        for (SalesPage.Line line : page.lines()) {
-          String what = line.name() + " " + line.unitPriceCents();
-          count(found, line.day() + "+" + what, line.sold());
-          count(found, line.day() + "-" + what, line.cancelled());
-        }
+        count(found, page);
       } while (!page.last());
       assertThat(found).as("seed %d", seed).isEqualTo(expected);
     }
@@ -333,6 +367,14 @@ class SalesScanTest {
   private static void count(Map<String, Long> sums, String key, long units) {
     if (units > 0) {
       sums.merge(key, units, Long::sum);
+    }
+  }
+
+  private static void count(Map<String, Long> sums, SalesPage page) {
+    for (SalesPage.Line line : page.lines()) {
+      String what = line.name() + " " + line.unitPriceCents();
+      count(sums, line.day() + "+" + what, line.sold());
+      count(sums, line.day() + "-" + what, line.cancelled());
     }
   }
 }

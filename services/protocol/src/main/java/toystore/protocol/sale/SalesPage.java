@@ -1,9 +1,13 @@
 package toystore.protocol.sale;
 
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.SalesQuery;
+import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborValue;
+import toystore.protocol.codec.CborWriter;
 
 /**
  * What was sold and cancelled between two places of the order log, as far as a {@link SalesQuery}
@@ -23,18 +27,30 @@ public record SalesPage(
   public static final String AFTER = "after";
 
   /**
-   * The parameter that asks only for half 0 or 1 of a fixed number of orders, so that two replicas
-   * can share them. The halves belong together if they end at the same place. A replica that cannot
-   * read one stays at the requested place.
-   */
-  public static final String HALF = "half";
-
-  /**
-   * Units of a product at one price.
+   * Units of a product at one price. It encodes itself, because a report can have a million lines.
    *
    * @param day days since 1970-01-01
    */
-  public record Line(long day, String name, long unitPriceCents, long sold, long cancelled) {}
+  public record Line(long day, String name, long unitPriceCents, long sold, long cancelled)
+      implements CborValue {
+    private static final int FIELDS = 5;
+
+    @Override
+    public void write(CborWriter out) {
+      out.array(FIELDS)
+          .number(day)
+          .text(name)
+          .number(unitPriceCents)
+          .number(sold)
+          .number(cancelled);
+    }
+
+    public static Line read(CborReader in) throws IOException {
+      return in.array(
+          FIELDS,
+          fields -> new Line(in.number(), in.text(), in.number(), in.number(), in.number()));
+    }
+  }
 
   public SalesPage {
     lines = List.copyOf(lines);

@@ -1,11 +1,10 @@
-package toystore.order.report;
+package toystore.order.log.sums;
 
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.function.Consumer;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.journal.JournalRecord;
 
@@ -18,15 +17,10 @@ final class SalesTables {
   /** The texts of a cancellation have limits that keep its record well below this length. */
   private static final int MAX_CANCELLATION_BYTES = 8 << 10;
 
-  /** Receives an order. */
-  @FunctionalInterface
-  interface Orders {
-    void sold(long timeMs, String name, long unitPriceCents, int quantity);
-  }
-
   private SalesTables() {}
 
-  static long orders(Connection connection, long from, long end, Orders each) throws SQLException {
+  static long orders(Connection connection, long from, long end, UnitCounter each)
+      throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(
             "SELECT number, placed_at_ms, name, unit_price_cents, quantity FROM orders"
@@ -36,7 +30,7 @@ final class SalesTables {
       long next = from;
       try (ResultSet rows = select.executeQuery()) {
         for (; rows.next() && rows.getLong(1) == next; next++) {
-          each.sold(rows.getLong(2), rows.getString(3), rows.getLong(4), rows.getInt(5));
+          each.count(rows.getLong(2), rows.getString(3), rows.getLong(4), rows.getInt(5), 0);
         }
       }
       return next;
@@ -44,8 +38,7 @@ final class SalesTables {
   }
 
   /** Decodes only the records that are cancellations. */
-  static long cancellations(
-      Connection connection, long from, long end, Consumer<JournalRecord> each)
+  static long cancellations(Connection connection, long from, long end, UnitCounter each)
       throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(
@@ -59,7 +52,8 @@ final class SalesTables {
         for (; rows.next() && rows.getLong(1) == next; next++) {
           byte[] body = rows.getBytes(2);
           if (body != null && JournalRecord.isCancellation(body)) {
-            each.accept(CborReader.read(body, 0, JournalRecord::read));
+            JournalRecord record = CborReader.read(body, 0, JournalRecord::read);
+            each.count(record);
           }
         }
       } catch (IOException _) {
