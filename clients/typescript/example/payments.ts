@@ -78,8 +78,11 @@ export class Payments {
    * state instead of believing one.
    */
   async settle(id: string): Promise<PaymentState> {
-    // A buyer who has tickets sees them also while Stripe is down.
-    if (await this.records.confirmations.get(id)) return 'paid';
+    // A buyer who has tickets sees them also while Stripe is down. A restore may have lost them.
+    if (await this.records.confirmations.get(id)) {
+      const checkout = await this.store.checkout(id).catch(() => undefined);
+      if (checkout?.state === 'confirmed') return 'paid';
+    }
     const session = await this.sessionOf(id);
     if (session?.status === 'expired') await this.release(id);
     if (session?.status !== 'complete') return 'unpaid';

@@ -41,11 +41,13 @@ test('a 404 of a proxy fails the callback, so that Stripe repeats it', async (t)
   assert.equal(await records.problems.get('cs_1'), undefined);
 });
 
-test('a confirmed basket needs no answer from Stripe', async (t) => {
-  const { records, payments } = await shop(t, reply(401, { error: {} }), error(500));
+test('a confirmed basket needs no answer from Stripe, unless a restore has undone it', async (t) => {
+  const states = ['confirmed', 'expired'].map((state) => ok({ state }));
+  const { records, payments } = await shop(t, reply(401, { error: {} }), ...states);
   await records.confirmations.insert('b', 'Your tickets');
 
   assert.equal(await payments.settle('b'), 'paid');
+  await assert.rejects(payments.settle('b'), Stripe.errors.StripeAuthenticationError);
 });
 
 test('a session that Stripe does not know holds up no later refund', { timeout: 60_000 }, async (t) => {

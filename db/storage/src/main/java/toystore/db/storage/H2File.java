@@ -38,9 +38,8 @@ record H2File(Path path, String h2Path, int cacheKb) {
           + ";QUERY_CACHE_SIZE=32";
 
   static {
-    // H2 would look up each value that it reads or gets in a table of recent ones. Ids, hashes and
-    // numbers
-    // never repeat, and the table keeps them alive through garbage collections.
+    // H2 would look up each value in a table of recent ones. Ids, hashes and numbers never repeat,
+    // and the table keeps them alive through garbage collections.
     System.setProperty("h2.objectCache", "false");
   }
 

@@ -45,6 +45,9 @@ export function valuesOf({price = '', limit, pace, queue, restock, opens_at: ope
  */
 function timeIn(values, field) {
   const text = values[field];
+  if (text && text < '1971') {
+    throw new Mistake(field, 'Please check the year.');
+  }
   if (text && localTime(new Date(text).getTime()) !== text) {
     throw new Mistake(field, 'This time does not exist in your time zone, because the clocks go forward. Please choose another.');
   }
@@ -119,19 +122,30 @@ export function differences(name, before, values) {
 }
 
 /**
- * What changes do at once to a sale, and no later change undoes. A mistyped year is enough for that.
+ * @param {string | undefined} time
+ * @return {boolean} false for "none"
+ */
+const hasPassed = (time) => Date.parse(time ?? '') <= now();
+
+/**
+ * What changes do at once to a sale and its queue. A mistyped year is enough for that.
  *
  * @param {Item} item
  * @param {Change[]} changes
  * @return {string[]}
  */
 export function lastingEffects(item, changes) {
-  const {queue, opens_at: opensAt, closes_at: closesAt} = changes.find(({action}) => action === 'set') ?? {};
-  const opens = item.state === 'upcoming' && (opensAt === 'none' || Date.parse(opensAt ?? '') <= now());
-  const closes = item.state !== 'closed' && Date.parse(closesAt ?? '') <= now();
+  const {queue, uses, opens_at: opensAt = item.opens_at, closes_at: closesAt = item.closes_at} = changes.find(({action}) => action === 'set') ?? {};
+  const {pools = []} = item;
+  const staying = pools.filter((pool) => !uses || uses.some(({name}) => name === pool.name));
+  const closes = item.state !== 'closed' && hasPassed(closesAt);
+  const opens = item.state !== 'open' && !hasPassed(closesAt) && (!opensAt || opensAt === 'none' || hasPassed(opensAt))
+    && staying.every(({state}) => state === 'open') && changes.some(({action}) => action === 'set');
+  const waitsIn = pools.find((pool) => pool.queue);
   return [
-    ...opens && !closes ? [`The sale opens now${opensAt === 'none' ? '' : `, because ${moment(String(opensAt))} has passed`}.`] : [],
+    ...opens ? [`The sale opens now${uses && uses.length > staying.length ? ', if its new pools are open' : ''}.`] : [],
     ...closes ? [`The sale closes now, because ${moment(String(closesAt))} has passed.`] : [],
     ...item.queue && (closes || queue === false) ? [`The queue ends, with ${counted(item.waiting, 'checkout')} in it. Nobody gets a place in it back.`] : [],
+    ...waitsIn && (closes || !staying.includes(waitsIn)) ? [`Each checkout with this product loses its place in the queue of “${waitsIn.name}”.`] : [],
   ];
 }

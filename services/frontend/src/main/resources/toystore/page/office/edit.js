@@ -16,7 +16,7 @@ import {isWriting, write} from './writes.js';
 const MAX_POOLS = 8;
 const SUGGESTED_POOLS = 100;
 const UNITS = {type: 'number', inputMode: 'numeric', min: 0, max: 1_000_000_000};
-const TIME = {type: 'datetime-local', min: '1971-01-01T00:00', max: '9999-12-30T00:00'};
+const TIME = {type: 'datetime-local', max: '9999-12-30T00:00'};
 
 /**
  * @typedef {import('./parts.js').Values} Values

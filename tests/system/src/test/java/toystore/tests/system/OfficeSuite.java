@@ -510,11 +510,18 @@ abstract class OfficeSuite {
     assertThat(page.locator(".outcome")).hasText("Your changes are saved.");
     assertThat(page.locator(".facts")).containsText("6 places of Tent for each customer");
 
-    go(page, "change-pool?name=Tent");
+    link(page, "Change").click();
     Locator effects = page.getByRole(AriaRole.DIALOG).locator("li");
+    page.locator("#pool-0").fill("");
+    button(page, "Save changes").click();
+    assertThat(effects)
+        .containsText(new String[] {"The sale opens now", "loses its place in the queue"});
+    button(page, "Go back").click();
+
+    go(page, "change-pool?name=Tent");
     page.getByLabel("Opens", new Page.GetByLabelOptions().setExact(true)).fill("2009-01-08T10:00");
     button(page, "Save changes").click();
-    assertThat(effects).containsText(new String[] {"The sale opens now, because"});
+    assertThat(effects).containsText(new String[] {"The sale opens now"});
     button(page, "Go back").click();
     page.getByLabel("Closes").fill("2009-01-09T10:00");
     button(page, "Save changes").click();
@@ -523,6 +530,13 @@ abstract class OfficeSuite {
     assertThat(get("/pools/Tent").get("waiting").asInt()).isOne();
     button(page, "Change it now").dblclick();
     assertThat(page.locator(".facts")).containsText("Closed");
+
+    link(page, "Change").click();
+    page.getByLabel("Closes").fill("");
+    page.getByLabel("Opens", new Page.GetByLabelOptions().setExact(true)).fill("");
+    button(page, "Save changes").click();
+    assertThat(effects).hasText(new String[] {"The sale opens now."});
+    button(page, "Go back").click();
 
     go(page, "door?pool=Tant");
     assertThat(page.locator(".caution")).hasText("There is no pool with this name.");

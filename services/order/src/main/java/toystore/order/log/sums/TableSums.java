@@ -88,11 +88,7 @@ public final class TableSums {
   /** 0 if the table is empty. */
   private static long number(Connection connection, String column, String table)
       throws SQLException {
-    try (PreparedStatement select =
-            connection.prepareStatement("SELECT " + column + " FROM " + table);
-        ResultSet row = select.executeQuery()) {
-      return row.next() ? row.getLong(1) : 0;
-    }
+    return Database.queryNumber(connection, "SELECT " + column + " FROM " + table);
   }
 
   /** Counts a row that the transaction has inserted. */
