@@ -243,6 +243,8 @@ class UnusualStoreTest {
         }
       }
     }
+    assertThat(TlsProbe.http(nobody, place.portBase() + 3, "GET", "/office", bearer(buyer)))
+        .contains("it needs the role sell");
     toyctl.run("token", "revoke", "reader").succeeded();
     Route products = new Route("GET", "/products");
     await().until(() -> status(nobody, place.portBase() + 3, products, bearer(reader)) == 401);
