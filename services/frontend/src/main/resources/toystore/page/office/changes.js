@@ -8,7 +8,8 @@ import {cents, decimal} from './money.js';
 /**
  * @typedef {import('./parts.js').Values} Values
  * @typedef {import('./stock.js').Product & import('./api.js').Pool} Item
- * @typedef {{action: string, queue?: boolean, opens_at?: string, closes_at?: string, [field: string]: unknown}} Change
+ * @typedef {{action: string, queue?: boolean, opens_at?: string, closes_at?: string, uses?: import('./api.js').Use[],
+ *     [field: string]: unknown}} Change
  */
 
 export class Mistake extends Error {
