@@ -3,7 +3,7 @@
 import {Button} from '../controls.js';
 import {h} from '../elements.js';
 import {counted, dateAndTime, quantity} from '../format.js';
-import {saveCsv} from './csv.js';
+import {csvButtons, saveCsv} from './csv.js';
 import {localTime} from './dates.js';
 import {isWhole, readGuests} from './guests.js';
 import {live, liveAt, ONCE} from './live.js';
@@ -37,12 +37,13 @@ function Chooser() {
 /**
  * @param {string} name
  * @param {GuestList} list
+ * @param {import('./csv.js').Form} form
  */
-const save = (name, {guests, gap, timeMs}) => saveCsv(`door list ${name} ${localTime(timeMs)}${gap ? ' incomplete' : ''}`, [
+const save = (name, {guests, gap, timeMs}, form) => saveCsv(`door list ${name} ${localTime(timeMs)}${gap ? ' incomplete' : ''}`, [
   ['customer', 'reference', 'order', 'product', 'units'],
   ...guests.map((guest) => [guest.customer, guest.reference, guest.number, guest.name, guest.units]),
   ...gap ? [[gap, undefined, undefined, undefined, undefined]] : [],
-]);
+], form);
 
 /** @param {{list: GuestList}} props */
 function Guests({list: {guests, units, timeMs, gap}}) {
@@ -88,7 +89,7 @@ export function Door({query: {product, pool, all}}) {
   return [
     h(Title, {title: ['Door list: ', userText(name)], note: 'Refunded units are left out.'},
       h(Button, {class: 'quiet', onPress: update}, 'Update'),
-      h(Button, {class: 'quiet', disabled: !whole, onPress: () => whole && save(name, whole)}, 'Save as CSV'),
+      csvButtons((form) => whole && save(name, whole, form), !whole),
       h(Button, {disabled: !whole || whole.guests.length > MAX_PRINTED, onPress: () => print()}, 'Print')),
     loaded(reading, (list) => (whole ? h(Guests, {list}) : progress(list)), {
       404: `There is no ${pool ? 'pool' : 'product'} with this name.`, 410: 'Orders were archived while the list was read. Please choose Update.',

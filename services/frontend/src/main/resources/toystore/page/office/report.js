@@ -1,10 +1,9 @@
 // The sales report, by day or by product.
 
-import {Button} from '../controls.js';
 import {CURRENCY} from '../currency.js';
 import {h} from '../elements.js';
 import {dateAndTime, quantity} from '../format.js';
-import {saveCsv} from './csv.js';
+import {csvButtons, saveCsv} from './csv.js';
 import {dayName, today, ZONE} from './dates.js';
 import {live, ONCE} from './live.js';
 import {cents, money} from './money.js';
@@ -44,10 +43,11 @@ export function Report({query: {by = 'product', from, to}}) {
   }, ONCE);
   const firstDay = firstDayIn(report.failure);
 
-  const save = () => report.data && saveCsv(`sales by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()} ${ZONE}${CURRENCY ? ` ${CURRENCY}` : ''}`, [
+  /** @param {import('./csv.js').Form} form */
+  const save = (form) => report.data && saveCsv(`sales by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()} ${ZONE}${CURRENCY ? ` ${CURRENCY}` : ''}`, [
     [...byDay ? ['day'] : [], 'name', 'sold', 'cancelled', 'revenue', 'refunded', 'net'],
     ...report.data.rows.map((row) => [...byDay ? [row.day] : [], row.name, row.sold, row.cancelled, ...[row.revenue, row.refunded, row.net].map(cents)]),
-  ]);
+  ], form);
   /** @param {import('./parts.js').Values} values */
   const choose = (values) => {
     readings.count++;
@@ -71,7 +71,7 @@ export function Report({query: {by = 'product', from, to}}) {
       h('section', {class: 'card', 'aria-labelledby': 'days'},
         h('div', {class: 'panel-head'},
           h('h2', {id: 'days'}, `By ${by}, from ${from ? dayName(from) : 'the first sale'} ${to ? `to ${dayName(to)}` : 'on'}`),
-          h(Button, {class: 'quiet', onPress: save}, 'Save as CSV')),
+          h('div', {class: 'actions'}, csvButtons(save))),
         rows.length ? rowTable(rows, byDay) : empty('Nothing was sold or refunded on these days.')),
     ], firstDay ? {410: [
       'Some orders of these days are archived, so the sums would be too small. ',

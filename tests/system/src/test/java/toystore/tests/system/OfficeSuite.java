@@ -251,7 +251,11 @@ abstract class OfficeSuite {
   }
 
   private static String csv(Page page) throws IOException {
-    Download file = page.waitForDownload(() -> button(page, "Save as CSV").click());
+    return csv(page, "Save as CSV");
+  }
+
+  private static String csv(Page page, String button) throws IOException {
+    Download file = page.waitForDownload(() -> button(page, button).click());
     return Files.readString(file.path());
   }
 
@@ -571,6 +575,8 @@ abstract class OfficeSuite {
         .isEqualTo(
             "\ufeff\"customer\",\"reference\",\"order\",\"product\",\"units\"\r\n\"'%s\",\"cart %s\",%d,\"%s\",2\r\n"
                 .formatted(safe, safe, order, MARKUP));
+    assertThat(csv(page, "CSV with semicolons"))
+        .endsWith(";\"cart %s\";%d;\"%s\";2\r\n".formatted(safe, order, MARKUP));
     assertThat(page.locator("img")).hasCount(0);
 
     go(page, "door?pool=Stalls");
@@ -607,6 +613,8 @@ abstract class OfficeSuite {
     assertThat(row(page, "-Gold")).containsText("\u20ac189,999,809,810,000.19");
     assertThat(csv(page))
         .contains("\r\n\"'-Gold\",18999981,0,189999809810000.19,0.00,189999809810000.19\r\n");
+    assertThat(csv(page, "CSV with semicolons"))
+        .contains("\r\n\"'-Gold\";18999981;0;189999809810000,19;0,00;189999809810000,19\r\n");
   }
 
   @Test
