@@ -20,13 +20,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.TermsChange;
+import toystore.protocol.sale.BasketHold;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.PoolShare;
+import toystore.protocol.sale.StockMove;
 
-/** The classes of release c94a95a4 wrote {@code released.hex} from these values, one a line. */
+/**
+ * The classes of release c94a95a4 wrote {@code released.hex} from these values, one a line, and
+ * those of 1.1.0 {@code released-pools.hex}.
+ */
 class ReleasedCatalogBytesTest {
   private static final UUID A = UUID.fromString("01a216e7-597e-7001-8203-040506070809");
   private static final UUID B = UUID.fromString("f1a216e7-597e-7001-8203-0405060708ff");
@@ -56,9 +68,69 @@ class ReleasedCatalogBytesTest {
           new CatalogCommand.Fence(NOW),
           new CatalogCommand.Leases(NOW, 1));
 
-  private static List<byte[]> encoded() {
-    List<byte[]> all = new ArrayList<>(COMMANDS.stream().map(CatalogCommand::encode).toList());
-    List<ProductRow> products = List.of(new ProductRow(NAME, -1, 1, 9, 2, 3, 4, 5));
+  private static final List<PoolUse> USES = List.of(new PoolUse("Hall", 4));
+  private static final SaleTerms TERMS =
+      new SaleTerms(true, USES, NOW, NOW + 1, true, false, true, 600, 2, 7L);
+  private static final ProductRow POOL =
+      new ProductRow(NAME, 1, 2, 10, 2, 3, 4, 5, 1L, null, RestockPolicy.NEVER, 6L, TERMS);
+
+  private static final StockMove MOVE =
+      new StockMove(
+          StockMove.Way.HELD_TO_RESERVED,
+          A,
+          1,
+          List.of(new CheckoutRow.Line(NAME, 2, 3, 4)),
+          null,
+          List.of(new PoolShare("Hall", 8, List.of(new PoolShare.Part(0, 4)))));
+  private static final BasketHold BASKET =
+      new BasketHold(
+          A,
+          B,
+          List.of(new Basket.Line(NAME, 2)),
+          true,
+          3L,
+          List.of(new BasketHold.Claim(0, 1, 2)),
+          List.of(new BasketHold.PoolClaim("Hall", 4, 8)),
+          true,
+          false);
+
+  private static final List<CatalogCommand> POOL_COMMANDS =
+      List.of(
+          new CatalogCommand.Import(
+              NOW,
+              2,
+              1,
+              List.of(new CatalogCommand.Line(NAME, 3, 4, RestockPolicy.NEVER, 5L, TERMS))),
+          new CatalogCommand.Baskets(
+              NOW, new StockMove.Page(1, List.of(MOVE), 2, 3), List.of(B), List.of(BASKET)),
+          new CatalogCommand.Rewind(NOW, 1),
+          new CatalogCommand.Advance(NOW, NOW + 1, 2),
+          new CatalogCommand.Edit(
+              NOW,
+              A,
+              "ada",
+              Stream.of("SET", "ADJUST", "COUNT", "ADD_POOL")
+                  .map(ProductChanges.Action::valueOf)
+                  .map(
+                      action ->
+                          new ProductChanges.Change(
+                              action,
+                              NAME,
+                              1,
+                              2,
+                              RestockPolicy.NEVER,
+                              3L,
+                              4L,
+                              "torn",
+                              new TermsChange(USES, NOW, NOW + 1, true, 600)))
+                  .toList(),
+              true,
+              NOW + 2),
+          new CatalogCommand.Restock(NOW, 1, 2, true));
+
+  private static List<byte[]> encoded(List<CatalogCommand> commands, ProductRow product) {
+    List<byte[]> all = new ArrayList<>(commands.stream().map(CatalogCommand::encode).toList());
+    List<ProductRow> products = List.of(product);
     List<HoldRow> holds = List.of(new HoldRow(A, NAME, 1, 2, 3, NOW, null));
     all.add(
         MessageCodec.toCbor(
@@ -81,7 +153,7 @@ class ReleasedCatalogBytesTest {
   @Test
   @DisplayName("Released commands keep their meaning")
   void readsReleasedBytes() {
-    assertThat(COMMANDS)
+    assertThat(Stream.concat(COMMANDS.stream(), POOL_COMMANDS.stream()))
         .allSatisfy(
             command -> assertThat(CatalogCommand.decode(command.encode())).isEqualTo(command));
   }
@@ -89,8 +161,13 @@ class ReleasedCatalogBytesTest {
   @Test
   @DisplayName("Commands, pages and the hash of a fence have the released bytes")
   void writesReleasedBytes() throws IOException {
-    try (InputStream in = requireNonNull(getClass().getResourceAsStream("released.hex"))) {
-      assertThat(encoded().stream().map(HexFormat.of()::formatHex))
+    assertReleased("released.hex", encoded(COMMANDS, new ProductRow(NAME, -1, 1, 9, 2, 3, 4, 5)));
+    assertReleased("released-pools.hex", encoded(POOL_COMMANDS, POOL));
+  }
+
+  private void assertReleased(String file, List<byte[]> today) throws IOException {
+    try (InputStream in = requireNonNull(getClass().getResourceAsStream(file))) {
+      assertThat(today.stream().map(HexFormat.of()::formatHex))
           .containsExactlyElementsOf(new String(in.readAllBytes(), UTF_8).lines().toList());
     }
   }

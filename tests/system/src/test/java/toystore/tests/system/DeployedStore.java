@@ -115,8 +115,8 @@ final class DeployedStore {
   }
 
   /** The checks of pools, for an upgrade that begins on the first host and ends on the third. */
-  PoolUpgrade poolUpgrade(String secret) throws IOException {
-    return new PoolUpgrade(temp.resolve("ca.pem"), secret, frontEnd(1), frontEnd(3));
+  PoolUpgrade poolUpgrade(PreviousRelease release, String secret) throws IOException {
+    return new PoolUpgrade(release, temp.resolve("ca.pem"), secret, frontEnd(1), frontEnd(3));
   }
 
   private String frontEnd(int host) {

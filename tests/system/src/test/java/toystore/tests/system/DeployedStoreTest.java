@@ -68,6 +68,14 @@ class DeployedStoreTest {
 
   @Test
   @Tag("long")
+  @DisplayName("A store without pools sells during its upgrade, and has pools after it")
+  void sellsDuringTheUpgradeToPools() throws Exception {
+    PreviousRelease.WITHOUT_POOLS.build();
+    OwnNetwork.run(UpgradeToPools.class, "builtin", temp);
+  }
+
+  @Test
+  @Tag("long")
   @DisplayName("A store without a journal sells during its upgrade, and keeps its tokens and keys")
   void sellsDuringTheUpgradeToTheJournal() throws Exception {
     PreviousRelease.WITHOUT_JOURNAL.build();
@@ -178,10 +186,14 @@ class DeployedStoreTest {
    * The leaders are on the third host, so they first serve new nodes, and then become new. Its
    * front end is the last old node.
    */
-  static final class Upgrade implements OwnNetwork.Scenario {
+  static class Upgrade implements OwnNetwork.Scenario {
+    PreviousRelease release() {
+      return PreviousRelease.LAST;
+    }
+
     @Override
     public void run(DeployedStore store) throws Exception {
-      Path previous = PreviousRelease.LAST.toyctl();
+      Path previous = release().toyctl();
       store.configure(previous);
       String secret =
           store.on(1, previous, "token", "create", "shop", "--role=sell").succeeded().out().strip();
@@ -195,7 +207,7 @@ class DeployedStoreTest {
       store.start(previous);
       try (ToyStore client = store.client(secret, 1, 2);
           ToyStore atThirdHost = store.client(secret, 3);
-          PoolUpgrade pools = store.poolUpgrade(operator);
+          PoolUpgrade pools = store.poolUpgrade(release(), operator);
           Buyers buyers = new Buyers(shop(client, true), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
@@ -204,7 +216,7 @@ class DeployedStoreTest {
           String reserved = client.sales().create(basket, "cart " + host).id();
           if (host < 3) {
             store.on(host, "restart", "--rolling").succeeded();
-            pools.assertNewRequestsAreRefused();
+            pools.assertMixedReplicasWork();
           } else {
             store.on(host, "restart", "--rolling", "order-3", "catalog-3").succeeded();
             pools.assertOldFrontEndObeys();
@@ -226,6 +238,13 @@ class DeployedStoreTest {
         }
         store.verify(3, buyers.finish().size() + 4 + pools.orders());
       }
+    }
+  }
+
+  static final class UpgradeToPools extends Upgrade {
+    @Override
+    PreviousRelease release() {
+      return PreviousRelease.WITHOUT_POOLS;
     }
   }
 

@@ -85,19 +85,27 @@ final class HttpSurface {
       "quantity":1,"uses":[{"name":"Hall","quantity":1}]}]}
       /pools
       /pools/Hall
+      /pools/Hal
       /products/Adult?view=full
       /orders {"name":"Adult","quantity":1}
       /checkouts {"lines":[{"name":"Adult","quantity":1}],"customer":"ada","wait":true}
       /checkouts?state=waiting
+      /checkouts/ID/confirm {}
       /checkouts/ID/release {}
       /product-changes?view=full
       /events
       /events?view=full
       /reports/sales
       /reports/sales?by=product
+      /reports/days
+      /reports/orders?pool=Arena
+      /reports/minutes?since_ms=0
+      /access
       /restores
       /cluster
       /console
+      /office
+      /openapi
       /
       """;
 
@@ -179,6 +187,9 @@ final class HttpSurface {
     }
     addEvents(store, "/streams/orders?after=-1", Set.of("order"), facts);
     addEvents(store, FEED, Set.of("checkout.reserved", "order.placed", "order.cancelled"), facts);
+    addEvents(store, FEED + "?view=full", Set.of("checkout.waiting", "pool.drawn"), facts);
+    addEvents(store, "/streams/products", Set.of("products"), facts);
+    addEvents(store, "/streams/cluster", Set.of("cluster"), facts);
     addEvents(
         store, "/streams", Set.of("products", "history", "cluster", "changes", "orders"), facts);
     return facts;
@@ -207,7 +218,7 @@ final class HttpSurface {
           event = field[1];
         } else if (field[0].equals("id")) {
           // The ids of the feed differ from store to store. StoredDataTest compares them.
-          facts.add("GET " + path + (path.equals(FEED) ? " id" : " id = " + field[1]));
+          facts.add("GET " + path + (path.startsWith(FEED) ? " id" : " id = " + field[1]));
         } else if (field[0].equals("data") && missing.remove(event)) {
           JsonFacts.fields("event " + event + " $", Json.mapper().readTree(field[1]), facts);
         }

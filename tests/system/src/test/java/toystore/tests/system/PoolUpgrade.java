@@ -23,26 +23,30 @@ import toystore.client.StoreAccess;
 import toystore.protocol.codec.Json;
 
 /**
- * What clients see of pools, sale times and queues during a rolling upgrade from a release that
- * lacks them. The store has certificates, and sells Tux. In bodies, ' stands for a double quote.
+ * What clients see of pools, sale times and queues during a rolling upgrade. The store has
+ * certificates, and sells Tux. In bodies, ' stands for a double quote.
  */
 final class PoolUpgrade implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String FAR = "2999-01-01T00:00:00Z";
 
+  private final PreviousRelease release;
   private final Path authority;
   private final String secret;
   private final ApiHttpClient http;
   private final FrontEnd upgraded;
   private final FrontEnd old;
   private int orders;
+  private int queues;
 
   /**
    * @param secret of a token with the role {@code operate}
    * @param upgraded the address of the front end that is upgraded first
    * @param old the address of the one that is upgraded after all replicas
    */
-  PoolUpgrade(Path authority, String secret, String upgraded, String old) throws IOException {
+  PoolUpgrade(PreviousRelease release, Path authority, String secret, String upgraded, String old)
+      throws IOException {
+    this.release = release;
     this.authority = authority;
     this.secret = secret;
     this.http = new ApiHttpClient(new StoreAccess(authority, secret));
@@ -149,8 +153,34 @@ final class PoolUpgrade implements AutoCloseable {
         .pollInSameThread();
   }
 
+  /** Runs while some replicas are old. */
+  void assertMixedReplicasWork() throws IOException {
+    if (release == PreviousRelease.WITHOUT_POOLS) {
+      assertNewRequestsAreRefused();
+    } else {
+      assertQueueDrawsAndServes();
+    }
+  }
+
+  private void assertQueueDrawsAndServes() throws IOException {
+    String pool = "Gig " + ++queues;
+    old.data(
+        change(
+            "{'action':'add-pool','name':'%s','quantity':1,'queue':true,'opens_at':'%s'}"
+                .formatted(pool, FAR),
+            "{'action':'add','name':'%1$s seat','price':5,'quantity':9,'uses':[{'name':'%1$s','quantity':1}]}"
+                .formatted(pool)));
+    JsonNode early = old.data(checkout(pool + " seat", 1, ",'wait':true,'customer':'early'"));
+    upgraded.data(change("{'action':'set','name':'%s','opens_at':'none'}".formatted(pool)));
+    JsonNode late = upgraded.data(checkout(pool + " seat", 1, ",'wait':true,'customer':'after'"));
+    assertThat(late.get("state").asText()).isEqualTo("waiting");
+    awaitState(early, "reserved");
+    old.data(end(early, "release"));
+    awaitState(late, "reserved");
+  }
+
   /** While a replica is old, each new request gets a 503 that says why, and the old ones work. */
-  void assertNewRequestsAreRefused() throws IOException {
+  private void assertNewRequestsAreRefused() throws IOException {
     for (Call call :
         List.of(
             change("{'action':'add-pool','name':'Early','quantity':5}"),
@@ -274,7 +304,9 @@ final class PoolUpgrade implements AutoCloseable {
   private void assertQueueBinds() throws IOException {
     JsonNode drawn = upgraded.data(enter("drawn"));
     JsonNode leaving = upgraded.data(enter("leaving"));
-    old.expect(400, enter("old"));
+    if (release == PreviousRelease.WITHOUT_POOLS) {
+      old.expect(400, enter("old"));
+    }
     assertThat(old.refusal(end(drawn, "confirm"))).contains("still waits");
     assertThat(old.data(end(leaving, "release")).get("state").asText()).isEqualTo("released");
     upgraded.data(change("{'action':'set','name':'Box','opens_at':'none'}"));
@@ -301,8 +333,7 @@ final class PoolUpgrade implements AutoCloseable {
    */
   void assertReleasedClientWorks() throws Exception {
     List<URL> path = new ArrayList<>();
-    try (Stream<Path> jars =
-        Files.list(PreviousRelease.LAST.home().resolve("toyctl/target/dist/lib"))) {
+    try (Stream<Path> jars = Files.list(release.home().resolve("toyctl/target/dist/lib"))) {
       for (Path jar : jars.toList()) {
         path.add(jar.toUri().toURL());
       }

@@ -22,7 +22,7 @@ class PoolUpgradeTest {
   @ValueSource(strings = {"catalog,order-1 order-2 order-3", "order-1 order-2 order-3,catalog"})
   @DisplayName("Pools wait for the last replica, and then bind the old front end and client too")
   void poolsWaitForAllReplicas(String sequence, @TempDir Path temp) throws Exception {
-    PreviousRelease.LAST.build();
+    PreviousRelease.WITHOUT_POOLS.build();
     Path certificates = temp.resolve("certificates");
     Path settings =
         Files.writeString(
@@ -37,13 +37,15 @@ class PoolUpgradeTest {
       "--port-base=" + base,
       "--timeout=60"
     };
-    ToyctlProcess previous = new ToyctlProcess(options).ofCheckout(PreviousRelease.LAST.home());
+    ToyctlProcess previous =
+        new ToyctlProcess(options).ofCheckout(PreviousRelease.WITHOUT_POOLS.home());
     ToyctlProcess present = new ToyctlProcess(options).ofCheckout(SourceTree.HOME);
     previous.run("certs", "init").succeeded();
     String secret =
         previous.run("token", "create", "operator", "--role=operate").succeeded().out().strip();
     try (PoolUpgrade pools =
         new PoolUpgrade(
+            PreviousRelease.WITHOUT_POOLS,
             certificates.resolve("ca.pem"),
             secret,
             "https://127.0.0.1:" + (base + 3),
@@ -51,7 +53,7 @@ class PoolUpgradeTest {
       previous.run("up", "--catalog=" + products, "--skip-cache", "--wait-timeout=300").succeeded();
       present.run("restart", "frontend").succeeded();
       for (String group : sequence.split(",", -1)) {
-        pools.assertNewRequestsAreRefused();
+        pools.assertMixedReplicasWork();
         present.run(("restart " + group).split(" ", -1)).succeeded();
       }
       pools.assertOldFrontEndObeys();

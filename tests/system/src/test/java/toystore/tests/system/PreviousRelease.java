@@ -11,7 +11,10 @@ import java.nio.file.Path;
 /** Checkouts of the releases from which a rolling upgrade starts, built from git's history. */
 enum PreviousRelease {
   /** After each release, replace this commit by the released one. */
-  LAST("ad13d0459cb8", "toyctl"),
+  LAST("268760c6096b", "toyctl"),
+
+  /** Its upgrade begins pools, sale times and queues. Only long tests build it. */
+  WITHOUT_POOLS("ad13d0459cb8", "toyctl"),
 
   /** Its upgrade begins the journal, and moves the tokens from files to the order log. */
   WITHOUT_JOURNAL("c94a95a439c5", "toyctl/cli");

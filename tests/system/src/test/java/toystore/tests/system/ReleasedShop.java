@@ -19,8 +19,8 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Product;
 
 /**
- * A program that uses only what the Java client of the last release has. {@link PoolUpgrade} links
- * it with that client, and runs it against a store with pools, sale times and a queue.
+ * A program that uses only what the Java client of ad13d045 has. {@link PoolUpgrade} links it with
+ * the client of a release, and runs it against a store with pools, sale times and a queue.
  */
 public final class ReleasedShop {
   private ReleasedShop() {}

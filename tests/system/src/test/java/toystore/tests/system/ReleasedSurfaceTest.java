@@ -39,6 +39,7 @@ class ReleasedSurfaceTest {
       certs issue ada --role=operator --config=TEMP/tls.yaml
       certs renew ada --config=TEMP/tls.yaml
       token create shop --role=buy --config=TEMP/tls.yaml
+      token replace shop --config=TEMP/tls.yaml
       token list --config=TEMP/tls.yaml
       token revoke shop --config=TEMP/tls.yaml
       """;
@@ -82,6 +83,26 @@ class ReleasedSurfaceTest {
       order get 0
       order list
       order export
+      pool add Arena --quantity=1 --limit=2 --queue --opens-at=2999-01-08T09:00:00Z
+      product add Pass --price=5 --quantity=9 --uses=Arena --closes-at=2999-02-01T19:00:00Z
+      pool count Arena 1 --if-version=1000
+      checkout create Pass 1 --customer=ada --wait
+      checkout list --state=waiting --full
+      pool set Arena --opens-at=none --pace=600
+      checkout create Pass 1 --customer=bob --wait
+      checkout confirm ID
+      checkout release ID
+      pool restock Arena 2
+      pool adjust Arena -1 --reason=torn
+      pool get Arena
+      pool get Nothing
+      pool list
+      pool retire Arena
+      pool add Yard --quantity=1
+      pool retire Yard
+      product export --with-reserved
+      feed --full
+      report --by=product --zone=Europe/Berlin
       member list
       verify
       events
@@ -96,6 +117,8 @@ class ReleasedSurfaceTest {
       order why 0
       order why 1
       order why 3
+      pool draw Arena
+      pool draw Arena --places
       """;
 
   /** Commands that copy the data, or wait for nodes. */
@@ -124,6 +147,7 @@ class ReleasedSurfaceTest {
       bench: chaos.load.BenchReport
       chaos: chaos.ChaosReport
       check: cli.CheckCommand$Checked
+      config pack, for each host: cli.ConfigPackCommand$Packed
       demo: cli.experiment.DemoCommand$Addresses
       demo broken: chaos.missing.MissingPartReport
       demo crash: chaos.CrashDemoReport
@@ -134,6 +158,7 @@ class ReleasedSurfaceTest {
       load: chaos.load.LoadReport
       member add, member remove: cli.membership.MemberCommand$Members
       member add on another host: cli.membership.MemberCommand$RemoteReplica
+      pool draw: cluster.verify.DrawCheck$Report
       status: cluster.status.StatusReport
       up: cli.UpCommand$Up
       verify: cluster.verify.VerifyReport

@@ -24,6 +24,9 @@ import toystore.tests.system.Transcript.Request;
  * and {@linkplain Transcript transcripts} of the answers before the kill and after a restore of the
  * first backup.
  *
+ * <p>A report skips the stored sums of a block with archived orders, so {@code ReleasedSumsTest}
+ * records a file of its own.
+ *
  * <p>A recording has no certificate and no private key. Its transcripts have the secrets of tokens,
  * which open only this recorded store.
  */
@@ -290,7 +293,8 @@ final class StoredDataRecorder {
         "/orders/" + order.get("order_number") + "/cancellations",
         sale + "-pool-return",
         "{'quantity':1,'restock':true}");
-    expect(409, Request.post(shop, "/orders", sale + "-over", purchase(family, 2, "family")));
+    // This is beyond the limit also after a restore, which ends the reservation.
+    expect(409, Request.post(shop, "/orders", sale + "-over", purchase(family, 3, "family")));
   }
 
   /** Leaves a draw, a turn, a place, a given-up place, and an entry that waits for its draw. */
@@ -377,6 +381,10 @@ final class StoredDataRecorder {
             "/pools",
             "/events?limit=1000",
             "/events?limit=1000&view=full",
+            "/reports/sales",
+            "/reports/days?zone=Pacific/Chatham",
+            "/reports/orders?pool=written%20Hall&after=" + (ARCHIVED_ORDERS - 1),
+            "/reports/minutes?after=" + (ARCHIVED_ORDERS - 1),
             "/restores");
     return Stream.concat(repeated.stream(), paths.map(path -> Request.get(operator, path)))
         .toList();

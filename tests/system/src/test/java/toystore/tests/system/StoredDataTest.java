@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -88,6 +89,11 @@ class StoredDataTest {
           next += 2;
         }
       }
+      for (String sale : salesWithQueues(requests)) {
+        RecordedQueues queues = new RecordedQueues(transcript, requests, sale);
+        queues.assertNextInLineHasItsTurn();
+        queues.assertOpeningDraws(true);
+      }
       assertSells(store, transcript, requests, next);
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
       store.toyctl().run("archive", "create", "--keep=1").succeeded();
@@ -114,6 +120,9 @@ class StoredDataTest {
       for (String state : List.of("reserved", "extended", "expired")) {
         JsonNode refused = confirm(transcript, withKey(requests, WRITTEN + "-" + state)).json();
         assertThat(refused.at("/error/reason").asText()).as("%s", refused).isEqualTo("expired");
+      }
+      for (String sale : salesWithQueues(requests)) {
+        new RecordedQueues(transcript, requests, sale).assertOpeningDraws(false);
       }
       assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
       String operator = requests.getLast().secret();
@@ -168,7 +177,14 @@ class StoredDataTest {
     }
   }
 
-  private static Request withKey(List<Request> requests, String key) {
+  /** Empty for a release without pools. */
+  private static List<String> salesWithQueues(List<Request> requests) {
+    return Stream.of(WRITTEN, UNWRITTEN)
+        .filter(sale -> requests.stream().anyMatch(r -> (sale + "-drawn").equals(r.key())))
+        .toList();
+  }
+
+  static Request withKey(List<Request> requests, String key) {
     return requests.stream().filter(request -> key.equals(request.key())).findFirst().orElseThrow();
   }
 
