@@ -1,6 +1,7 @@
 # Alerts for conditions that need an operator. A crash causes, for example, a leader change or a hold
 # of stock without an outcome. The store repairs such effects by itself, so they raise no
 # alert. prometheus-rules-test.yml tests each alert.
+# docs/operating/alerts.md says what to do when one fires.
 #
 # Prometheus reads the metrics and evaluates the alerts every 2 s, so NodeDown fires within 10 s
 # after a crash.

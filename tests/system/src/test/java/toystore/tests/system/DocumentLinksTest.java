@@ -65,6 +65,40 @@ class DocumentLinksTest {
     assertThat(broken(pointers)).isEmpty();
   }
 
+  @Test
+  @DisplayName("The index of the manual leads to each of its pages, or to the list of design pages")
+  void indexHasAllPages() throws IOException {
+    List<Path> lists =
+        List.of(HOME.resolve("docs/README.md"), HOME.resolve("docs/internals/architecture.md"));
+
+    assertThat(
+            links().stream()
+                .filter(link -> lists.contains(link.source()))
+                .map(link -> link.target().normalize()))
+        .containsAll(
+            SourceTree.files(".md").stream()
+                .filter(page -> page.startsWith(HOME.resolve("docs")) && !lists.contains(page))
+                .map(Path::normalize)
+                .toList());
+  }
+
+  @Test
+  @DisplayName("The manual has a row for each alert, and for no other")
+  void alertsAreExplained() throws IOException {
+    assertThat(found("(?m)^\\| `(\\w+)` \\|", "docs/operating/alerts.md"))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(
+            found("- alert: (\\w+)", "config/prometheus-rules.yml"));
+  }
+
+  private static List<String> found(String pattern, String file) throws IOException {
+    return Pattern.compile(pattern)
+        .matcher(Files.readString(HOME.resolve(file)))
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+
   private record Link(Path source, Path target, @Nullable String anchor) {}
 
   private static List<Link> links() throws IOException {

@@ -39,11 +39,17 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DocumentedCommandsTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
-  private static final Path README = HOME.resolve("README.md");
-  private static final List<Path> LONG_DOCUMENTS =
-      Stream.of("data", "lessons", "operations")
-          .map(name -> HOME.resolve("docs/" + name + ".md"))
+
+  /** The documents whose commands CI runs. Each other one would cost it the start of a store. */
+  private static final List<Path> IN_CI =
+      Stream.of("README.md", "docs/start.md", "docs/operating/security.md")
+          .map(HOME::resolve)
           .toList();
+
+  /** The README tests the script bin/toyctl, and the server's TLS must stay out of this JVM. */
+  private static final List<Path> ONLY_WITH_BASH =
+      Stream.of("README.md", "docs/operating/one-server.md").map(HOME::resolve).toList();
+
   private static final String TOYCTL = "bin/toyctl ";
 
   /**
@@ -59,9 +65,14 @@ class DocumentedCommandsTest {
   private static final Pattern OBSERVING =
       Pattern.compile(TOYCTL + "(status|top|order why \\d+|member list)");
 
+  private static final String UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern BLOCK =
       Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
+
+  /** A command with its here-document, or with the lines that continue it, which are indented. */
+  private static final Pattern COMMAND =
+      Pattern.compile(".*<<'EOF'\n(?s:.*?)\nEOF|.*\\\\(?:\n +.*)+|.+");
 
   /** A command in a sentence, or in a block up to the first syntax of the shell. */
   private static final Pattern NAMED =
@@ -126,13 +137,13 @@ class DocumentedCommandsTest {
     /** The commands of this block, each with the output that the document shows for the command. */
     List<Command> commands() {
       if (language.equals("sh")) {
-        return text.lines().map(line -> new Command(line, "")).toList();
+        return COMMAND.matcher(text).results().map(line -> new Command(line.group(), "")).toList();
       }
       List<Command> commands = new ArrayList<>();
       for (String part : text.split("(?m)^\\$ ", -1)) {
         if (!part.isBlank()) {
-          String[] both = part.split("\n", 2);
-          commands.add(new Command(both[0], both[1].strip()));
+          String line = COMMAND.matcher(part).results().findFirst().orElseThrow().group();
+          commands.add(new Command(line, part.substring(line.length()).strip()));
         }
       }
       return commands;
@@ -140,17 +151,17 @@ class DocumentedCommandsTest {
   }
 
   @TestFactory
-  @DisplayName("The commands of each document succeed and print what the document shows")
+  @DisplayName("The commands of the first pages succeed and print what the pages show")
   @Tag("slow")
   Stream<DynamicTest> commandsSucceed() {
-    return testsOf(documents().filter(document -> !LONG_DOCUMENTS.contains(document)));
+    return testsOf(IN_CI.stream());
   }
 
   @TestFactory
-  @DisplayName("So do those of the documents that start and stop many nodes")
+  @DisplayName("So do those of all other documents")
   @Tag("long")
   Stream<DynamicTest> commandsOfLongDocumentsSucceed() {
-    return testsOf(LONG_DOCUMENTS.stream());
+    return testsOf(documents().filter(document -> !IN_CI.contains(document)));
   }
 
   private static Stream<DynamicTest> testsOf(Stream<Path> documents) {
@@ -191,7 +202,7 @@ class DocumentedCommandsTest {
                       command.line().replace(":12503", ":" + (store.portBase() + 3)),
                       command.output()),
                   work,
-                  document.equals(README) ? null : store.toyctl());
+                  ONLY_WITH_BASH.contains(document) ? null : store.toyctl());
             }
           }
         }
@@ -266,6 +277,8 @@ class DocumentedCommandsTest {
                         : Pattern.quote(line)
                             .replaceAll("pid \\d+", "pid \\\\E\\\\d+\\\\Q")
                             .replaceAll("[0-9a-f]{16}…", "\\\\E[0-9a-f]{16}\\\\Q…")
+                            .replaceAll(UUID, "\\\\E" + UUID + "\\\\Q")
+                            .replaceAll("(?<=expires_in\":)600", "\\\\E(?:600|5\\\\d\\\\d)\\\\Q")
                             .replaceAll("log of order-\\d", "log of order-\\\\E[123]\\\\Q")
                             .replaceAll("at index \\d+", "at index \\\\E\\\\d+\\\\Q"))
             .collect(Collectors.joining("\n"));
