@@ -39,8 +39,8 @@ currency: ''
 security:
   # The directory with the certificates of this store, as an absolute path. With certificates, all
   # connections to the nodes and between them use TLS, and a node answers only who has a certificate
-  # of the store. 'toyctl certs init' creates the directory; docs/security.md explains it. The value
-  # may be empty only if all nodes listen on the loopback interface.
+  # of the store. 'toyctl certs init' creates the directory; docs/operating/security.md explains it.
+  # The value may be empty only if all nodes listen on the loopback interface.
   certificates: ''
   # What clients may do that have neither a certificate nor an access token: none, read (products,
   # orders and the state of the store) or buy. 'toyctl token create' creates access tokens. Without
@@ -143,7 +143,7 @@ storage:
 replication:
   # The engine that replicates the logs of the catalog and of the orders: builtin or ratis. The
   # engine builtin is part of this store. The engine ratis is Apache Ratis; it needs more memory and
-  # starts more slowly (see docs/data.md#engines). After the first start, only
+  # starts more slowly (see docs/reference/engines.md). After the first start, only
   # 'toyctl engine convert' can change the engine.
   engine: builtin
 
@@ -188,7 +188,7 @@ logs:
 
 tracing:
   # The URL to which front ends send OpenTelemetry spans (OTLP over HTTP), for example
-  # http://127.0.0.1:4318/v1/traces. An empty value turns tracing off. See docs/api.md.
+  # http://127.0.0.1:4318/v1/traces. An empty value turns tracing off. See docs/reference/api.md.
   endpoint: ''
   # The percentage of requests without a traceparent header that get a span. For a request with this
   # header, the client decides.

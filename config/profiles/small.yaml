@@ -1,5 +1,5 @@
 # JVM options of nodes on a machine with fewer than four cores. On such a machine, five JVMs and
-# their compilers share the cores. docs/decisions.md explains the choice.
+# their compilers share the cores. docs/internals/decisions.md explains the choice.
 
 # With less inlining, the second compiler (C2) leaves more of the cores to the requests. For the same
 # reason it waits for 16,000 calls of a method that the start-up cache knows, instead of 2,000. The JVM

@@ -15,9 +15,9 @@ The script measures in phases, and ends with a table of all figures that have a 
           store, refused checkouts, and 500 TLS connections with one request each to a deployed Ratis
           store and to nginx
 
-docs/performance.md describes the workloads and the method. Compare ratios within one run rather
-than numbers of different runs. The column "steal %" shows how much CPU time the host of a virtual
-machine withheld; on a quiet machine, it is near 0.
+docs/internals/performance.md describes the workloads and the method. Compare ratios within one run
+rather than numbers of different runs. The column "steal %" shows how much CPU time the host of a
+virtual machine withheld; on a quiet machine, it is near 0.
 
 The script starts the stores of this checkout in a temporary directory. It needs wrk, and the Debian
 packages etcd-server, etcd-client, postgresql and nginx. It prefers a PostgreSQL on the path, and

@@ -5,7 +5,7 @@
     event.py pools            the rate of checkouts in pools, beside products without a pool
     event.py against DIR      purchases and checkouts without pools, beside the build in DIR
 
-docs/performance.md describes the method.
+docs/internals/performance.md describes the method.
 """
 
 import concurrent.futures

@@ -91,7 +91,8 @@
     </plugins>
   </build>
   <profiles>
-    <!-- Searches for races with Fray; see docs/correctness.md. Other builds do not download Fray. -->
+    <!-- Searches for races with Fray; see docs/internals/correctness.md. Other builds do not
+         download Fray. -->
     <profile>
       <id>interleavings</id>
       <dependencies>

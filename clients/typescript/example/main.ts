@@ -1,4 +1,4 @@
-// Starts the shop. Its settings are environment variables; docs/typescript.md lists them.
+// Starts the shop. Its settings are environment variables; docs/guides/example-shop.md lists them.
 
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';

@@ -57,9 +57,8 @@ test('the packed client works elsewhere as an ES module and as CommonJS, and the
       declare module 'node:fs' { function readFileSync(path: string): Uint8Array; }
       declare const process: { env: Record<string, string | undefined> };`,
   };
-  const examples = ['docs/typescript.md', 'README.md', 'clients/typescript/README.md'].flatMap(
-    blocksOf,
-  );
+  const documents = ['docs/reference/typescript.md', 'README.md', 'clients/typescript/README.md'];
+  const examples = documents.flatMap(blocksOf);
   assert.ok(examples.includes(readFileSync(`${PACKAGE}example/first-sale.ts`, 'utf8')));
   examples.forEach((code, i) => (files[`document-${i}.mts`] = code));
   Object.entries(files).forEach(([file, code]) => writeFileSync(join(project, file), code));

@@ -1,6 +1,6 @@
 -------------------------------- MODULE Raft --------------------------------
 (* The replicated log of this project: all steps, and what must always hold.
-   docs/design/replication.md describes the same protocol in words.    *)
+   docs/internals/design/replication.md describes the same protocol in words.    *)
 EXTENDS Elections, Rejoin, ReadIndex
 
 Init ==

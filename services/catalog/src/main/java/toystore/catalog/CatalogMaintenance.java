@@ -143,8 +143,8 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   /**
-   * Step 7 of a purchase (docs/design/purchase.md): only the order log decides what becomes of a
-   * doubtful hold.
+   * Step 7 of a purchase (docs/internals/design/purchase.md): only the order log decides what
+   * becomes of a doubtful hold.
    */
   private void resolve() throws Exception {
     List<Hold.InDoubt> doubtful =

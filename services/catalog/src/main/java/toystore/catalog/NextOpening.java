@@ -6,7 +6,8 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the front ends when there is time for a rehearsal (docs/design/opening.md). Thread-safe.
+ * Tells the front ends when there is time for a rehearsal (docs/internals/design/opening.md).
+ * Thread-safe.
  */
 final class NextOpening {
   /** A store that logs more entries in a second is selling, at whichever front end. */

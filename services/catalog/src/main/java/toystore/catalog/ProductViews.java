@@ -18,7 +18,7 @@ import toystore.protocol.message.ProductReadRequest;
 
 /**
  * What readers see of products: the published state, or the applied state of a product that has
- * ever used a pool (docs/design/cache.md). The caller confirms that this catalog leads.
+ * ever used a pool (docs/internals/design/cache.md). The caller confirms that this catalog leads.
  */
 final class ProductViews {
   /**

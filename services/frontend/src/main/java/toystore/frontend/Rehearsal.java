@@ -37,9 +37,9 @@ import toystore.tls.TokenFile;
 import toystore.tls.TokenRole;
 
 /**
- * Rehearses a sale in the idle time before its opening (docs/design/opening.md). This front end and
- * the replicas of its host each run an {@link Understudy}, and a {@link Crowd} buys from those.
- * Compiled code stays, so one whole rehearsal is enough.
+ * Rehearses a sale in the idle time before its opening (docs/internals/design/opening.md). This
+ * front end and the replicas of its host each run an {@link Understudy}, and a {@link Crowd} buys
+ * from those. Compiled code stays, so one whole rehearsal is enough.
  */
 final class Rehearsal implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Rehearsal.class.getName());

@@ -21,7 +21,7 @@ import toystore.protocol.message.CacheLeaseMessages;
  * is lost, the front end repeats the request and gets the same answer.
  *
  * <p>This class makes decisions and sends nothing. The comments refer to the steps of a lease in
- * docs/design/cache.md.
+ * docs/internals/design/cache.md.
  */
 public class CacheSessions {
   /**

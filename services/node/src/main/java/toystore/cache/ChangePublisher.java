@@ -26,7 +26,7 @@ import toystore.protocol.message.ProductReadRequest;
  * published: readers see it, and the purchase that caused it is answered.
  *
  * <p>Changes that are announced during an invalidation round form the next round and share one
- * message. The comments refer to the steps of a change in docs/design/cache.md.
+ * message. The comments refer to the steps of a change in docs/internals/design/cache.md.
  */
 public final class ChangePublisher implements AutoCloseable {
   private final CacheSessions sessions;

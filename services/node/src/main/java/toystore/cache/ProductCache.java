@@ -22,7 +22,7 @@ import toystore.protocol.message.NodeDetails;
  * cache counts as empty. The catalog sends an invalidation before it publishes a change.
  *
  * <p>This class makes decisions and sends nothing. The comments refer to the steps of a read and of
- * a lease in docs/design/cache.md.
+ * a lease in docs/internals/design/cache.md.
  */
 public class ProductCache {
   /**

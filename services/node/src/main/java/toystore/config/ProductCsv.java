@@ -19,7 +19,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.pool.TermsChange;
 
-/** Reads and writes product files, which docs/operations.md describes. */
+/** Reads and writes product files, which docs/reference/product-files.md describes. */
 public final class ProductCsv {
   /** The largest number of products of a store. */
   public static final int MAX_PRODUCTS = 100_000;

@@ -17,7 +17,7 @@ import toystore.protocol.api.FailureText;
  * process ends. {@code toyctl} reads the exit code and this line.
  */
 final class ProcessExit {
-  // docs/operations.md explains these exit codes.
+  // docs/reference/toyctl.md explains these exit codes.
   static final int FAILED = 1;
   static final int USAGE = 2;
   static final int IN_USE = 6;

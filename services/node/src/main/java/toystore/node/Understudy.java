@@ -14,8 +14,8 @@ import toystore.protocol.message.RehearsalCue;
 
 /**
  * Runs a second, throwaway copy of a node inside its process, so that the JVM compiles the code of
- * a sale before the buyers come (docs/design/opening.md). The copy has other ports, files and
- * metrics, logs nothing, and ends instead of halting the process.
+ * a sale before the buyers come (docs/internals/design/opening.md). The copy has other ports, files
+ * and metrics, logs nothing, and ends instead of halting the process.
  */
 public final class Understudy implements AutoCloseable {
 

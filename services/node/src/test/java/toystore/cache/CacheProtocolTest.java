@@ -25,7 +25,7 @@ import toystore.tests.models.BreadthFirstSearch;
  *
  * <p>The system property {@code cache.search} starts a search with another budget, for example
  * {@code ticks=3,changes=2,renewals=3,misses=2}. The names are those of {@link CacheModelBudget}.
- * See {@code docs/correctness.md} for the command.
+ * See {@code docs/internals/correctness.md} for the command.
  */
 class CacheProtocolTest {
   @SuppressWarnings("ImmutableEnumChecker") // no test changes a budget

@@ -10,8 +10,9 @@ import java.util.List;
  * Lets a member that has lost its log rejoin its group under its old name. Such a member no longer
  * knows how it voted and which entries it acknowledged. Before the member votes again, it must have
  * every committed entry that it may have acknowledged. The member must never vote for another
- * member in a term in which it may have voted before the loss. {@code docs/design/replication.md}
- * proves that a member which rejoins through this class meets these conditions.
+ * member in a term in which it may have voted before the loss. {@code
+ * docs/internals/design/replication.md} proves that a member which rejoins through this class meets
+ * these conditions.
  *
  * <p>A member can rejoin only if its group has a leader, and if every other member answers and
  * knows who the members are. Otherwise, {@link #findRejoinPoint} fails with the reason and changes

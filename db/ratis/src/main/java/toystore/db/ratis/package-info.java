@@ -1,6 +1,6 @@
 /**
  * The engine that runs the replicated log with Apache Ratis. Only this package uses Ratis. {@code
- * docs/design/replication.md} explains what Ratis needs.
+ * docs/internals/design/replication.md} explains what Ratis needs.
  */
 @NullMarked
 package toystore.db.ratis;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds rows by a random id, in a table whose rows have the positions 0, 1, 2 and so on, and never
- * change their ids. See docs/design/storage.md#indexes-of-ids.
+ * change their ids. See docs/internals/design/storage.md#indexes-of-ids.
  *
  * <p>Memory has a short hash of each id, which leads to the few rows that may have the id. The file
  * has the same hashes in blocks that are only appended, so that a start need not read the rows.

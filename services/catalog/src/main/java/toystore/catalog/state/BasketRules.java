@@ -26,7 +26,8 @@ import toystore.protocol.sale.StockMove;
 
 /**
  * The catalog's decisions about baskets, and how its stock follows the journal of the order log
- * (docs/design/checkout.md). Like {@link HoldRules}, they use neither storage nor network.
+ * (docs/internals/design/checkout.md). Like {@link HoldRules}, they use neither storage nor
+ * network.
  */
 public final class BasketRules {
   private static final BasketHold.Answer ENDED =

@@ -9,8 +9,9 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 
 /**
- * The decisions of the catalog, described in docs/design/purchase.md. They use neither storage nor
- * network, so that a test can explore every sequence of messages with the production code.
+ * The decisions of the catalog, described in docs/internals/design/purchase.md. They use neither
+ * storage nor network, so that a test can explore every sequence of messages with the production
+ * code.
  */
 final class HoldRules {
   private HoldRules() {}

@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Registers counters and gauges. Each one needs a help text, which is also its text in
- * docs/metrics.md. A name such as {@code toystore.cache.hits} becomes {@code
+ * docs/reference/metrics.md. A name such as {@code toystore.cache.hits} becomes {@code
  * toystore_cache_hits_total} in Prometheus. If the value has a unit, the name ends with the unit.
  */
 public final class Meters {

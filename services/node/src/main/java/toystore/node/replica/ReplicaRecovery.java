@@ -18,7 +18,7 @@ import toystore.db.storage.StorageException;
 import toystore.node.engine.LogMove;
 
 /**
- * Makes a stopped replica the only member of a new group (docs/design/node.md). After an
+ * Makes a stopped replica the only member of a new group (docs/internals/design/node.md). After an
  * interruption, each step can be repeated: the old log stays until the H2 file has all its entries.
  *
  * @param <S> the type of the state to which the log applies its entries

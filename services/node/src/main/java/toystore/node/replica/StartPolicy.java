@@ -7,7 +7,7 @@ import toystore.db.log.LogGroup;
 /**
  * Decides from the condition of a member's files whether the member may start, and which files must
  * be rebuilt first. This class neither reads nor changes files. The table in {@code
- * docs/design/node.md} lists all cases.
+ * docs/internals/design/node.md} lists all cases.
  *
  * <p>A member must not take part in its group if it may have forgotten a vote, or entries that it
  * acknowledged. The H2 file of a member can be rebuilt from the member's own log if the log begins

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Says when a message to a leader may still take effect (docs/design/purchase.md). {@link
+ * Says when a message to a leader may still take effect (docs/internals/design/purchase.md). {@link
  * StampingCaller} puts the stamp before the body, and {@link CallAdmission} enforces it.
  *
  * @param term a term in which the receiver has led

@@ -40,7 +40,7 @@ import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.node.start.NewGroupCheck;
 
-/** Each row of the tables in {@code docs/design/node.md} is a row of a test here. */
+/** Each row of the tables in {@code docs/internals/design/node.md} is a row of a test here. */
 @Execution(ExecutionMode.CONCURRENT)
 class ReplicaStartupTest {
   private static final Migrations MIGRATIONS =

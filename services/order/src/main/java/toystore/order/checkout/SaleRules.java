@@ -30,8 +30,8 @@ import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.SaleStep;
 
 /**
- * Decides the checkouts and cancellations of one log entry (docs/design/checkout.md). The rules use
- * neither storage nor network, so that a model can drive them.
+ * Decides the checkouts and cancellations of one log entry (docs/internals/design/checkout.md). The
+ * rules use neither storage nor network, so that a model can drive them.
  */
 public final class SaleRules {
   /** The answer to a request whose key another request has used. */

@@ -31,10 +31,10 @@ import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.SaleStep;
 
 /**
- * Decides checkouts and cancellations while this replica leads (docs/design/checkout.md). A batch
- * gets one attempt: one call to the catalog, one log entry unless nothing changes, and another call
- * if units return. The front end repeats what stays undecided, so a request that must wait delays
- * no other.
+ * Decides checkouts and cancellations while this replica leads (docs/internals/design/checkout.md).
+ * A batch gets one attempt: one call to the catalog, one log entry unless nothing changes, and
+ * another call if units return. The front end repeats what stays undecided, so a request that must
+ * wait delays no other.
  */
 public final class SaleService {
   private static final SaleAnswer NO_CHECKOUT =

@@ -6,8 +6,9 @@ import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
 
 /**
- * The decisions of the order log, described in docs/design/purchase.md. They use neither storage
- * nor network, so that a test can explore every sequence of messages with the production code.
+ * The decisions of the order log, described in docs/internals/design/purchase.md. They use neither
+ * storage nor network, so that a test can explore every sequence of messages with the production
+ * code.
  */
 public final class OrderNumbering {
   private OrderNumbering() {}

@@ -15,8 +15,8 @@ import toystore.protocol.message.PurchaseRequest;
 
 /**
  * Places orders for purchases that already have a hold (steps 4 to 6 of a purchase in
- * docs/design/purchase.md): proposes the purchases to the log, and reports to the catalog what
- * became of each hold.
+ * docs/internals/design/purchase.md): proposes the purchases to the log, and reports to the catalog
+ * what became of each hold.
  */
 final class OrderPlacement {
   private final OrderProposer proposer;

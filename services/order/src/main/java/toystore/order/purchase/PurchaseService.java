@@ -28,7 +28,7 @@ import toystore.protocol.sale.SaleRequest;
 
 /**
  * Decides purchases while this replica leads. The comments refer to the steps of a purchase in
- * docs/design/purchase.md.
+ * docs/internals/design/purchase.md.
  *
  * <p>If a step fails, the purchase stays undecided. The catalog later asks whether an order refers
  * to the hold. A client that got no answer can find its order, if there is one, by the order id.

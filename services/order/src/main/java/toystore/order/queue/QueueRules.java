@@ -26,9 +26,9 @@ import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.sale.SaleStep;
 
 /**
- * Decides one round in the order log (docs/design/pools.md). The leader has chosen who is next;
- * these rules make sure that nothing on which it counted has changed. They use neither storage nor
- * network.
+ * Decides one round in the order log (docs/internals/design/pools.md). The leader has chosen who is
+ * next; these rules make sure that nothing on which it counted has changed. They use neither
+ * storage nor network.
  */
 public final class QueueRules {
 

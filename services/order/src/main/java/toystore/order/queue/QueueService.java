@@ -33,8 +33,8 @@ import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;
 
 /**
- * Serves the queues while this replica leads (docs/design/pools.md). One round runs at a time, for
- * new requests or because the stock has changed.
+ * Serves the queues while this replica leads (docs/internals/design/pools.md). One round runs at a
+ * time, for new requests or because the stock has changed.
  */
 public final class QueueService implements Queues {
 

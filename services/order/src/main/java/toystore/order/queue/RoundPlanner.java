@@ -28,8 +28,8 @@ import toystore.protocol.sale.SaleAnswer;
 
 /**
  * Plans who leaves the queues in one round, and whose turn it is, from one state of the catalog
- * (docs/design/pools.md). {@link Admission} then decides the new requests. Neither uses storage or
- * network.
+ * (docs/internals/design/pools.md). {@link Admission} then decides the new requests. Neither uses
+ * storage or network.
  */
 public final class RoundPlanner {
 

@@ -1,4 +1,4 @@
-/** The queues of pools: waiting checkouts, draws and turns (docs/design/pools.md). */
+/** The queues of pools: waiting checkouts, draws and turns (docs/internals/design/pools.md). */
 @NullMarked
 package toystore.order.queue;
 

@@ -13,7 +13,10 @@ import toystore.protocol.sale.SaleAnswer;
 import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.token.TokenTable;
 
-/** Gives each client its own keys for purchases, after the takeover (docs/design/clients.md). */
+/**
+ * Gives each client its own keys for purchases, after the takeover
+ * (docs/internals/design/clients.md).
+ */
 public final class ClientKeys {
   private static final String AGAIN = "keys now belong to their clients";
 

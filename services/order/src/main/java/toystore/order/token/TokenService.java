@@ -28,8 +28,8 @@ import toystore.protocol.token.TokenMessages;
 import toystore.protocol.token.TokenTable;
 
 /**
- * What the order leader does for access tokens (docs/design/clients.md). Before each call, this
- * replica must have applied all committed entries.
+ * What the order leader does for access tokens (docs/internals/design/clients.md). Before each
+ * call, this replica must have applied all committed entries.
  */
 public final class TokenService {
   private static final System.Logger LOG = System.getLogger(TokenService.class.getName());

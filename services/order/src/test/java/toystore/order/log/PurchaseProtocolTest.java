@@ -18,12 +18,12 @@ import toystore.tests.models.LongHashSet;
 
 /**
  * Explores every sequence of messages, crashes, delays, repetitions and losses of a purchase,
- * breadth first. The purchase is described in docs/design/purchase.md. The decisions of the log are
- * made by the production code.
+ * breadth first. The purchase is described in docs/internals/design/purchase.md. The decisions of
+ * the log are made by the production code.
  *
  * <p>The system property {@code purchase.search} starts a search within other bounds: the stock,
  * the holds that each leader may ask for, and whether messages can be removed, for example {@code
- * 2,3,false}. See {@code docs/correctness.md} for the command.
+ * 2,3,false}. See {@code docs/internals/correctness.md} for the command.
  */
 class PurchaseProtocolTest {
   /** The result of a search. */

@@ -7,7 +7,7 @@ import toystore.protocol.codec.CborRecord;
 
 /**
  * The messages with which the catalog keeps the caches of front ends up to date
- * (docs/design/cache.md).
+ * (docs/internals/design/cache.md).
  */
 public final class CacheLeaseMessages {
   private CacheLeaseMessages() {}

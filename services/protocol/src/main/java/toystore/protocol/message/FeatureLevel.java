@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The feature levels. A store has a level once all replicas of both groups have said that they know
- * it. Before that, nobody logs or sends what came with it (docs/design/checkout.md).
+ * it. Before that, nobody logs or sends what came with it (docs/internals/design/checkout.md).
  */
 public final class FeatureLevel {
   /** Purchases without a customer. The journal has not begun. */

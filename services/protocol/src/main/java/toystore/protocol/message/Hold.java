@@ -145,7 +145,7 @@ public record Hold(UUID holdId, String name, int quantity, @Nullable UUID orderI
 
   /**
    * A request of the catalog to the order leader to decide the outcome of holds
-   * (docs/design/purchase.md).
+   * (docs/internals/design/purchase.md).
    */
   public record InDoubtBatch(List<InDoubt> holds) implements CborValue {
     public InDoubtBatch {

@@ -1,7 +1,8 @@
 package toystore.protocol.message;
 
 /**
- * A front end asks a replica of its host to take part in a rehearsal (docs/design/opening.md).
+ * A front end asks a replica of its host to take part in a rehearsal
+ * (docs/internals/design/opening.md).
  *
  * @param portBase the port base of the throwaway store, which also identifies the rehearsal
  * @param millis how long the rehearsal lasts at most; 0 ends it

@@ -8,7 +8,7 @@ import toystore.protocol.message.Stock;
 
 /**
  * The messages with which the order leader keeps a copy of the <em>shared rows</em>: the pools, and
- * the products that use one or have ever used one (docs/design/pools.md).
+ * the products that use one or have ever used one (docs/internals/design/pools.md).
  */
 public final class PoolChanges {
 

@@ -1,4 +1,4 @@
-/** The rows and messages of checkouts and cancellations (docs/design/checkout.md). */
+/** The rows and messages of checkouts and cancellations (docs/internals/design/checkout.md). */
 @NullMarked
 package toystore.protocol.sale;
 

@@ -38,8 +38,8 @@ import toystore.protocol.api.Draw;
 
 /**
  * Uses three catalog nodes and two front ends. If a catalog node is killed or loses all its data,
- * clients wait but see no errors. The test checks the promises P1 to P4 of docs/correctness.md, and
- * P5 across front ends.
+ * clients wait but see no errors. The test checks the promises P1 to P4 of
+ * docs/internals/correctness.md, and P5 across front ends.
  */
 @Tag("long")
 class CatalogGroupTest {

@@ -68,7 +68,7 @@ class Java17ClientTest {
   @Test
   @DisplayName("The first example of the manual runs, and is that of the class ToyStore")
   void firstExampleRuns(TestStore store) throws Exception {
-    String example = examples(SourceTree.HOME.resolve("docs/api.md")).getFirst();
+    String example = examples(SourceTree.HOME.resolve("docs/reference/java.md")).getFirst();
     String documentation =
         Files.readString(
             SourceTree.HOME.resolve("services/client/src/main/java/toystore/client/ToyStore.java"));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Compares the metrics of a running store with docs/metrics.md. */
+/** Compares the metrics of a running store with docs/reference/metrics.md. */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class MetricsTest {
@@ -33,8 +33,8 @@ class MetricsTest {
   private static final String OPEN_METRICS = "application/openmetrics-text";
 
   /**
-   * A row of the table in docs/metrics.md. The columns are name, type, unit, labels, nodes,
-   * meaning.
+   * A row of the table in docs/reference/metrics.md. The columns are name, type, unit, labels,
+   * nodes, meaning.
    */
   private static final Pattern ROW =
       Pattern.compile(
@@ -90,7 +90,7 @@ class MetricsTest {
   }
 
   @Test
-  @DisplayName("The metrics of each kind of node are those in docs/metrics.md")
+  @DisplayName("The metrics of each kind of node are those in docs/reference/metrics.md")
   void metricsAreDocumented(TestStore store) throws IOException {
     assertDocumented(store);
   }
@@ -114,7 +114,7 @@ class MetricsTest {
 
   static void assertDocumented(TestStore store) throws IOException {
     addPool(store);
-    String document = Files.readString(SourceTree.HOME.resolve("docs/metrics.md"), UTF_8);
+    String document = Files.readString(SourceTree.HOME.resolve("docs/reference/metrics.md"), UTF_8);
     Map<String, Set<Metric>> documented = new TreeMap<>();
     Matcher row = ROW.matcher(document);
     while (row.find()) {

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The rules of pools, sale times and queues in docs/api.md, as a shop sees them over HTTP. */
+/**
+ * The rules of pools, sale times and queues in docs/reference/api.md, as a shop sees them over
+ * HTTP.
+ */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class PoolRulesTest {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A store with certificates before an opening (docs/design/opening.md). */
+/** A store with certificates before an opening (docs/internals/design/opening.md). */
 @Tag("slow")
 class RehearsalTest {
   private static final List<String> NODES =

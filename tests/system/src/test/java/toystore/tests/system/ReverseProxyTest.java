@@ -79,7 +79,8 @@ class ReverseProxyTest {
     encrypted = "https://" + encryptedAddress + "/store/";
     plain = "http://" + plainAddress + "/store/";
     Matcher manual =
-        CONFIGURATION.matcher(Files.readString(SourceTree.HOME.resolve("docs/three-hosts.md")));
+        CONFIGURATION.matcher(
+            Files.readString(SourceTree.HOME.resolve("docs/operating/reverse-proxy.md")));
     assertThat(manual.find()).isTrue();
     String configuration =
         manual

@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shop with one thread and no faults, as docs/api.md describes it. It shares no code with the
- * store. A request returns every answer that the rules allow, because they leave the order of some
- * refusals open. What the store does by itself is {@link #due}.
+ * A shop with one thread and no faults, as docs/reference/api.md describes it. It shares no code
+ * with the store. A request returns every answer that the rules allow, because they leave the order
+ * of some refusals open. What the store does by itself is {@link #due}.
  */
 final class SequentialShop {
   /** A wrong rule, which the comparison with a store must find. */

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/three-hosts.md} on three hosts, with the archive of the distribution. */
+/**
+ * Follows {@code docs/operating/three-hosts.md} on three hosts, with the archive of the
+ * distribution.
+ */
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class SeveralHostsTest {
@@ -40,7 +43,8 @@ class SeveralHostsTest {
     String archive = new ToyctlProcess().run("build", "--archive").succeeded().out().strip();
     Path empty = Files.createFile(temp.resolve("empty"));
     Matcher command =
-        COMMAND.matcher(Files.readString(SourceTree.HOME.resolve("docs/three-hosts.md"), UTF_8));
+        COMMAND.matcher(
+            Files.readString(SourceTree.HOME.resolve("docs/operating/three-hosts.md"), UTF_8));
     int commands = 0;
     try (TestHosts hosts = new TestHosts(temp);
         ExecutorService starts = Executors.newVirtualThreadPerTaskExecutor()) {

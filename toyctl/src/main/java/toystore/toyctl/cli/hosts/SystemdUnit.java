@@ -30,7 +30,7 @@ record SystemdUnit(
   String text() {
     return """
     # Written by 'toyctl service install'. The main process is the supervisor, which starts the nodes
-    # of this host and restarts those that crash. See docs/three-hosts.md.
+    # of this host and restarts those that crash. See docs/reference/toyctl.md.
     [Unit]
     Description=Toy store
     Wants=network-online.target

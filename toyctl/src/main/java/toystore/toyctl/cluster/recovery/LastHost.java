@@ -28,7 +28,7 @@ import toystore.toyctl.cluster.process.NodeProcess;
 
 /**
  * Turns the stopped replicas in one data directory into a store with one replica in each group
- * (docs/design/node.md). The replicas do the work in processes of their own.
+ * (docs/internals/design/node.md). The replicas do the work in processes of their own.
  */
 public final class LastHost {
   /** The time limit only ends a process that hangs. */

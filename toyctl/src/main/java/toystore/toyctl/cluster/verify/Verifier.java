@@ -18,10 +18,10 @@ import toystore.protocol.message.Stock;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /**
- * Verifies promises P2 to P4 of docs/correctness.md on a running store, with or without load. The
- * verifier first reads the stock and appends a fence (an entry that marks an index) to the order
- * log. The verifier then compares all rows of all replicas up to the fence, compares the catalog
- * nodes, and reads the stock again.
+ * Verifies promises P2 to P4 of docs/internals/correctness.md on a running store, with or without
+ * load. The verifier first reads the stock and appends a fence (an entry that marks an index) to
+ * the order log. The verifier then compares all rows of all replicas up to the fence, compares the
+ * catalog nodes, and reads the stock again.
  */
 public final class Verifier {
   private final StoreConfig config;

@@ -16,7 +16,7 @@ import toystore.db.raft.model.RaftSimulation.Mistake;
 /**
  * Visits every state that three members can reach within small bounds. The system property {@code
  * raft.search} starts a search within other bounds: the numbers of terms, entries and crashes, for
- * example {@code 3,3,2}. See {@code docs/correctness.md} for the command.
+ * example {@code 3,3,2}. See {@code docs/internals/correctness.md} for the command.
  */
 class ExhaustiveSearchTest {
   @Test

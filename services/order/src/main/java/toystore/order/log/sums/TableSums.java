@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 import toystore.db.storage.Database;
 
 /**
- * Keeps the sums of each whole block of a table's rows; see docs/design/storage.md#sums-of-sales.
- * Only the writer thread adds rows, and any thread may read.
+ * Keeps the sums of each whole block of a table's rows; see
+ * docs/internals/design/storage.md#sums-of-sales. Only the writer thread adds rows, and any thread
+ * may read.
  */
 public final class TableSums {
   public static final int BLOCK_ROWS = 4_096;
