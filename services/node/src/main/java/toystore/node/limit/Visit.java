@@ -16,7 +16,10 @@ import toystore.node.failure.OverloadedException;
 public final class Visit {
   static final ScopedValue<Visit> CURRENT = ScopedValue.newInstance();
 
-  /** Longer sales wait in a {@link FairQueue} instead, where they cannot keep short ones out. */
+  /**
+   * A longer sale waits in the line too. It then gives up its place at once and continues in a
+   * {@link FairQueue}, so that it keeps no short one out.
+   */
   private static final int MAX_BODY_BYTES = MemoryBudget.SHORT_BYTES;
 
   /** The shortest Retry-After. */
@@ -83,10 +86,13 @@ public final class Visit {
    * before the response is written, so that no slow client has a place.
    */
   public void arrived(long bodyBytes) throws InterruptedException {
-    if (stage == Stage.ARRIVING && bodyBytes <= MAX_BODY_BYTES) {
+    if (stage == Stage.ARRIVING) {
       long since = clock.getAsLong();
       stage = entrance.enter() ? Stage.INSIDE : Stage.REFUSED;
       waitedNanos = clock.getAsLong() - since;
+      if (stage == Stage.INSIDE && bodyBytes > MAX_BODY_BYTES) {
+        leave();
+      }
     }
   }
 

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.config.StoreConfig;
 import toystore.node.limit.Entrance;
 import toystore.node.limit.Visit;
@@ -46,7 +48,7 @@ class RushTest {
                     (request, response) -> {
                       byte[] body = request.content().inputStream().readAllBytes();
                       var _ = Visit.current().deadline(Duration.ofSeconds(10));
-                      if (body.length == 2) {
+                      if (body.length == 2 || body.length == 6_000) {
                         decisions.acquire();
                       }
                       response.send();
@@ -78,7 +80,7 @@ class RushTest {
   }
 
   @Test
-  @DisplayName("Confirms, reads and long sales pass the sales that wait, however those were sent")
+  @DisplayName("Confirms and reads pass the sales that wait, however those were sent")
   void othersPass() throws IOException {
     start(Duration.ofMinutes(1));
     Socket first = send(SALE + "{}");
@@ -94,13 +96,51 @@ class RushTest {
 
     assertThat(status(send(SALE.replace("/sales", "/sales/1/confirm") + "{}"))).isEqualTo("200");
     assertThat(status(send("GET /status HTTP/1.1\r\nHost: x\r\n\r\n"))).isEqualTo("200");
-    assertThat(status(send(SALE.replace(": 2", ": 5000") + " ".repeat(5_000)))).isEqualTo("200");
 
     decisions.release(2);
     assertThat(status(first)).isEqualTo("200");
     assertThat(status(inChunks)).isEqualTo("200");
     decisions.release();
     assertThat(status(inParts)).isEqualTo("200");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/sales,5000",
+    "/sales/,3",
+    "/sales//,3",
+    "/sales%2f,3",
+    "/%2573ales,3",
+    "/sales/.,3",
+    "/sales/x/..,3",
+    "/%5b%73,3",
+    "/%73ales,3",
+    "/sales;a=b,3",
+    "//sales,3",
+    "/x/../sales,3",
+    "/./sales,3",
+    "http://x/sales,3"
+  })
+  @DisplayName("No padding and no spelling of its path lets a sale pass the line")
+  void nobodySkipsTheLine(String path, int length) throws IOException {
+    start(Duration.ofMillis(10));
+    var _ = send(SALE + "{}");
+    await().until(decisions::hasQueuedThreads);
+
+    Socket other =
+        send(SALE.replace("/sales", path).replace(": 2", ": " + length) + " ".repeat(length));
+
+    assertThat(status(other)).isIn("503", "404", "400");
+  }
+
+  @Test
+  @DisplayName("A long sale gives up its place at once, so it keeps no short one out")
+  void longSaleKeepsNoPlace() throws IOException {
+    start(Duration.ofMinutes(1));
+    var _ = send(SALE.replace(": 2", ": 6000") + " ".repeat(6_000));
+    await().until(decisions::hasQueuedThreads);
+
+    assertThat(status(send(SALE.replace(": 2", ": 3") + "{ }"))).isEqualTo("200");
   }
 
   @Test

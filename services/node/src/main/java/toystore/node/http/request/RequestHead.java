@@ -2,6 +2,7 @@ package toystore.node.http.request;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.helidon.common.uri.UriEncoding;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bodyLength the length of the body in bytes, or {@link #CHUNKED}
  * @param replacement the head that Helidon receives if it does not understand the original head;
  *     otherwise null
- * @param postedTo the path of a POST without its query, or null for another method
+ * @param postedTo the path of a POST as the routing reads it, or null for another method
  */
 record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable String postedTo) {
   /** The value of {@link #bodyLength} if the body is sent in chunks. */
@@ -63,7 +64,7 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
     long bodyLength = fields.bodyLength(http10);
     int query = target.indexOf('?');
     String path = query < 0 ? target : target.substring(0, query);
-    String postedTo = method.equals("POST") ? path : null;
+    String postedTo = method.equals("POST") ? asRouted(path) : null;
     if (version.equals(VERSION) && target.equals(sent)) {
       return new RequestHead(bodyLength, null, postedTo);
     }
@@ -81,6 +82,12 @@ record RequestHead(long bodyLength, byte @Nullable [] replacement, @Nullable Str
     }
     return new RequestHead(
         bodyLength, head.append("\r\n").toString().getBytes(ISO_8859_1), postedTo);
+  }
+
+  /** Helidon finds a route also with escaped letters, and with a slash at the end. */
+  private static String asRouted(String path) {
+    String decoded = UriEncoding.decodeUri(path);
+    return decoded.endsWith("/") ? decoded.substring(0, decoded.length() - 1) : decoded;
   }
 
   private static int endOfLine(byte[] bytes, int from) {
