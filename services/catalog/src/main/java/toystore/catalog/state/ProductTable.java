@@ -2,6 +2,7 @@ package toystore.catalog.state;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.config.NameAppearance;
@@ -21,6 +23,10 @@ import toystore.protocol.api.ProductName;
  * does not depend on the number of products.
  */
 final class ProductTable {
+  /** Chooses among similar names, so that the order in which a start reads them does not count. */
+  private static final BinaryOperator<String> FIRST =
+      BinaryOperator.minBy(Comparator.<String>naturalOrder());
+
   private final Map<String, ProductRow> byName = new HashMap<>();
 
   /** Maps {@link ProductName#ignoringCase} of each name to the name. */
@@ -45,9 +51,9 @@ final class ProductTable {
       shared.put(before, product);
     }
     if (before == null) {
-      names.put(ProductName.ignoringCase(product.name()), product.name());
+      names.merge(ProductName.ignoringCase(product.name()), product.name(), FIRST);
       if (!NameAppearance.of(product.name()).equals(product.name())) {
-        oddNames.put(NameAppearance.ignoringCase(product.name()), product.name());
+        oddNames.merge(NameAppearance.ignoringCase(product.name()), product.name(), FIRST);
       }
     }
     byPosition.put(product.place(), product);

@@ -44,8 +44,14 @@ final class CatalogFixture implements AutoCloseable {
   private final Database database;
   private boolean closed;
   final CatalogState state;
+
+  /** The commands of {@link #apply}, by the index of their entry. */
+  final Map<Long, Applied> entries = new HashMap<>();
+
   long wallMs = 1_000;
   int level = FeatureLevel.POOLS;
+
+  record Applied(CatalogCommand command, CatalogCommand.Result result) {}
 
   /** A basket with the catalog's answer. */
   record Asked(BasketHold basket, BasketHold.Answer answer) {
@@ -104,7 +110,7 @@ final class CatalogFixture implements AutoCloseable {
         });
   }
 
-  private CatalogFixture(Path file, OtherCatalogs others) {
+  CatalogFixture(Path file, OtherCatalogs others) {
     database =
         Database.open(
             EmptyCatalogFile.TEMPLATE.at(file),
@@ -119,8 +125,10 @@ final class CatalogFixture implements AutoCloseable {
   }
 
   CatalogCommand.Result apply(CatalogCommand command) {
-    return (CatalogCommand.Result)
-        state.apply(new LogPosition(1, state.recoveredPosition().index() + 1), command.encode());
+    long index = state.recoveredPosition().index() + 1;
+    var result = (CatalogCommand.Result) state.apply(new LogPosition(1, index), command.encode());
+    entries.put(index, new Applied(command, result));
+    return result;
   }
 
   static List<PoolUse> uses(String text) {

@@ -1044,7 +1044,7 @@ class CatalogStateTest {
   }
 
   /** Another catalog, which sends its state in pages. */
-  private static OtherCatalogs from(CatalogState source, int pageSize) {
+  static OtherCatalogs from(CatalogState source, int pageSize) {
     return from(source, (leader, after) -> source.missedAfter(after, pageSize));
   }
 
