@@ -47,7 +47,8 @@ public final class OrderTables {
               "V6__id_indexes.sql",
               "V7__small_extensions.sql",
               "V8__queues.sql",
-              "V9__sums.sql"),
+              "V9__sums.sql",
+              "V10__joined_draws.sql"),
           Set.of(ARCHIVE));
 
   /** The largest number of Raft terms that a replica remembers. */

@@ -2,8 +2,10 @@ package toystore.order.queue;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +31,14 @@ public final class Admission {
   /** The lengths of all queues fit into one message. */
   static final int MAX_QUEUES = 2_000;
 
-  /** Keeps the different baskets within about 25 MB; see {@link Wish#weight}. */
+  /**
+   * Keeps the different baskets within about 25 MB; see {@link Wish#weight}. A queue never takes
+   * more than it leaves free, so the others still find room.
+   */
   static final long MAX_WEIGHT = 800_000;
+
+  /** With longer baskets, a few hundred entries would use up the room of their queue. */
+  static final int MAX_LINES = 100;
 
   static final Verdict CONTENDED =
       new Refuse(new SaleAnswer.Undecided("purchases in progress hold the last units"));
@@ -50,7 +58,10 @@ public final class Admission {
   private final RoundPlanner plan;
   private final PlannedStock stock;
   private final WaitingRoom room;
-  private final Set<String> entered = new HashSet<>();
+
+  /** The queues that a request of this round has entered, and the weight that it has added. */
+  private final Map<String, Integer> entered = new HashMap<>();
+
   private final Set<String> behindOpenHolds = new HashSet<>();
 
   /** A refusal can name every pool of its basket, and all answers must fit into one message. */
@@ -96,13 +107,14 @@ public final class Admission {
         demand.queues().stream()
             .filter(
                 pool ->
-                    entered.contains(pool.name())
+                    entered.containsKey(pool.name())
                         || plan.remaining(pool) > 0
                         || plan.obstacle(pool) != null)
             .toList();
+    // The pace holds a request back only behind a checkout that can be filled.
     for (Article pool : busy) {
       if (!stock.mayFit(demand)
-          || !plan.isDue(pool)
+          || (hasObstacle(pool) && !plan.isDue(pool))
           || plan.obstacle(pool) == RoundPlanner.Obstacle.OTHERS_FIRST) {
         return barred(Refusal.Reason.OTHERS_WAITING, pool);
       }
@@ -117,7 +129,6 @@ public final class Admission {
     if (refused != null) {
       return refused;
     }
-    busy.forEach(plan::countTurn);
     stock.take(demand, customer);
     return new Serve(null);
   }
@@ -138,11 +149,13 @@ public final class Admission {
   private Verdict enter(SaleRequest.Create create, Demand demand) {
     if (demand.queues().size() != 1
         || !plan.usesQueue(create.lines(), demand.queues().getFirst().name())) {
-      return new Refuse(
-          new SaleAnswer.Failed(
-              new ApiProblem(
-                  400,
-                  "a checkout can wait only if all its products use the same pool with a queue; buy the others without wait")));
+      return invalid(
+          "a checkout can wait only if all its products use the same pool with a queue; buy the others without wait");
+    }
+    if (create.lines().size() > MAX_LINES) {
+      return invalid(
+          "a checkout with wait can have at most %d lines, and this one has %d; ask for fewer products, or buy without wait"
+              .formatted(MAX_LINES, create.lines().size()));
     }
     Article pool = demand.queues().getFirst();
     String customer = requireNonNull(create.customer());
@@ -157,12 +170,7 @@ public final class Admission {
     if (refused != null) {
       return refused;
     }
-    var entry =
-        new QueueEntry(
-            pool.name(),
-            create.seconds(),
-            create.expectedCents(),
-            time != null && !plan.hasDrawnAhead(pool));
+    var entry = new QueueEntry(pool.name(), create.seconds(), create.expectedCents(), time != null);
     if (time == null
         && !hasObstacle(pool)
         && plan.isDue(pool)
@@ -195,18 +203,23 @@ public final class Admission {
 
   private boolean makeRoom(Article pool, List<Basket.Line> lines) {
     PoolQueue queue = room.queue(pool.name());
-    int newQueues = queue.length() == 0 && !entered.contains(pool.name()) ? 1 : 0;
+    int newQueues = queue.length() == 0 && !entered.containsKey(pool.name()) ? 1 : 0;
     int newWeight = queue.hasWish(lines) ? 0 : Wish.weight(lines);
+    long own = queue.weight() + entered.getOrDefault(pool.name(), 0) + newWeight;
     if (length >= MAX_WAITING
         || queues + newQueues > MAX_QUEUES
-        || (newWeight > 0 && weight + newWeight > MAX_WEIGHT)) {
+        || (newWeight > 0 && own > MAX_WEIGHT - weight - newWeight)) {
       return false;
     }
     length++;
     queues += newQueues;
     weight += newWeight;
-    entered.add(pool.name());
+    entered.merge(pool.name(), newWeight, Integer::sum);
     return true;
+  }
+
+  private static Verdict invalid(String message) {
+    return new Refuse(new SaleAnswer.Failed(new ApiProblem(400, message)));
   }
 
   private static Verdict barred(Refusal.Reason reason, Article pool) {

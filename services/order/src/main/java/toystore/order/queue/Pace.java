@@ -31,18 +31,27 @@ public final class Pace {
   }
 
   /** The time of the log from which the next turn may come. */
-  double dueMs(Article pool) {
+  double dueMs(Article pool, long nowMs) {
     if (pool.saleTerms().pace() == 0) {
       return 0;
     }
-    double loggedMs = journal.value(WaitingRoom.lastTurnIn(pool.name())) - SLACK_MS;
-    return Math.max(loggedMs, lastMs.getOrDefault(pool.name(), 0.0)) + intervalMs(pool);
+    double loggedMs = past(journal.value(WaitingRoom.lastTurnIn(pool.name())), nowMs) - SLACK_MS;
+    double ownMs = past(lastMs.getOrDefault(pool.name(), 0.0), nowMs);
+    return Math.max(loggedMs, ownMs) + intervalMs(pool);
+  }
+
+  /**
+   * Forgets a turn that seems to lie in the future. After a restore, the time of the log begins
+   * again at the wall clock. It also goes back for a leader whose last plan was never logged.
+   */
+  private static double past(double turnMs, long nowMs) {
+    return turnMs > nowMs ? 0 : turnMs;
   }
 
   /** Counts a turn that is due. */
   void take(Article pool, long nowMs) {
     if (pool.saleTerms().pace() > 0) {
-      double dueMs = dueMs(pool);
+      double dueMs = dueMs(pool, nowMs);
       lastMs.put(
           pool.name(),
           nowMs - dueMs <= SLACK_MS ? dueMs : nowMs - Math.max(0, SLACK_MS - intervalMs(pool)));

@@ -44,9 +44,14 @@ final class PlannedStock {
     return demand.beyond(this::free);
   }
 
+  /** The units that would be free if all open holds were released. */
+  long atBest(Article article) {
+    return free(article) + article.held();
+  }
+
   /** Whether a basket would fit if all open holds were released. */
   boolean mayFit(Demand demand) {
-    return demand.beyond(article -> free(article) + article.held()).isEmpty();
+    return demand.beyond(this::atBest).isEmpty();
   }
 
   List<Refusal.Line> overLimit(Demand demand, @Nullable String customer) {

@@ -62,8 +62,12 @@ final class PoolQueue {
   private int early;
   private long weight;
 
-  /** Adds a checkout whose number is higher than all before. */
-  synchronized void add(CheckoutRow checkout) {
+  /**
+   * Adds a checkout whose number is higher than all before.
+   *
+   * @param awaitsDraw must be true while any other checkout awaits one
+   */
+  synchronized void add(CheckoutRow checkout, boolean awaitsDraw) {
     if (slots == numbers.length) {
       resize(slots + slots / 4 + MIN_SLOTS);
     }
@@ -79,7 +83,7 @@ final class PoolQueue {
     slotAt[slots] = slots;
     placeOf[slots] = slots;
     inBlock[slots / BLOCK]++;
-    if (requireNonNull(checkout.entry()).early() || early > 0) {
+    if (awaitsDraw) {
       int at = 2 * (slots - placed);
       ids = at < ids.length ? ids : Arrays.copyOf(ids, 2 * (at / 2 + at / 8 + MIN_SLOTS));
       ids[at] = checkout.id().getMostSignificantBits();

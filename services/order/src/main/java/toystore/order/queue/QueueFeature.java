@@ -25,6 +25,7 @@ import toystore.order.log.OrderLogCommand;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.PoolDrawn;
 import toystore.protocol.sale.QueueRound;
 
 /** The queues in one replica of the order log. H2 has only the numbers of the waiting checkouts. */
@@ -39,13 +40,30 @@ public final class QueueFeature implements OrderFeature {
 
   private final WaitingRoom room = new WaitingRoom();
   private final SaleBook book;
+  private final JoinedDraws joined;
 
-  /**
-   * Rebuilds the queues from the records of the waiting checkouts and of the draws between them.
-   */
+  /** Rebuilds the queues as they were after the last record in the file. */
   public QueueFeature(Journal journal, CheckoutFeature checkouts) {
     this.book = checkouts.bookForLog();
     Journal.View view = journal.forLog();
+    this.joined = new JoinedDraws(view);
+    if (joined.areKnown()) {
+      readWaiting(view);
+    } else {
+      view.between(0, view.count()).forEach(this::replay);
+    }
+  }
+
+  /** A queue keeps the slots of those who have left until its draws are sorted. */
+  private void replay(JournalRecord record) {
+    add(record);
+    if (record.entry() instanceof PoolDrawn) {
+      room.sort();
+    }
+  }
+
+  /** Reads only the records of the waiting checkouts, and of the draws between them. */
+  private void readWaiting(Journal.View view) {
     List<JournalRecord> waiting = view.read(c -> after(c, -1));
     Deque<Long> draws =
         new ArrayDeque<>(
@@ -53,13 +71,14 @@ public final class QueueFeature implements OrderFeature {
                 ? List.of()
                 : view.list(WaitingRoom.DRAWS, waiting.getFirst().number(), Integer.MAX_VALUE));
     while (!waiting.isEmpty()) {
+      long last = waiting.getLast().number();
+      Set<Long> joiners = joined.between(waiting.getFirst().number(), last);
       for (JournalRecord record : waiting) {
         while (!draws.isEmpty() && draws.getFirst() < record.number()) {
           room.add(requireNonNull(view.record(draws.removeFirst())));
         }
-        room.add(record);
+        room.add(record, joiners.contains(record.number()));
       }
-      long last = waiting.getLast().number();
       waiting = view.read(c -> after(c, last));
     }
     draws.forEach(number -> room.add(requireNonNull(view.record(number))));
@@ -100,6 +119,9 @@ public final class QueueFeature implements OrderFeature {
 
   @Override
   public void add(JournalRecord record) {
+    if (room.joinsDraw(record)) {
+      joined.add(record.number());
+    }
     room.add(record);
   }
 
@@ -123,6 +145,7 @@ public final class QueueFeature implements OrderFeature {
       delete.executeBatch();
     }
     WAITING.insert(transaction, List.copyOf(entered));
+    joined.write(transaction, records.getLast().number());
   }
 
   @Override

@@ -209,7 +209,7 @@ public final class QueueService implements Queues {
       return;
     }
     long nowMs = proposer.timeMs();
-    RoundPlanner plan = new RoundPlanner(room, book, stock, pace, nowMs);
+    RoundPlanner plan = new RoundPlanner(room, book, stock, rows.terms(), pace, nowMs);
     plan.serve(
         attempts.stream().mapToInt(attempt -> requireNonNull(attempt.wanted()).bytes()).sum());
     PlannedRound round = new PlannedRound(plan, attempts, catalog, proposer);
@@ -251,7 +251,8 @@ public final class QueueService implements Queues {
   /** The seeds are in the log before any turn is planned, so no failure can change a draw. */
   private void draw(Function<String, @Nullable Article> stock, Deadline deadline) throws Exception {
     while (true) {
-      RoundPlanner plan = new RoundPlanner(room, book, stock, pace, proposer.timeMs());
+      RoundPlanner plan =
+          new RoundPlanner(room, book, stock, rows.terms(), pace, proposer.timeMs());
       List<QueueRound.Opening> draws = plan.draws(rows.opened(), this::seed);
       if (draws.isEmpty()) {
         rows.opened().clear();

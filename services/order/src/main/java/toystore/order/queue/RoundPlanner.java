@@ -50,6 +50,7 @@ public final class RoundPlanner {
   private final WaitingRoom room;
   private final SaleBook book;
   private final PlannedStock stock;
+  private final Object terms;
   private final Pace pace;
   private final long nowMs;
   private final long revision;
@@ -65,17 +66,20 @@ public final class RoundPlanner {
    * Begins a plan.
    *
    * @param rows a linearizable state of the shared rows, and of all products in new requests
+   * @param terms the {@link SharedRows#terms} of that state
    * @param nowMs the time of the log
    */
   public RoundPlanner(
       WaitingRoom room,
       SaleBook book,
       Function<String, @Nullable Article> rows,
+      Object terms,
       Pace pace,
       long nowMs) {
     this.room = room;
     this.book = book;
     this.stock = new PlannedStock(book, rows);
+    this.terms = terms;
     this.pace = pace;
     this.nowMs = nowMs;
     this.revision = book.journal().value(WaitingRoom.REVISION);
@@ -92,8 +96,9 @@ public final class RoundPlanner {
   }
 
   /**
-   * The draws that must be logged before anything else is planned. A catalog with older files opens
-   * a pool again, but its count of openings shows that.
+   * The draws that must be logged before anything else is planned. A catalog with older files
+   * repeats openings that the journal has counted. Such an opening has a draw only if somebody has
+   * entered for it, and those who have a place keep it.
    *
    * @param pools the pools that may have opened, besides those in which somebody waits
    */
@@ -117,12 +122,6 @@ public final class RoundPlanner {
     return draws;
   }
 
-  /** Whether the next opening of a pool has had its draw, as in a catalog with older files. */
-  boolean hasDrawnAhead(Article pool) {
-    return pool.saleTerms().openings()
-        < book.journal().value(WaitingRoom.drawnOpeningsOf(pool.name()));
-  }
-
   private static boolean hasQueue(Article pool) {
     return !pool.retired() && pool.saleTerms().queue() && !pool.saleTerms().closed();
   }
@@ -144,14 +143,15 @@ public final class RoundPlanner {
     Set<Wish> candidates = new HashSet<>();
     boolean ending = false;
     for (Wish wish : queue.wishes()) {
-      Demand demand = stock.demand(wish.lines(), true);
-      SaleAnswer.Barred time = demand.problem() == null ? demand.outOfTime() : null;
-      if (demand.problem() != null
-          || !usesQueue(wish.lines(), name)
-          || (time != null && time.reason() == Refusal.Reason.CLOSED)) {
+      if (!terms.equals(wish.terms)) {
+        wish.prospect = prospect(wish, name);
+        wish.terms = terms;
+        wish.lacks = null;
+      }
+      if (wish.prospect == Wish.Prospect.ENDS) {
         // These end even if the change is undone before all have had their round.
         wish.endsBelow = revision + 1;
-      } else if (time == null && stock.mayFit(demand)) {
+      } else if (wish.prospect == Wish.Prospect.OPEN && !stillLacks(wish)) {
         candidates.add(wish);
       }
       ending |= wish.endsBelow > 0;
@@ -162,6 +162,37 @@ public final class RoundPlanner {
     if (!candidates.isEmpty()) {
       giveTurns(requireNonNull(stock.row(name)), queue, candidates);
     }
+  }
+
+  private Wish.Prospect prospect(Wish wish, String pool) {
+    Demand demand = stock.demand(wish.lines(), true);
+    if (demand.problem() != null || !usesQueue(wish.lines(), pool)) {
+      return Wish.Prospect.ENDS;
+    }
+    SaleAnswer.Barred time = demand.outOfTime();
+    if (time == null) {
+      return Wish.Prospect.OPEN;
+    }
+    return time.reason() == Refusal.Reason.CLOSED ? Wish.Prospect.ENDS : Wish.Prospect.NOT_OPEN;
+  }
+
+  private boolean stillLacks(Wish wish) {
+    return wish.lacks != null && stock.atBest(requireNonNull(stock.row(wish.lacks))) < wish.needs;
+  }
+
+  /** The demand of a basket that may fit. For any other, notes what it lacks and returns null. */
+  private @Nullable Demand ifItMayFit(Wish wish) {
+    if (stillLacks(wish)) {
+      return null;
+    }
+    Demand demand = stock.demand(wish.lines(), true);
+    List<Refusal.Line> lacking = demand.beyond(stock::atBest);
+    if (lacking.isEmpty()) {
+      return demand;
+    }
+    wish.lacks = lacking.getFirst().name();
+    wish.needs = lacking.getFirst().wanted();
+    return null;
   }
 
   /** Whether the pool has a queue, and all of these products use it. They must exist. */
@@ -201,8 +232,8 @@ public final class RoundPlanner {
     Iterator<PoolQueue.Waiter> waiters = queue.inOrder(candidates::contains);
     while (!candidates.isEmpty() && waiters.hasNext()) {
       PoolQueue.Waiter next = waiters.next();
-      Demand demand = stock.demand(next.wish().lines(), true);
-      if (!stock.mayFit(demand)) {
+      Demand demand = ifItMayFit(next.wish());
+      if (demand == null) {
         candidates.remove(next.wish());
         continue;
       }
@@ -221,7 +252,7 @@ public final class RoundPlanner {
       return Obstacle.OPEN_HOLDS;
     }
     if (!isDue(pool)) {
-      againAtMs = Math.min(againAtMs, pace.dueMs(pool));
+      againAtMs = Math.min(againAtMs, pace.dueMs(pool, nowMs));
       return Obstacle.OTHERS_FIRST;
     }
     if (!served.admits(checkout)) {
@@ -290,7 +321,7 @@ public final class RoundPlanner {
   }
 
   boolean isDue(Article pool) {
-    return pace.dueMs(pool) <= nowMs;
+    return pace.dueMs(pool, nowMs) <= nowMs;
   }
 
   void countTurn(Article pool) {

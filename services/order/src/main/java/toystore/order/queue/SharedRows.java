@@ -27,8 +27,8 @@ import toystore.protocol.sale.SalePaths;
  */
 public final class SharedRows {
 
-  /** Most products of a pool have equal terms, and share one object. */
-  private static final int MAX_KNOWN_TERMS = 1_000;
+  /** Most products of a pool have equal terms and uses, and share one object for each. */
+  private static final int MAX_KNOWN = 10_000;
 
   private record Row(
       String name,
@@ -49,10 +49,12 @@ public final class SharedRows {
   private final Source catalog;
   private final Map<String, Article> rows = new ConcurrentHashMap<>();
   private final Map<SaleTerms, SaleTerms> knownTerms = new HashMap<>();
+  private final Map<PoolUse, PoolUse> knownUses = new HashMap<>();
   private final Set<String> opened = new LinkedHashSet<>();
   private @Nullable UUID epoch;
   private long last;
   private long changes;
+  private Object allTerms = new Object();
 
   public SharedRows(Source catalog) {
     this.catalog = catalog;
@@ -100,15 +102,13 @@ public final class SharedRows {
   }
 
   private void put(Stock stock) {
-    if (knownTerms.size() == MAX_KNOWN_TERMS) {
-      knownTerms.clear();
-    }
     SaleTerms all = stock.saleTerms();
     SaleTerms terms =
-        knownTerms.computeIfAbsent(
+        known(
+            knownTerms,
             new SaleTerms(
                 all.pool(),
-                all.uses(),
+                all.uses().stream().map(use -> known(knownUses, use)).toList(),
                 all.opensAtMs(),
                 all.closesAtMs(),
                 all.opened(),
@@ -116,8 +116,7 @@ public final class SharedRows {
                 all.queue(),
                 all.pace(),
                 all.openings(),
-                null),
-            each -> each);
+                null));
     Article before =
         rows.put(
             stock.name(),
@@ -129,10 +128,22 @@ public final class SharedRows {
                 stock.retired(),
                 stock.unitsPerCustomer(),
                 terms));
-    if (terms.queue() && terms.opened() && (before == null || !before.saleTerms().equals(terms))) {
-      opened.add(stock.name());
+    if (before == null
+        || !before.saleTerms().equals(terms)
+        || before.retired() != stock.retired()) {
+      allTerms = new Object();
+      if (terms.queue() && terms.opened()) {
+        opened.add(stock.name());
+      }
     }
     changes++;
+  }
+
+  private static <T> T known(Map<T, T> values, T value) {
+    if (values.size() == MAX_KNOWN) {
+      values.clear();
+    }
+    return values.computeIfAbsent(value, each -> each);
   }
 
   /** Forgets everything. */
@@ -140,12 +151,18 @@ public final class SharedRows {
     rows.clear();
     opened.clear();
     epoch = null;
+    allTerms = new Object();
     changes++;
   }
 
   /** Grows whenever a row changes. */
   long changes() {
     return changes;
+  }
+
+  /** An object that stays the same until a row comes, goes, retires or gets other terms. */
+  Object terms() {
+    return allTerms;
   }
 
   /** The pools with a queue that may have opened. The caller removes those that need no draw. */

@@ -70,11 +70,32 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
     return requireNonNull(checkout.entry()).pool();
   }
 
+  /**
+   * Whether the next record adds a checkout that is not early itself, behind checkouts that await a
+   * draw. It then takes part in their draw, and the record of the draw counts it.
+   */
+  boolean joinsDraw(JournalRecord record) {
+    return record.entry() instanceof CheckoutEntry.Waiting(_, CheckoutRow checkout)
+        && !isEarly(checkout)
+        && queue(poolOf(checkout)).early() > 0;
+  }
+
+  private static boolean isEarly(CheckoutRow checkout) {
+    return requireNonNull(checkout.entry()).early();
+  }
+
   /** Follows the next record of the journal. */
   public void add(JournalRecord record) {
+    add(record, joinsDraw(record));
+  }
+
+  /** Follows a record, given what {@link #joinsDraw} said when it was the next one. */
+  void add(JournalRecord record, boolean joinsDraw) {
     switch (record.entry()) {
       case CheckoutEntry.Waiting(_, CheckoutRow checkout) ->
-          queues.computeIfAbsent(poolOf(checkout), _ -> new PoolQueue()).add(checkout);
+          queues
+              .computeIfAbsent(poolOf(checkout), _ -> new PoolQueue())
+              .add(checkout, joinsDraw || isEarly(checkout));
       case CheckoutEntry.Turn(_, CheckoutRow checkout) -> remove(checkout);
       case CheckoutEntry.Left(CheckoutRow checkout, _) -> remove(checkout);
       case PoolDrawn(Draw draw, _) -> queue(draw.name()).draw(draw);

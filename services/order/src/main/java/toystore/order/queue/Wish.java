@@ -1,6 +1,7 @@
 package toystore.order.queue;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
 
 /**
@@ -16,6 +17,25 @@ final class Wish {
 
   /** The leader has seen that the checkouts with lower numbers must end. This is not replicated. */
   volatile long endsBelow;
+
+  /** What the terms of its products and pools allow a basket, whatever the stock is. */
+  enum Prospect {
+    ENDS,
+    NOT_OPEN,
+    OPEN
+  }
+
+  // What the leader's last plan has found, so that the next one need not read the lines again.
+  Prospect prospect = Prospect.NOT_OPEN;
+
+  /** The {@link SharedRows#terms} for which the other findings hold. */
+  @Nullable Object terms;
+
+  /** A product or pool that had too few units, or null. */
+  @Nullable String lacks;
+
+  /** The units that the basket needs of it. */
+  int needs;
 
   Wish(List<Basket.Line> lines) {
     this.lines =

@@ -36,7 +36,7 @@ public final class TokenFeature implements OrderFeature {
   }
 
   /** The tokens after the newest record. */
-  TokenTable table() {
+  public TokenTable table() {
     return table;
   }
 

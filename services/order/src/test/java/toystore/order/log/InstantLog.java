@@ -1,6 +1,7 @@
 package toystore.order.log;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -10,7 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.GroupContact;
@@ -21,6 +25,7 @@ import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
+import toystore.node.replica.MissedStateFetcher;
 import toystore.order.OrderMain;
 import toystore.order.journal.Journal;
 
@@ -34,6 +39,11 @@ public final class InstantLog implements ReplicatedLog {
   private long term = 1;
   private @Nullable List<Runnable> delayed;
   private Runnable atBarrier = () -> {};
+  private final NavigableMap<Long, byte[]> entries = new TreeMap<>();
+  private MissedStateFetcher.Source<OrderPage.Key, OrderPage> others =
+      (_, _) -> {
+        throw new IOException("there is no other replica");
+      };
 
   public InstantLog(Path directory) {
     this(directory, OrderMain::features);
@@ -47,28 +57,71 @@ public final class InstantLog implements ReplicatedLog {
             OrderTables.MIGRATIONS,
             new Database.Sizes(1024, 2),
             _ -> {});
-    state = open(database);
+    state = restarted();
   }
 
-  private OrderLog open(Database database) {
+  private OrderLog open(MissedStateFetcher.Source<OrderPage.Key, OrderPage> source) {
     return new OrderLog(
-        database,
-        new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000),
-        (_, _) -> {
-          throw new IOException("there is no other replica");
-        },
-        features);
+        database, new WriteBehind.FlushPolicy(Duration.ofHours(1), 500, 20_000), source, features);
   }
 
   /** The state that a new process would read from the file. */
   public OrderLog restarted() {
-    return open(database);
+    return open((member, known) -> others.fetch(member, known));
   }
 
   /** Writes all changes, and continues with the state of a new process. */
   public void restart() {
     state.persist().join();
     state = restarted();
+  }
+
+  /** Continues with the file as it is, and loses the changes that were only in memory. */
+  public void crash() {
+    state = restarted();
+  }
+
+  /** Fills this empty log from a backup. */
+  public void restore(Path backup) throws IOException {
+    var _ = open(new OrderBackup(backup)).install("the backup");
+    state = restarted();
+  }
+
+  /** Applies the leader's entries that this log lacks, or catches up if the leader has none. */
+  public void follow(InstantLog leader) {
+    while (state.applied().index() < leader.state.applied().index()) {
+      long next = Math.max(0, state.applied().index()) + 1;
+      byte[] entry = leader.entries.get(next);
+      if (entry == null) {
+        catchUp(leader, MissedStateFetcher.PAGE_ROWS, Integer.MAX_VALUE);
+      } else {
+        var _ = state.apply(new LogPosition(1, next), entry);
+      }
+    }
+  }
+
+  /** Fetches the rows that this log lacks, and loses the connection after some pages. */
+  public void catchUp(InstantLog leader, int pageRows, int pages) {
+    AtomicInteger left = new AtomicInteger(pages);
+    IOException lost = new IOException("planted");
+    others =
+        (_, known) -> {
+          if (left.getAndDecrement() == 0) {
+            throw lost;
+          }
+          return OrderPageCodec.decode(
+              OrderPageCodec.encode(leader.state.missedAfter(known, pageRows)));
+        };
+    try {
+      var _ = state.install("leader");
+    } catch (IOException e) {
+      assertThat(e).isSameAs(lost);
+    }
+  }
+
+  /** The log's time and its tombstones, which no hash covers. */
+  public List<Long> unhashed() {
+    return List.of(state.logTimeMs(), (long) state.tombstones());
   }
 
   /** Changes the file behind the back of the state. */
@@ -133,6 +186,7 @@ public final class InstantLog implements ReplicatedLog {
 
   private Applied apply(byte[] command) {
     long index = Math.max(0, state.applied().index()) + 1;
+    entries.put(index, command);
     return new Applied(index, state.apply(new LogPosition(1, index), command));
   }
 

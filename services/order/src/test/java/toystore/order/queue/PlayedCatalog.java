@@ -46,7 +46,7 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
 
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final Map<UUID, Basket.Line> holds = new HashMap<>();
-  private final UUID epoch = Uuids.fresh();
+  private UUID epoch = Uuids.fresh();
   private List<Stock> told = List.of();
   private long followed;
 
@@ -68,6 +68,19 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
   void open() {
     hall.opensAtMs = null;
     hall.openings++;
+  }
+
+  /** Returns an action that restores the catalog alone, with the pool's present terms. */
+  Runnable backUp() {
+    SaleTerms then = requireNonNull(stock("Hall")).saleTerms();
+    return () -> {
+      hall.opensAtMs = then.opensAtMs();
+      hall.closed = then.closed();
+      hall.queue = then.queue();
+      hall.pace = then.pace();
+      hall.openings = then.openings();
+      epoch = Uuids.fresh();
+    };
   }
 
   /** Holds units for an order leader that has died. */

@@ -54,7 +54,7 @@ class PoolQueueTest {
       boolean upcoming = !early.isEmpty() || random.nextBoolean();
       for (int i = random.nextInt(random.nextBoolean() ? 10 : 1_500); i > 0; i--) {
         CheckoutRow checkout = waiting(random, ++number, upcoming);
-        queue.add(checkout);
+        queue.add(checkout, upcoming);
         (upcoming ? early : placed).add(checkout);
       }
       if (random.nextBoolean()) {

@@ -29,20 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.Deadline;
-import toystore.client.http.NodeCaller;
-import toystore.config.Role;
-import toystore.config.StoreConfig;
 import toystore.db.log.NotLeaderException;
-import toystore.node.replica.PeerReader;
-import toystore.node.rpc.LeaderClient;
-import toystore.node.rpc.LeaderObserver;
-import toystore.order.checkout.BasketClient;
 import toystore.order.checkout.CheckoutFeature;
 import toystore.order.checkout.SaleAttempt;
 import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleService;
 import toystore.order.log.InstantLog;
-import toystore.order.log.LevelUpgrade;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
@@ -74,28 +65,13 @@ class QueueServiceTest {
   private final InstantLog log;
   private final SaleBook book;
   private final WaitingRoom room;
-  private final BasketClient baskets;
+  private final PlayedLeader leader;
   private final QueueService queues;
-  private final SaleService sales;
 
   QueueServiceTest(@TempDir Path directory) throws Exception {
     log = new InstantLog(directory);
-    StoreConfig config = StoreConfig.load(null);
-    NodeCaller caller = (_, body, _) -> catalog.call(requireNonNull(body));
-    baskets =
-        new BasketClient(
-            new LeaderClient(caller, () -> config, Role.CATALOG, LeaderObserver.NONE),
-            catalog,
-            log.state().journal());
-    var upgrade =
-        new LevelUpgrade(
-            log.state().journal(),
-            log.proposer(),
-            new PeerReader(caller, () -> config),
-            () -> config);
-    queues =
-        new QueueService(log.state(), log.proposer(), baskets, new SharedRows(catalog), upgrade);
-    sales = new SaleService(log.state(), log.proposer(), baskets, queues);
+    leader = new PlayedLeader(log, catalog);
+    queues = leader.queues;
     book = log.state().feature(CheckoutFeature.class).book();
     room = log.state().feature(QueueFeature.class).room();
     log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS).encode()).join();
@@ -107,17 +83,12 @@ class QueueServiceTest {
     log.close();
   }
 
-  /** Does the leader's periodic work until nothing is left. */
   private void settle() throws Exception {
-    for (int calm = 0; calm < 2; ) {
-      baskets.update(Deadline.in(Duration.ofMinutes(1)));
-      queues.outdated();
-      calm = queues.poll() ? 0 : calm + 1;
-    }
+    leader.settle();
   }
 
   private List<SaleAnswer> decide(SaleRequest... requests) throws Exception {
-    return sales.decide(List.of(requests), Deadline.in(Duration.ofMinutes(1)));
+    return leader.decide(requests);
   }
 
   private CheckoutRow done(SaleRequest request) throws Exception {
@@ -246,21 +217,145 @@ class QueueServiceTest {
 
   @Test
   @DisplayName(
-      "An opening is drawn once, even without entries, and also if a catalog with older files opens again")
+      "An opening is drawn even without entries, and a catalog with older files draws only new ones")
   void oneDrawForEachOpening() throws Exception {
+    catalog.hall.onHand = 0;
     for (int time = 0; time < 2; time++) {
-      catalog.hall.openings = 0;
-      catalog.hall.opensAtMs = 5L;
-      settle();
-      if (time > 0) {
-        assertThat(room.ahead(done(waits("late", "Adult", 1)))).isZero();
-      }
-      catalog.open();
-      settle();
+      openAsIfForTheFirstTime(0);
     }
     assertThat(entries(PoolDrawn.class))
         .singleElement()
         .satisfies(drawn -> assertThat(drawn.draw().seed()).matches("[0-9a-f]{64}"));
+
+    CheckoutRow placed = done(waits("ann", "Adult", 1));
+    List<CheckoutRow> early = openAsIfForTheFirstTime(20);
+
+    assertThat(entries(PoolDrawn.class)).map(each -> each.draw().entries()).containsExactly(0, 20);
+    assertThat(room.ahead(placed)).isZero();
+    assertThat(byLot(entries(PoolDrawn.class).getLast(), early))
+        .map(room::ahead)
+        .isEqualTo(LongStream.rangeClosed(1, 20).boxed().toList());
+  }
+
+  private List<CheckoutRow> openAsIfForTheFirstTime(int entries) throws Exception {
+    catalog.hall.openings = 0;
+    catalog.hall.opensAtMs = 5L;
+    settle();
+    List<CheckoutRow> early = enter("early", entries);
+    catalog.open();
+    settle();
+    return early;
+  }
+
+  @Test
+  @DisplayName("A file of 1.1.0 learns who has joined a draw, although the cause has left")
+  void olderFileLearnsWhoJoinedADraw() throws Exception {
+    catalog.hall.opensAtMs = 5L;
+    CheckoutRow first = done(waits("ann", "Adult", 1));
+    var enter =
+        new QueueRound.Enter(
+            waits("bob", "Adult", 1),
+            Uuids.fresh(),
+            List.of(100L),
+            new QueueEntry("Hall", 600, null, false));
+    var _ =
+        log.proposer()
+            .serve(
+                new QueueRound(first.number(), List.of(), List.of(), List.of(enter)),
+                Duration.ofMinutes(1));
+    done(new SaleRequest.Release(first.id()));
+    log.restart();
+    log.execute(
+        "DROP TABLE joined_draws; RUNSCRIPT FROM 'classpath:/toystore/order/log/V10__joined_draws.sql'");
+
+    for (int start = 0; start < 2; start++) {
+      log.restart();
+      assertThat(log.state().feature(QueueFeature.class).room().queue("Hall").early()).isOne();
+      log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS + 1).encode()).join();
+    }
+    assertThat(new JoinedDraws(log.state().journal()).areKnown()).isTrue();
+  }
+
+  @Test
+  @DisplayName("A basket that never fits costs no purchase and no late payment, whatever the pace")
+  void paceDoesNotCountWhatNeverFits() throws Exception {
+    catalog.hall.onHand = 1_000;
+    catalog.hall.pace = 1;
+    log.submit(new OrderLogCommand.Fence(1_000_000).encode()).join();
+    CheckoutRow lapsed =
+        done(
+            new SaleRequest.Create(
+                Uuids.fresh(), List.of(new Basket.Line("Adult", 1)), "ann", null, 0, null, false));
+    done(waits("greedy", "Adult", 5_000));
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(done(buys("c" + i, "Adult", 1)).state()).isEqualTo(RESERVED);
+    }
+    assertThat(done(waits("bob", "Adult", 1)).state()).isEqualTo(RESERVED);
+    decide(new SaleRequest.Confirm(lapsed.id(), true));
+    assertThat(done(new SaleRequest.Retake(lapsed.id())).state())
+        .isEqualTo(Checkout.State.CONFIRMED);
+  }
+
+  private SaleRequest.Create waitsForSeats(String customer, int seats, int units) {
+    List<Basket.Line> lines = new ArrayList<>();
+    for (int i = 0; i < seats; i++) {
+      catalog.row("Seat " + i).uses = List.of(new PoolUse("Hall", 1));
+      catalog.row("Seat " + i).onHand = 1;
+      lines.add(new Basket.Line("Seat " + i, i == seats - 1 ? units : 1));
+    }
+    return new SaleRequest.Create(Uuids.fresh(), lines, customer, null, 600, null, false, true);
+  }
+
+  @Test
+  @DisplayName("A checkout can wait with 100 lines, and a longer one is told that limit")
+  void longBasketCannotWait() throws Exception {
+    assertThat(done(waitsForSeats("ann", Admission.MAX_LINES, 2)).state()).isEqualTo(WAITING);
+    assertThat(decide(waitsForSeats("bob", Admission.MAX_LINES + 1, 2)))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            SaleAnswer.Failed.class,
+            failed -> assertThat(failed.problem().message()).contains("at most 100 lines"));
+  }
+
+  @Test
+  @DisplayName("A round looks at one row of a basket that did not fit, and notices when it fits")
+  void roundDoesNotReadEveryBasket() throws Exception {
+    List<CheckoutRow> greedy = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      greedy.add(done(waitsForSeats("c" + i, 50, 2 + i)));
+    }
+    var rows =
+        new SharedRows(catalog)
+            .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
+    List<String> read = new ArrayList<>();
+    Function<String, @Nullable Article> counted =
+        name -> {
+          read.add(name);
+          return rows.apply(name);
+        };
+    for (int round = 0; round < 2; round++) {
+      read.clear();
+      new RoundPlanner(room, book, counted, rows, new Pace(book.journal()), 0).serve(0);
+    }
+    assertThat(read).hasSize(greedy.size());
+
+    settle();
+    catalog.row("Seat 49").onHand = 2;
+    settle();
+    assertThat(states(greedy.get(0), greedy.get(1))).containsExactly(RESERVED, WAITING);
+  }
+
+  @Test
+  @DisplayName("The leader's copy has each use of a pool once, however many products name it")
+  void rowsShareTheirUses() throws Exception {
+    for (String product : List.of("A", "B")) {
+      catalog.row(product).uses = List.of(new PoolUse("Hall", 1), new PoolUse(product, 1));
+    }
+    SharedRows rows = new SharedRows(catalog);
+    var _ = rows.refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
+
+    assertThat(rows.uses("A").getFirst()).isSameAs(rows.uses("B").getFirst());
   }
 
   @Test
@@ -472,14 +567,14 @@ class QueueServiceTest {
   @ParameterizedTest
   @ValueSource(strings = {"checkouts", "queues", "baskets"})
   @DisplayName(
-      "The last place within each bound is given, and the next one is refused as queue_full")
+      "The last place within each bound is given, and a queue full of baskets leaves room for others")
   void boundsOfTheQueues(String bound) throws Exception {
     catalog.hall.opensAtMs = 5L;
     long places =
         switch (bound) {
           case "checkouts" -> Admission.MAX_WAITING;
           case "queues" -> Admission.MAX_QUEUES;
-          default -> Admission.MAX_WEIGHT / Wish.weight(List.of(new Basket.Line("Adult", 1)));
+          default -> Admission.MAX_WEIGHT / 2 / Wish.weight(List.of(new Basket.Line("Adult", 1)));
         };
     WaitingRoom full = new WaitingRoom();
     UUID random = Uuids.fresh();
@@ -518,20 +613,29 @@ class QueueServiceTest {
         new SharedRows(catalog)
             .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
     Admission admission =
-        new Admission(new RoundPlanner(full, book, rows, new Pace(book.journal()), 0));
+        new Admission(new RoundPlanner(full, book, rows, rows, new Pace(book.journal()), 0));
 
     assertThat(admission.decide(attempt(waits("ann", "Adult", 1))))
         .isInstanceOf(Admission.Wait.class);
-    assertThat(admission.decide(attempt(waits("bob", "Guest", 1))))
+    boolean own = bound.equals("baskets");
+    assertThat(
+            admission.decide(attempt(own ? waits("bob", "Family", 1) : waits("bob", "Guest", 1))))
         .isEqualTo(
-            new Admission.Refuse(new SaleAnswer.Barred(Refusal.Reason.QUEUE_FULL, "Club", null)));
+            new Admission.Refuse(
+                new SaleAnswer.Barred(Refusal.Reason.QUEUE_FULL, own ? "Hall" : "Club", null)));
+    if (own) {
+      assertThat(List.of(waits("cy", "Guest", 1), waits("di", "Adult", 2)))
+          .as("another queue, and a basket that waits already")
+          .map(request -> admission.decide(attempt(request)))
+          .hasOnlyElementsOfType(Admission.Wait.class);
+    }
   }
 
   private RoundPlanner plan(long nowMs) throws IOException {
     Function<String, @Nullable Article> rows =
         new SharedRows(catalog)
             .refresh(true, List.of(), false, null, Deadline.in(Duration.ofMinutes(1)));
-    RoundPlanner plan = new RoundPlanner(room, book, rows, new Pace(book.journal()), nowMs);
+    RoundPlanner plan = new RoundPlanner(room, book, rows, rows, new Pace(book.journal()), nowMs);
     plan.serve(0);
     return plan;
   }
@@ -697,7 +801,7 @@ class QueueServiceTest {
     Pace pace = new Pace(log.state().journal());
     List<Long> turns = new ArrayList<>();
     for (long nowMs = 1_000_000; nowMs < 1_125_000; nowMs += 103) {
-      while (pace.dueMs(pool) <= nowMs) {
+      while (pace.dueMs(pool, nowMs) <= nowMs) {
         pace.take(pool, nowMs);
         turns.add(nowMs);
       }

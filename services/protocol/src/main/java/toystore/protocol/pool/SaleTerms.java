@@ -36,7 +36,14 @@ public record SaleTerms(
       new SaleTerms(false, List.of(), null, null, true, false, false, 0, 0, null);
 
   public SaleTerms {
-    uses = List.copyOf(uses);
+    // Each of 100,000 products can name eight pools, and a node has all of them in memory.
+    uses = uses.stream().map(SaleTerms::withSharedName).toList();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a use that has the shared text can be shared itself
+  private static PoolUse withSharedName(PoolUse use) {
+    String shared = use.name().intern();
+    return shared == use.name() ? use : new PoolUse(shared, use.quantity());
   }
 
   /** The state of this row alone, without that of its pools. */

@@ -234,7 +234,7 @@ final class QueueModel implements ModelState<QueueModel> {
   }
 
   private RoundPlanner planner(ModelStock rows) {
-    return new RoundPlanner(room(), log, rows::article, new Pace(log), 0);
+    return new RoundPlanner(room(), log, rows::article, rows, new Pace(log), 0);
   }
 
   /** Plans a draw, or else the ends, the turns and perhaps the request of a customer. */

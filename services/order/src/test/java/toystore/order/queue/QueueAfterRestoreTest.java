@@ -1,0 +1,116 @@
+package toystore.order.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.order.queue.RandomHistory.Step;
+import toystore.protocol.api.Draw;
+import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalEntry;
+import toystore.protocol.journal.PoolDrawn;
+import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.sale.SaleAnswer;
+
+/**
+ * Holds histories with restores, paces, pauses and reopenings against a model of the queue: two
+ * plain lists, which know only whether the pool was open when a checkout entered.
+ */
+class QueueAfterRestoreTest {
+  private static final int STEPS = 60;
+
+  @Test
+  @DisplayName("After any restores, each opening draws those who came early, and the queue moves")
+  void queueFollowsItsModel(@TempDir Path directory) throws IOException {
+    List<Step> steps =
+        Stream.of(Step.values()).filter(step -> step != Step.ENTER_AS_RELEASED).toList();
+    RandomHistory.check(30, directory, steps, history -> new Model(history).run());
+  }
+
+  private static final class Model {
+    private final RandomHistory history;
+    private final PlayedCatalog.Row hall;
+    private final List<CheckoutRow> placed = new ArrayList<>();
+    private final List<CheckoutRow> early = new ArrayList<>();
+    private long followed;
+
+    Model(RandomHistory history) {
+      this.history = history;
+      this.hall = history.catalog.hall;
+    }
+
+    void run() throws Exception {
+      for (int i = 0; i < STEPS; i++) {
+        var _ = history.next();
+        followJournal();
+        if (isOpen()) {
+          assertThat(early).as("those whom the opening has not drawn").isEmpty();
+          if (hall.onHand > 0 && history.random.nextBoolean()) {
+            assertMoves();
+          }
+        }
+      }
+    }
+
+    private boolean isOpen() {
+      return hall.opensAtMs == null;
+    }
+
+    private List<CheckoutRow> fitting() {
+      return placed.stream()
+          .filter(each -> each.lines().getFirst().quantity() < RandomHistory.NEVER_FITS)
+          .toList();
+    }
+
+    /** A free unit goes to the queue within the slowest pace, or else to whoever asks. */
+    private void assertMoves() throws Exception {
+      if (fitting().isEmpty()) {
+        assertThat(history.decide(history.basket(1, null))).isInstanceOf(SaleAnswer.Done.class);
+        followJournal();
+      } else {
+        CheckoutRow first = fitting().getFirst();
+        history.pass(Duration.ofSeconds(61));
+        history.leader.settle();
+        followJournal();
+        assertThat(placed).as("those who still wait after a minute").doesNotContain(first);
+      }
+    }
+
+    private void followJournal() {
+      for (; followed < history.state().journal().count(); followed++) {
+        follow(history.state().journal().entry(followed));
+      }
+    }
+
+    private void follow(JournalEntry entry) {
+      if (entry instanceof PoolDrawn(Draw draw, _)) {
+        assertThat(isOpen()).as("a draw has an opening").isTrue();
+        assertThat(draw.entries()).as("the entries of a draw").isEqualTo(early.size());
+        early.sort(Comparator.comparing(c -> draw.lot(c.id().toString()), Arrays::compareUnsigned));
+        placed.addAll(early);
+        early.clear();
+      } else if (entry instanceof CheckoutEntry.Waiting(_, CheckoutRow checkout)) {
+        (isOpen() ? placed : early).add(checkout);
+      } else if (entry instanceof CheckoutEntry change) {
+        long number = change.checkout().number();
+        if (change.way().taken() > 0) {
+          assertThat(early).as("those who await a draw during a turn").isEmpty();
+          assertThat(fitting().stream().limit(1))
+              .as("the first checkout that fits")
+              .allMatch(first -> first.number() == number);
+        }
+        placed.removeIf(each -> each.number() == number);
+        early.removeIf(each -> each.number() == number);
+      }
+    }
+  }
+}
