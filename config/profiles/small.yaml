@@ -20,7 +20,7 @@ common: >-
 # generation copies about the same amount of data, so a larger young generation, which is collected
 # less often, saves time.
 catalog: -Xms44m -Xmx320m -Xmn24m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90
-order: -Xms44m -Xmx192m -Xmn24m -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
+order: -Xms44m -Xmx160m -Xmn24m -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
 
 # A front end needs its largest heap only while thousands of connections are open. Large survivor
 # spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill

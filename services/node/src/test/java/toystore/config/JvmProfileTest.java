@@ -45,7 +45,7 @@ class JvmProfileTest {
 
     assertThat(profile.options(Role.ORDER))
         .containsSubsequence("-Xss512k", "-Xss1m")
-        .containsSubsequence("-Xmx192m", "-Xmx100m", "-Da=b")
+        .containsSubsequence("-Xmx160m", "-Xmx100m", "-Da=b")
         .doesNotContain("-Xmx544m");
     assertThat(profile.options(Role.FRONTEND)).contains("-Xmx544m").doesNotContain("-Da=b");
   }

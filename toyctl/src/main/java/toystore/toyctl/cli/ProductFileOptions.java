@@ -12,6 +12,7 @@ import toystore.config.ConfigException;
 import toystore.config.ProductCsv;
 import toystore.config.ProductWarnings;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.pool.CatalogSize;
 import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -52,10 +53,21 @@ final class ProductFileOptions {
       ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
       content = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
       warnings.lines().forEach(output::warn);
-      return content.firstProducts(file.toString());
+      return requireRoom(file, content.firstProducts(file.toString()));
     } catch (ConfigException e) {
       throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
     }
+  }
+
+  private static List<ProductCsv.Item> requireRoom(Path file, List<ProductCsv.Item> items) {
+    long bytes =
+        items.stream()
+            .mapToLong(item -> CatalogSize.of(item.name(), item.pool(), item.terms()))
+            .sum();
+    if (bytes > CatalogSize.MAX_BYTES) {
+      throw new ConfigException(file + ": " + CatalogSize.refusal(bytes));
+    }
+    return items;
   }
 
   ProductCsv.Content imported(Path file, CommandOutput output) {

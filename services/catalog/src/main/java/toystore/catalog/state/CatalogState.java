@@ -278,6 +278,11 @@ public final class CatalogState implements ReplicatedState {
     return state.products().size() - poolCount();
   }
 
+  /** See {@link toystore.protocol.pool.CatalogSize}. */
+  public synchronized long bytes() {
+    return state.products().bytes();
+  }
+
   public synchronized int poolCount() {
     return state.products().shared().poolCount();
   }

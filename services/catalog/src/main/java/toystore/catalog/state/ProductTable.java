@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.config.NameAppearance;
 import toystore.protocol.api.ProductName;
+import toystore.protocol.pool.CatalogSize;
 
 /**
  * All products and pools of a catalog in memory. The time that a purchase or a periodic task takes
@@ -43,10 +45,15 @@ final class ProductTable {
   /** Whether the stock of any product has changed since its import. */
   private boolean anyChanged;
 
+  private long bytes;
+
   /** Adds or replaces a product. */
   void put(ProductRow product) {
     ProductRow before = byName.put(product.name(), product);
     schedule.put(before, product);
+    if (before == null || !Objects.equals(before.terms(), product.terms())) {
+      bytes += CatalogSize.of(product) - CatalogSize.of(before);
+    }
     if (product.shared()) {
       shared.put(before, product);
     }
@@ -113,6 +120,11 @@ final class ProductTable {
     return canonicalNames;
   }
 
+  /** The {@link CatalogSize} of all rows. */
+  long bytes() {
+    return bytes;
+  }
+
   int size() {
     return byName.size();
   }
@@ -157,5 +169,6 @@ final class ProductTable {
     shared = new PoolIndex();
     schedule = new SaleSchedule();
     anyChanged = false;
+    bytes = 0;
   }
 }

@@ -201,6 +201,7 @@ class CatalogAgreementTest {
   private static Map<String, Object> facts(CatalogState state) {
     Map<String, Object> facts = new LinkedHashMap<>();
     facts.put("rows", state.products());
+    facts.put("bytes", state.bytes());
     facts.put("pools", state.poolsAfter(-1, 100));
     facts.put("sold out", state.outOfStock(false, 100));
     facts.put("holds", Set.copyOf(state.doubtful(Long.MAX_VALUE, 1_000)));

@@ -1,0 +1,62 @@
+package toystore.protocol.pool;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.PoolUse;
+
+/**
+ * Bounds all products and pools of a store in bytes. A catch-up, a backup and {@code verify} each
+ * get them in one answer, of at most 64 MiB.
+ */
+public final class CatalogSize {
+  public static final long MAX_BYTES = 50_000_000;
+
+  private static final int ROW_BYTES = 200;
+  private static final int TERMS_BYTES = 200;
+  private static final int USE_BYTES = 25;
+
+  private CatalogSize() {}
+
+  /**
+   * About the length of a row in JSON.
+   *
+   * @param uses null for a plain product, and empty for any other row without pools
+   */
+  public static long of(String name, @Nullable List<PoolUse> uses) {
+    long bytes = ROW_BYTES + (long) name.getBytes(UTF_8).length;
+    if (uses != null) {
+      bytes += TERMS_BYTES;
+      for (PoolUse use : uses) {
+        bytes += USE_BYTES + use.name().getBytes(UTF_8).length;
+      }
+    }
+    return bytes;
+  }
+
+  /** The length of a new row. */
+  public static long of(String name, boolean pool, @Nullable TermsChange terms) {
+    return of(name, usesAfter(pool ? List.of() : null, terms));
+  }
+
+  /** The parameter of {@link #of(String, List)} after a change of the terms. */
+  public static @Nullable List<PoolUse> usesAfter(
+      @Nullable List<PoolUse> uses, @Nullable TermsChange change) {
+    return change == null
+        ? uses
+        : requireNonNullElse(change.uses(), requireNonNullElse(uses, List.of()));
+  }
+
+  /** The length of a row that exists, or 0 for null. */
+  public static long of(@Nullable Article row) {
+    return row == null ? 0 : of(row.name(), row.terms() == null ? null : row.saleTerms().uses());
+  }
+
+  /** Tells a seller why a store cannot have products of this size. */
+  public static String refusal(long bytes) {
+    return "the products and pools would take %d bytes, and a store can have at most %d, retired ones included; let products use fewer pools, or pools with shorter names"
+        .formatted(bytes, MAX_BYTES);
+  }
+}
