@@ -71,8 +71,7 @@ final class CatalogService {
   private final ChangePublisher publisher;
   private final AccountedOrders accounted;
   private final SaleClock clock;
-  private final LookalikeCheck lookalikes;
-  private final SizeCheck size;
+  private final AdditionChecks additions;
   private volatile Runnable onUnknownHold = () -> {};
 
   /** Whether the log may have applied a command whose changes are not published yet. */
@@ -109,8 +108,7 @@ final class CatalogService {
     this.publisher = publisher;
     this.accounted = accounted;
     this.clock = clock;
-    this.lookalikes = new LookalikeCheck(state);
-    this.size = new SizeCheck(state::product, state::bytes);
+    this.additions = new AdditionChecks(state);
     this.holdCounters =
         Map.of(
             Hold.Granted.class, holds(metrics, "granted"),
@@ -509,9 +507,7 @@ final class CatalogService {
             request.changes().stream().anyMatch(change -> change.terms() != null)
                 ? clock.nowMs()
                 : null);
-    CatalogCommand.Result result =
-        lookalikes.before(
-            edit.changes(), () -> size.before(edit.changes(), () -> commit(edit, names)));
+    CatalogCommand.Result result = additions.before(edit.changes(), () -> commit(edit, names));
     if (result.refusal() != null) {
       throw ApiException.refused(
           result.refusal(), result.reason() == null ? null : new Refusal(result.reason()));

@@ -1,11 +1,8 @@
 package toystore.catalog;
 
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -16,37 +13,24 @@ import toystore.protocol.pool.Article;
 import toystore.protocol.pool.CatalogSize;
 
 /**
- * Refuses changes that would grow the catalog beyond {@link CatalogSize}. Like {@link
- * LookalikeCheck}, it runs in the leader, because logs contain such changes. A catalog that is too
- * large already accepts each change that does not grow it.
+ * Refuses new rows and uses that would grow the catalog beyond {@link CatalogSize}. A catalog that
+ * is too large already accepts every other change.
  */
 final class SizeCheck {
   private final Function<String, @Nullable Article> rows;
   private final LongSupplier bytes;
-
-  /** What the requests in progress will add. */
-  private final AtomicLong growing = new AtomicLong();
 
   SizeCheck(Function<String, @Nullable Article> rows, LongSupplier bytes) {
     this.rows = rows;
     this.bytes = bytes;
   }
 
-  /**
-   * Commits the changes if they fit.
-   *
-   * @throws ApiException with status 409 if they do not
-   */
-  <T> T before(List<ProductChanges.Change> changes, Callable<T> commit) throws Exception {
-    long growth = Math.max(0, growth(changes));
-    try {
-      long after = growing.addAndGet(growth) + bytes.getAsLong();
-      if (growth > 0 && after > CatalogSize.MAX_BYTES) {
-        throw new ApiException(409, "the catalog is full: " + CatalogSize.refusal(after));
-      }
-      return commit.call();
-    } finally {
-      growing.addAndGet(-growth);
+  /** Throws an {@link ApiException} with status 409 if the changes do not fit. */
+  void check(List<ProductChanges.Change> changes) {
+    long growth = growth(changes);
+    long after = bytes.getAsLong() + growth;
+    if (growth > 0 && after > CatalogSize.MAX_BYTES) {
+      throw new ApiException(409, "the catalog is full: " + CatalogSize.refusal(after));
     }
   }
 

@@ -50,7 +50,7 @@ class SizeCheckTest {
   }
 
   private void assertRefused(List<Change> changes) {
-    assertThatThrownBy(() -> check.before(changes, () -> true))
+    assertThatThrownBy(() -> check.check(changes))
         .hasMessageContaining("at most 50000000")
         .isInstanceOfSatisfying(ApiException.class, e -> assertThat(e.status()).isEqualTo(409));
   }
@@ -62,17 +62,11 @@ class SizeCheckTest {
   }
 
   @Test
-  @DisplayName("The last product that fits is added, and another one is refused meanwhile")
-  void refusesBeyondTheLimit() throws Exception {
+  @DisplayName("The last product that fits is added, and none beyond the limit")
+  void refusesBeyondTheLimit() {
     bytes = CatalogSize.MAX_BYTES - CatalogSize.of("Stay", DAYS);
 
-    var _ =
-        check.before(
-            change(Action.ADD, "Stay", DAYS),
-            () -> {
-              assertRefused(change(Action.ADD, "Day", null));
-              return true;
-            });
+    check.check(change(Action.ADD, "Stay", DAYS));
 
     bytes++;
     assertRefused(change(Action.ADD, "Stay", DAYS));
@@ -80,11 +74,11 @@ class SizeCheckTest {
 
   @Test
   @DisplayName("A catalog beyond the limit accepts the changes that do not grow it")
-  void largeCatalogCanShrink() throws Exception {
+  void largeCatalogCanShrink() {
     bytes = 2 * CatalogSize.MAX_BYTES;
 
-    assertThat(check.before(change(Action.SET, "Week", null), () -> true)).isTrue();
-    assertThat(check.before(change(Action.SET, "Week", DAYS.subList(0, 1)), () -> true)).isTrue();
+    check.check(change(Action.SET, "Week", null));
+    check.check(change(Action.SET, "Week", DAYS.subList(0, 1)));
     assertRefused(change(Action.ADD, "Day", null));
   }
 }

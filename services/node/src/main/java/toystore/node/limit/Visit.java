@@ -16,10 +16,6 @@ import toystore.node.failure.OverloadedException;
 public final class Visit {
   static final ScopedValue<Visit> CURRENT = ScopedValue.newInstance();
 
-  /**
-   * A longer sale waits in the line too. It then gives up its place at once and continues in a
-   * {@link FairQueue}, so that it keeps no short one out.
-   */
   private static final int MAX_BODY_BYTES = MemoryBudget.SHORT_BYTES;
 
   /** The shortest Retry-After. */
@@ -82,15 +78,23 @@ public final class Visit {
   }
 
   /**
-   * Lets a sale wait for its place. Call this when the whole request is here, and {@link #leave}
-   * before the response is written, so that no slow client has a place.
+   * Lets a sale wait for its place when the whole request is here. Call {@link #leave} before the
+   * response is written, so that no slow client has a place.
+   *
+   * <p>A long sale waits as soon as its length shows, so that its body takes no memory meanwhile.
+   * It then gives up its place, and continues in a {@link FairQueue}, where it keeps no short sale
+   * out.
+   *
+   * @param bodyBytes the length of the body, as far as it is known
    */
-  public void arrived(long bodyBytes) throws InterruptedException {
-    if (stage == Stage.ARRIVING) {
+  public void received(long bodyBytes, boolean whole) throws InterruptedException {
+    boolean isLong = bodyBytes > MAX_BODY_BYTES;
+    if (stage == Stage.ARRIVING && (whole || isLong)) {
       long since = clock.getAsLong();
       stage = entrance.enter() ? Stage.INSIDE : Stage.REFUSED;
-      waitedNanos = clock.getAsLong() - since;
-      if (stage == Stage.INSIDE && bodyBytes > MAX_BODY_BYTES) {
+      heldUpUntil = clock.getAsLong();
+      waitedNanos = heldUpUntil - since;
+      if (stage == Stage.INSIDE && isLong) {
         leave();
       }
     }

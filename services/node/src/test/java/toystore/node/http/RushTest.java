@@ -134,6 +134,21 @@ class RushTest {
   }
 
   @Test
+  @DisplayName("A long sale waits before its body takes memory, and is served afterwards")
+  void longSaleWaitsWithoutItsBody() throws IOException {
+    start(Duration.ofMinutes(1));
+    var _ = send(SALE + "{}");
+    await().until(decisions::hasQueuedThreads);
+
+    Socket padded = send(SALE.replace(": 2", ": 5000"));
+    await().until(() -> entrance.waiting() == 1);
+    padded.getOutputStream().write(new byte[5_000]);
+    decisions.release();
+
+    assertThat(status(padded)).isEqualTo("200");
+  }
+
+  @Test
   @DisplayName("A long sale gives up its place at once, so it keeps no short one out")
   void longSaleKeepsNoPlace() throws IOException {
     start(Duration.ofMinutes(1));

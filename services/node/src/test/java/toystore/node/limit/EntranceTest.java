@@ -117,9 +117,9 @@ class EntranceTest {
     Visit first = new Visit(narrow, () -> false);
     Visit second = new Visit(narrow, () -> false);
     first.begin("/orders");
-    first.arrived(50);
+    first.received(50, true);
     second.begin("/orders");
-    second.arrived(50);
+    second.received(50, true);
 
     assertThat(
             Stream.generate(
@@ -147,7 +147,7 @@ class EntranceTest {
     FutureTask<Deadline> deadline =
         new FutureTask<>(
             () -> {
-              visit.arrived(50);
+              visit.received(50, true);
               return visit.deadline(TIMEOUT);
             });
     Thread.ofVirtual().start(deadline);

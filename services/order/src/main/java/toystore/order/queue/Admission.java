@@ -37,6 +37,9 @@ public final class Admission {
    */
   static final long MAX_WEIGHT = 800_000;
 
+  /** A queue has this much room whatever the others take: 40 different baskets of one line. */
+  private static final long OWN_WEIGHT = 200;
+
   /** With longer baskets, a few hundred entries would use up the room of their queue. */
   static final int MAX_LINES = 100;
 
@@ -208,7 +211,7 @@ public final class Admission {
     long own = queue.weight() + entered.getOrDefault(pool.name(), 0) + newWeight;
     if (length >= MAX_WAITING
         || queues + newQueues > MAX_QUEUES
-        || (newWeight > 0 && own > MAX_WEIGHT - weight - newWeight)) {
+        || (newWeight > 0 && own > Math.max(OWN_WEIGHT, MAX_WEIGHT - weight - newWeight))) {
       return false;
     }
     length++;

@@ -1,9 +1,8 @@
 package toystore.order.queue;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -23,10 +22,12 @@ final class JoinedDraws {
 
   private record Row(long number) {}
 
+  private record Change(long record, long checkout, boolean joins) {}
+
   private static final RecordTable<Row> TABLE = new RecordTable<>("joined_draws", Row.class);
 
   private final Journal.View journal;
-  private final Queue<Row> unwritten = new ConcurrentLinkedQueue<>();
+  private final Queue<Change> unwritten = new ConcurrentLinkedQueue<>();
   private volatile boolean known;
 
   JoinedDraws(Journal.View journal) {
@@ -34,7 +35,7 @@ final class JoinedDraws {
     this.known = between(UNKNOWN, UNKNOWN).isEmpty();
   }
 
-  /** If this is false, the caller must {@link #add} those of the whole journal. */
+  /** If this is false, the caller must {@link #note} those of the whole journal. */
   boolean areKnown() {
     return known;
   }
@@ -46,25 +47,33 @@ final class JoinedDraws {
         .collect(Collectors.toSet());
   }
 
-  /** Notes a checkout whose number is higher than all before. */
-  void add(long number) {
-    unwritten.add(new Row(number));
+  /** Notes that a checkout joins a draw with the next record, or turns out not to have. */
+  void note(long record, long checkout, boolean joins) {
+    unwritten.add(new Change(record, checkout, joins));
   }
 
-  /** Writes the checkouts up to the last record of a transaction. */
+  /** Writes the changes up to the last record of a transaction. */
   void write(Connection transaction, long last) throws SQLException {
-    List<Row> rows = new ArrayList<>();
-    for (Row next = unwritten.peek();
-        next != null && next.number() <= last;
+    for (Change next = unwritten.peek();
+        next != null && next.record() <= last;
         next = unwritten.peek()) {
-      rows.add(unwritten.remove());
-    }
-    TABLE.merge(transaction, rows);
-    if (!known) {
-      try (Statement delete = transaction.createStatement()) {
-        delete.executeUpdate("DELETE FROM joined_draws WHERE number = " + UNKNOWN);
+      if (unwritten.remove().joins()) {
+        TABLE.merge(transaction, List.of(new Row(next.checkout())));
+      } else {
+        delete(transaction, next.checkout());
       }
+    }
+    if (!known) {
+      delete(transaction, UNKNOWN);
       known = true;
+    }
+  }
+
+  private static void delete(Connection transaction, long number) throws SQLException {
+    try (PreparedStatement delete =
+        transaction.prepareStatement("DELETE FROM joined_draws WHERE number = ?")) {
+      delete.setLong(1, number);
+      delete.executeUpdate();
     }
   }
 }

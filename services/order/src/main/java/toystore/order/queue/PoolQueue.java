@@ -3,6 +3,7 @@ package toystore.order.queue;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
@@ -150,6 +151,27 @@ final class PoolQueue {
     }
     slots = length;
     placed = length - early;
+  }
+
+  /**
+   * Gives those who await a draw their places in the order of entry, except the last ones.
+   *
+   * @return the numbers of the checkouts that have got a place
+   */
+  synchronized List<Long> placeAllBut(int last) {
+    if (early <= last) {
+      return List.of();
+    }
+    List<Long> given = new ArrayList<>();
+    int from = placed;
+    for (; early > last; placed++) {
+      if (wanted[placed] != null) {
+        given.add(numbers[placed]);
+        early--;
+      }
+    }
+    ids = Arrays.copyOfRange(ids, 2 * (placed - from), ids.length);
+    return given;
   }
 
   /** Gives the early checkouts their places. */

@@ -120,8 +120,9 @@ public final class QueueFeature implements OrderFeature {
   @Override
   public void add(JournalRecord record) {
     if (room.joinsDraw(record)) {
-      joined.add(record.number());
+      joined.note(record.number(), record.number(), true);
     }
+    room.leavesDraw(record).forEach(checkout -> joined.note(record.number(), checkout, false));
     room.add(record);
   }
 

@@ -80,6 +80,22 @@ public final class WaitingRoom implements WaitingList, JournalRows.Index {
         && queue(poolOf(checkout)).early() > 0;
   }
 
+  /**
+   * Undoes {@link #joinsDraw} where the next record contradicts it, because a replica of 1.1.0
+   * forgot it in a restart. No turn is given while anybody awaits a draw, and a draw counts its
+   * entries.
+   *
+   * @return the numbers of the checkouts that turn out to have a place
+   */
+  List<Long> leavesDraw(JournalRecord record) {
+    return switch (record.entry()) {
+      case PoolDrawn(Draw draw, _) -> queue(draw.name()).placeAllBut(draw.entries());
+      case CheckoutEntry change when isTurn(change) ->
+          queue(poolOf(change.checkout())).placeAllBut(0);
+      default -> List.of();
+    };
+  }
+
   private static boolean isEarly(CheckoutRow checkout) {
     return requireNonNull(checkout.entry()).early();
   }

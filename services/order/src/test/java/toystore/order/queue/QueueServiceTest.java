@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -37,6 +38,7 @@ import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Draw;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
@@ -247,33 +249,80 @@ class QueueServiceTest {
     return early;
   }
 
-  @Test
-  @DisplayName("A file of 1.1.0 learns who has joined a draw, although the cause has left")
-  void olderFileLearnsWhoJoinedADraw() throws Exception {
+  /** Lets three checkouts enter as 1.1.0 did after a restore, behind one that then leaves. */
+  private List<CheckoutRow> joinADraw() throws Exception {
     catalog.hall.opensAtMs = 5L;
     CheckoutRow first = done(waits("ann", "Adult", 1));
-    var enter =
-        new QueueRound.Enter(
-            waits("bob", "Adult", 1),
-            Uuids.fresh(),
-            List.of(100L),
-            new QueueEntry("Hall", 600, null, false));
-    var _ =
-        log.proposer()
-            .serve(
-                new QueueRound(first.number(), List.of(), List.of(), List.of(enter)),
-                Duration.ofMinutes(1));
-    done(new SaleRequest.Release(first.id()));
-    log.restart();
-    log.execute(
-        "DROP TABLE joined_draws; RUNSCRIPT FROM 'classpath:/toystore/order/log/V10__joined_draws.sql'");
-
-    for (int start = 0; start < 2; start++) {
-      log.restart();
-      assertThat(log.state().feature(QueueFeature.class).room().queue("Hall").early()).isOne();
-      log.submit(new OrderLogCommand.RaiseLevel(1, 1, FeatureLevel.POOLS + 1).encode()).join();
+    var entry = new QueueEntry("Hall", 600, null, false);
+    List<CheckoutRow> joined = new ArrayList<>();
+    for (String customer : List.of("bob", "cy", "di")) {
+      joined.add(
+          serve(
+              new QueueRound.Enter(
+                  waits(customer, "Adult", 1), Uuids.fresh(), List.of(100L), entry)));
     }
-    assertThat(new JoinedDraws(log.state().journal()).areKnown()).isTrue();
+    done(new SaleRequest.Release(first.id()));
+    return joined;
+  }
+
+  private CheckoutRow serve(QueueRound.Step step) throws Exception {
+    long revision = book.journal().value(WaitingRoom.REVISION);
+    var round = new QueueRound(revision, List.of(), List.of(), List.of(step));
+    return ((SaleAnswer.Done)
+            log.proposer().serve(round, Duration.ofMinutes(1)).answers().getFirst())
+        .checkout();
+  }
+
+  /**
+   * Checks the queue after a restart, and after the first and the second start of an older file.
+   */
+  private void assertAfterStarts(Consumer<WaitingRoom> check) {
+    for (int start = 0; start < 3; start++) {
+      log.restart();
+      check.accept(log.state().feature(QueueFeature.class).room());
+      assertThat(new JoinedDraws(log.state().journal()).areKnown()).isEqualTo(start != 1);
+      if (start == 0) {
+        log.execute(
+            "DROP TABLE joined_draws; RUNSCRIPT FROM 'classpath:/toystore/order/log/V10__joined_draws.sql'");
+      } else {
+        log.submit(new OrderLogCommand.RaiseLevel(1, 1, 100 + start).encode()).join();
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("A start knows who has joined a draw, although the cause has left")
+  void startKnowsWhoJoinedADraw() throws Exception {
+    List<CheckoutRow> joined = joinADraw();
+
+    assertAfterStarts(started -> assertThat(joined).map(started::ahead).containsOnlyNulls());
+  }
+
+  @Test
+  @DisplayName("A turn shows that a restarted leader of 1.1.0 has given places without a draw")
+  void turnShowsThatNobodyAwaitsADraw() throws Exception {
+    List<CheckoutRow> joined = joinADraw();
+    var held =
+        new SaleStep.Held(
+            Uuids.fresh(), Long.MAX_VALUE, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
+
+    serve(new QueueRound.Turn(joined.getFirst().number(), held));
+
+    assertAfterStarts(
+        started -> assertThat(joined.subList(1, 3)).map(started::ahead).containsExactly(0L, 1L));
+  }
+
+  @Test
+  @DisplayName("A draw of 1.1.0 that counts fewer entries has drawn the last ones")
+  void drawShowsWhoAwaitedIt() throws Exception {
+    List<CheckoutRow> joined = joinADraw();
+    var drawn = new PoolDrawn(new Draw("Hall", "5e".repeat(32), 2), 1);
+    var record = new JournalRecord(99, new JournalRecord.Stamp(1, 1, 1), 0, drawn, "");
+
+    log.state().feature(QueueFeature.class).add(record);
+
+    assertThat(room.ahead(joined.getFirst())).isZero();
+    assertThat(byLot(drawn, joined.subList(1, 3))).map(room::ahead).containsExactly(1L, 2L);
   }
 
   @Test

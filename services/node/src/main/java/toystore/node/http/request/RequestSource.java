@@ -75,8 +75,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     }
     try {
       byte[] part = isComplete() ? nextHead() : nextOfBody();
-      if (part != null && isComplete()) {
-        Visit.current().arrived(bodyBytes);
+      if (part != null) {
+        Visit.current().received(bodyBytes, isComplete());
       }
       return part;
     } catch (InterruptedException e) {
