@@ -108,6 +108,9 @@ public final class SaleDemo {
       demo.requireSoldOut(hall, violations);
       DrawCheck.Report turns = draw.report();
       turns.findings().forEach(violations::add);
+      if (turns.draws().isEmpty()) {
+        violations.add("the feed has no draw");
+      }
       PromiseReport proof =
           PromiseReport.of(store.config(), store.client(), monitor, true, TIMEOUT)
               // The report counts places, whatever tickets they were sold as.

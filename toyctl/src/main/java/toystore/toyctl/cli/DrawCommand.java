@@ -3,11 +3,12 @@ package toystore.toyctl.cli;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -15,14 +16,15 @@ import toystore.client.Deadline;
 import toystore.client.Sales;
 import toystore.client.StoreException;
 import toystore.config.StoreConfig;
-import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.CommandOutput;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.verify.DrawCheck;
 import toystore.toyctl.cluster.verify.StockReader;
 
@@ -31,7 +33,8 @@ import toystore.toyctl.cluster.verify.StockReader;
     name = "draw",
     description = {
       "Recomputes each draw of a pool from the feed, and says whether the turns followed it.",
-      "The exit code is 7 if somebody passed a checkout that certainly fitted, and 4 if the feed does not suffice to tell."
+      "The exit code is 7 if somebody passed a checkout that certainly fitted or stood before a draw, and 4 if the feed does not suffice to tell.",
+      "It cannot show that a seed was the first one: whoever controls the store's disks can draw again."
     })
 final class DrawCommand implements Callable<Integer> {
   private static final Duration CATALOG_WAIT = Duration.ofSeconds(4);
@@ -43,8 +46,15 @@ final class DrawCommand implements Callable<Integer> {
 
   @Option(
       names = "--places",
-      description = "List every checkout that has waited, in the recomputed order.")
+      description =
+          "List every checkout that has waited, in the recomputed order, with its secret id.")
   private boolean listsPlaces;
+
+  @Option(
+      names = "--lots",
+      description =
+          "List the places in a form that you can publish: each id is replaced by the SHA-256 of SEED:ID.")
+  private boolean listsLots;
 
   DrawCommand(CommandContext context) {
     this.context = context;
@@ -52,29 +62,47 @@ final class DrawCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (listsPlaces && listsLots) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--lots", "cannot be combined with --places", "toyctl pool draw --help");
+    }
     DrawCheck check = context.sales(PoolCommand.what(name), null, this::check);
+    if (listsLots) {
+      check.hideIds();
+    }
     DrawCheck.Report report = check.report();
-    if (listsPlaces) {
+    CommandOutput output = context.output();
+    if (listsLots) {
+      List<DrawCheck.Lot> lots = check.lots();
+      output.rows(DrawCheck.Lot.class, lots, () -> DrawText.ofLots(lots, report));
+    } else if (listsPlaces) {
       List<DrawCheck.Place> places = check.places();
-      context
-          .output()
-          .rows(DrawCheck.Place.class, places, () -> table(places) + "\n\n" + text(report));
+      output.rows(DrawCheck.Place.class, places, () -> DrawText.ofPlaces(places, report));
     } else {
-      context.output().data(report, () -> text(report));
+      output.data(report, () -> DrawText.of(report));
+    }
+    if ((listsLots || listsPlaces) && !output.isForPeople()) {
+      // The rows have no room for the reason of the exit code.
+      report.findings().forEach(finding -> output.warn(TextTable.printable(finding)));
+    }
+    if (listsPlaces || (!listsLots && !report.findings().isEmpty())) {
+      output.warn("the ids of checkouts are secrets; to publish the result, use --lots");
     }
     return switch (report.verdict()) {
-      case FOLLOWED -> ExitCode.OK;
-      case VIOLATED -> ExitCode.VERIFICATION_FAILED;
+      case FOLLOWED, NO_DRAW -> ExitCode.OK;
+      case VIOLATED, PRECEDED -> ExitCode.VERIFICATION_FAILED;
       case UNKNOWN -> ExitCode.STATE_UNKNOWN;
     };
   }
 
   private DrawCheck check(Sales sales) throws InterruptedException {
-    // The draws of a retired pool can still be checked.
-    var _ = status(() -> PoolCommand.read(sales, name));
+    String opensAt = opensAt(sales);
     String end = sales.endOfFeed();
     DrawCheck check = new DrawCheck(ProductName.canonical(name), uses(sales));
-    if (status(() -> sales.order(0)) == 410) {
+    if (opensAt != null) {
+      check.expectDrawAt(Instant.parse(opensAt));
+    }
+    if (isFeedCut(sales)) {
       check.markFeedAsCut();
     }
     List<FeedEvent> newer = List.of();
@@ -93,20 +121,27 @@ final class DrawCommand implements Callable<Integer> {
     return check;
   }
 
-  private interface Read {
-    Object get() throws InterruptedException;
+  /** Also null for a retired pool, whose draws can still be checked. */
+  private @Nullable String opensAt(Sales sales) throws InterruptedException {
+    try {
+      return PoolCommand.read(sales, name).opensAt();
+    } catch (StoreException e) {
+      if (e.status() != 410) {
+        throw e;
+      }
+      return null;
+    }
   }
 
-  /** Returns 200, 404 or 410, and passes on other failures. */
-  private static int status(Read read) throws InterruptedException {
+  private static boolean isFeedCut(Sales sales) throws InterruptedException {
     try {
-      var _ = read.get();
-      return 200;
+      var _ = sales.order(0);
+      return false;
     } catch (StoreException e) {
       if (e.status() != 404 && e.status() != 410) {
         throw e;
       }
-      return e.status();
+      return e.status() == 410;
     }
   }
 
@@ -123,49 +158,5 @@ final class DrawCommand implements Callable<Integer> {
       all.stock().forEach(product -> uses.put(product.name(), product.saleTerms().uses()));
     }
     return uses;
-  }
-
-  private static String table(List<DrawCheck.Place> places) {
-    TextTable table = new TextTable("PLACE", "CHECKOUT", "DRAW", "OUTCOME");
-    places.forEach(p -> table.row(p.place(), p.checkout(), p.draw(), p.outcome()));
-    return table.render();
-  }
-
-  private static String text(DrawCheck.Report report) {
-    List<String> lines = new ArrayList<>();
-    for (Draw draw : report.draws()) {
-      lines.add(
-          "draw "
-              + (lines.size() + 1)
-              + ": "
-              + Plural.of(draw.entries(), "entry", "entries")
-              + ", seed "
-              + draw.seed());
-    }
-    if (report.draws().isEmpty()) {
-      lines.add("the feed has no draw: a pool draws only when it opens while it has a queue");
-    }
-    lines.add(
-        Plural.of(report.entries(), "entry, ", "entries, ")
-            + Plural.of(report.turns(), "turn, ", "turns, ")
-            + (report.waiting() + " still waiting, ")
-            + (report.skipped() + " skipped because they may not have fitted"));
-    if (report.feedIsCut()) {
-      lines.add(
-          "archiving has cut the feed: earlier draws and entries, and buyers who did not wait, are not checked");
-    }
-    String order = report.draws().isEmpty() ? "the order of entry" : "the draw";
-    lines.add(
-        switch (report.verdict()) {
-          case FOLLOWED -> "the turns followed " + order;
-          case VIOLATED ->
-              "the turns did NOT follow "
-                  + order
-                  + " in "
-                  + Plural.of(report.violations(), "case:", "cases:");
-          case UNKNOWN -> "the turns cannot be checked:";
-        });
-    report.findings().forEach(finding -> lines.add("  " + TextTable.printable(finding)));
-    return String.join("\n", lines);
   }
 }

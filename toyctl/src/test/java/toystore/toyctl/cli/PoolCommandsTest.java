@@ -1,20 +1,28 @@
 package toystore.toyctl.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
@@ -31,6 +39,7 @@ import toystore.toyctl.cluster.ExitCode;
 /** What the commands for pools, sale times and queues send to a fake front end, and print. */
 class PoolCommandsTest {
   private static final String NINE = "2030-01-31T09:00:00Z";
+  private static final String SEED = "ab".repeat(32);
   private static final Price PRICE = new Price(3950);
   private static final Pool HALL =
       new Pool("Hall", 3, 0, 4, 6, NINE, null, SaleState.UPCOMING, true, 0, 2, 9);
@@ -54,6 +63,7 @@ class PoolCommandsTest {
   @TempDir private Path directory = Path.of("");
   private final List<JsonNode> sent = new CopyOnWriteArrayList<>();
   private final List<FeedEvent> feed = new CopyOnWriteArrayList<>();
+  private String now = "2020-01-31T09:00:00Z";
   private volatile int statusOfFirstOrder = 404;
 
   private Reply answer(FakeServer.Request request) throws IOException {
@@ -179,7 +189,7 @@ class PoolCommandsTest {
             "e" + feed.size(),
             "checkout." + type,
             new Checkout(id, Checkout.State.WAITING, id, null, null, PRICE.amount(), lines),
-            "2020-01-31T09:00:00Z"));
+            now));
   }
 
   @Test
@@ -196,5 +206,91 @@ class PoolCommandsTest {
     CliHarness.Result wrong = run("pool draw Hall");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(wrong.out()).contains("checkout b had its turn before checkout a");
+  }
+
+  private void draw(int entries) {
+    feed.add(
+        new FeedEvent(
+            "e" + feed.size(),
+            "pool.drawn",
+            new Draw("Hall", SEED, entries),
+            "2020-01-31T09:00:00Z"));
+  }
+
+  @Test
+  @DisplayName("pool draw says how many turns a draw has decided, and what it cannot show")
+  void drawClaimsOnlyDrawnTurns() throws IOException {
+    event("waiting", "a");
+    event("reserved", "a");
+    assertThat(run("pool draw Hall -o json").out()).contains("no_draw");
+    assertThat(run("pool draw Hall").out()).contains("there was no draw");
+    feed.clear();
+    event("waiting", "a");
+    draw(1);
+    assertThat(run("pool draw Hall").out()).endsWith("nobody has had a turn\n");
+    event("reserved", "a");
+    assertThat(run("pool draw Hall").out())
+        .contains("can draw again")
+        .endsWith("the turns followed the draw\n");
+    event("waiting", "late");
+    event("reserved", "late");
+    assertThat(run("pool draw Hall").out())
+        .endsWith("1 turn followed the draw; 1 without a draw followed the order of entry\n");
+  }
+
+  @Test
+  @DisplayName("pool draw names the entries that stood before a draw, and exits with a finding")
+  void drawNamesEarlierEntries() throws IOException {
+    event("waiting", "friend");
+    event("waiting", "a");
+    draw(1);
+    event("reserved", "friend");
+    CliHarness.Result result = run("pool draw Hall");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
+    assertThat(result.out())
+        .contains("checkout friend stood before draw 1, and had its turn")
+        .doesNotContain("followed the draw");
+  }
+
+  @Test
+  @DisplayName("pool draw doubts a turn without a draw for somebody who came before the opening")
+  void drawMissesTheDrawOfAnOpening() throws IOException {
+    draw(0);
+    event("waiting", "first");
+    now = "2030-01-31T09:00:01Z";
+    event("reserved", "first");
+    CliHarness.Result result = run("pool draw Hall");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.STATE_UNKNOWN);
+    assertThat(result.out()).contains("checkout first entered before the opening at " + NINE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"table", "json", "csv"})
+  @DisplayName("pool draw --lots has no checkout's id, not even in a finding")
+  void lotsCanBePublished(String format) throws Exception {
+    List.of("secret-friend", "secret-a", "secret-b").forEach(id -> event("waiting", id));
+    draw(2);
+    List.of("secret-a", "secret-outsider").forEach(id -> event("reserved", id));
+
+    CliHarness.Result result = run("pool draw Hall --lots -o " + format);
+
+    List<String> lots = Stream.of("a", "b").map(id -> sha256(SEED + ":secret-" + id)).toList();
+    assertThat(result.out() + result.err())
+        .doesNotContain("secret-")
+        .contains(SEED)
+        .containsSubsequence(
+            sha256(":secret-friend"), Collections.min(lots), Collections.max(lots));
+    assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
+    assertThat(run("pool draw Hall --places -o " + format).err()).contains("secrets", "--lots");
+    assertThat(run("pool draw Hall --places --lots").exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  private static String sha256(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError(e);
+    }
   }
 }

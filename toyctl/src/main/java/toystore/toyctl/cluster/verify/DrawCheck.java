@@ -1,5 +1,7 @@
 package toystore.toyctl.cluster.verify;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Checkout;
@@ -41,12 +44,20 @@ public final class DrawCheck {
    */
   private static final Duration ENDING = Duration.ofSeconds(30);
 
+  /** The catalog's clock opens a pool, and the order leader's clock dates the draw. */
+  private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(5);
+
   /** The result of the check. */
   public enum Verdict {
+    /** There was a draw, nobody stood before it, and nobody passed anybody. */
     FOLLOWED,
     VIOLATED,
     /** The events do not suffice to rebuild the queue. */
-    UNKNOWN;
+    UNKNOWN,
+    /** Nobody passed anybody, but the entries of a draw stood behind earlier ones. */
+    PRECEDED,
+    /** Nobody passed anybody in the order of entry. */
+    NO_DRAW;
 
     @JsonValue
     @Override
@@ -63,7 +74,12 @@ public final class DrawCheck {
    * @param waiting those of them that still wait
    * @param skipped those of them that a later basket overtook, because they may not have fitted
    * @param violations how often a basket passed another one, or a place changed
-   * @param findings the first violations, and why the verdict is unknown
+   * @param findings the first violations, the first entries that stood before a draw, and why the
+   *     verdict is unknown
+   * @param drawnTurns the turns of checkouts whose place came from a draw
+   * @param aheadOfDraw the checkouts that stood before the entries of a draw, and had their turn or
+   *     still wait
+   * @param servedBeforeDraw the checkouts and purchases that took units before the first draw
    */
   public record Report(
       String pool,
@@ -75,7 +91,10 @@ public final class DrawCheck {
       int skipped,
       int violations,
       boolean feedIsCut,
-      List<String> findings) {}
+      List<String> findings,
+      int drawnTurns,
+      int aheadOfDraw,
+      int servedBeforeDraw) {}
 
   /**
    * A checkout that has waited.
@@ -86,9 +105,19 @@ public final class DrawCheck {
    */
   public record Place(int place, String checkout, @Nullable Integer draw, String outcome) {}
 
+  /**
+   * A {@link Place} that can be published, because it does not tell the checkout's id.
+   *
+   * @param lot the SHA-256 of {@code SEED:ID} in hex
+   * @param seed that of the draw; without a draw it is null, and SEED is empty
+   */
+  public record Lot(
+      int place, String lot, @Nullable Integer draw, @Nullable String seed, String outcome) {}
+
   /** A checkout in the queue. */
   private static final class Entry {
     final String id;
+    final long enteredMs;
     final SortedMap<String, Integer> basket;
     long rank;
     long doubtfulFromMs = Long.MAX_VALUE;
@@ -99,8 +128,12 @@ public final class DrawCheck {
     @Nullable Integer draw;
     String outcome = "waiting";
 
-    Entry(String id, SortedMap<String, Integer> basket) {
+    /** The first draw whose entries stood behind this one. */
+    @Nullable Integer aheadOf;
+
+    Entry(String id, long enteredMs, SortedMap<String, Integer> basket) {
       this.id = id;
+      this.enteredMs = enteredMs;
       this.basket = basket;
     }
 
@@ -140,7 +173,12 @@ public final class DrawCheck {
 
   private long runUntilMs = Long.MIN_VALUE;
   private long nextRank;
+  private long lastDrawMs = Long.MIN_VALUE;
+  private @Nullable Instant opening;
+  private boolean hidesIds;
   private int turns;
+  private int drawnTurns;
+  private int servedBeforeDraw;
   private int skipped;
   private boolean feedIsCut;
   private @Nullable String gap;
@@ -170,14 +208,41 @@ public final class DrawCheck {
     feedIsCut = true;
   }
 
+  /** Says when the pool opens, so that the check can miss the draw of that opening. */
+  public void expectDrawAt(Instant opening) {
+    this.opening = opening;
+  }
+
+  /** Makes the findings name each checkout by its {@link Lot}. Call it before the first result. */
+  public void hideIds() {
+    hidesIds = true;
+  }
+
+  private String name(Entry entry) {
+    return "checkout " + (hidesIds ? lot(entry) : entry.id);
+  }
+
+  private @Nullable String seed(Entry entry) {
+    return entry.draw == null ? null : draws.get(entry.draw - 1).seed();
+  }
+
+  private String lot(Entry entry) {
+    Draw draw = new Draw(pool, requireNonNullElse(seed(entry), ""), 0);
+    return HexFormat.of().formatHex(draw.lot(entry.id));
+  }
+
   /** Takes the next event of the full feed. Events that do not concern the pool have no effect. */
   public void accept(FeedEvent event) {
     switch (event.data()) {
-      case Draw draw when draw.name().equals(pool) -> steps.add(() -> draw(draw));
+      case Draw draw when draw.name().equals(pool) -> {
+        lastDrawMs = timeMs(event);
+        steps.add(() -> draw(draw));
+      }
       case Draw other -> steps.add(() -> requireNoEntryOf(other));
       case Checkout checkout -> accept(event, checkout);
       case FullOrder order when order.checkout() == null && products.containsKey(order.name()) ->
-          addOutsider("order " + order.number(), Map.of(order.name(), order.quantity()), event);
+          addOutsider(
+              () -> "order " + order.number(), Map.of(order.name(), order.quantity()), event);
       default -> {}
     }
   }
@@ -189,9 +254,10 @@ public final class DrawCheck {
     String id = checkout.id();
     SortedMap<String, Integer> basket = new TreeMap<>();
     checkout.lines().forEach(line -> basket.put(line.name(), line.quantity()));
+    Supplier<String> outsider = () -> name(new Entry(id, 0, basket));
     switch (event.type()) {
       case "checkout.waiting" -> {
-        Entry entry = new Entry(id, basket);
+        Entry entry = new Entry(id, timeMs(event), basket);
         waiting.put(id, entry);
         steps.add(
             () -> {
@@ -203,16 +269,17 @@ public final class DrawCheck {
         reserved.add(id);
         Entry entry = waiting.remove(id);
         if (entry == null) {
-          addOutsider("checkout " + id, basket, event);
+          addOutsider(outsider, basket, event);
         } else {
           long timeMs = timeMs(event);
+          countIfBeforeDraw();
           steps.add(() -> serve(entry, timeMs));
         }
       }
       case "checkout.confirmed" -> {
         // A late payment takes its units anew.
         if (!reserved.remove(id)) {
-          addOutsider("checkout " + id, basket, event);
+          addOutsider(outsider, basket, event);
         }
       }
       case "checkout.released", "checkout.expired" -> {
@@ -254,18 +321,26 @@ public final class DrawCheck {
     return event.time() == null ? 0 : Instant.parse(event.time()).toEpochMilli();
   }
 
+  private void countIfBeforeDraw() {
+    servedBeforeDraw += lastDrawMs == Long.MIN_VALUE ? 1 : 0;
+  }
+
   /** Somebody who was not seen waiting has taken units. */
-  private void addOutsider(String who, Map<String, Integer> basket, FeedEvent event) {
-    // In a cut feed, it may be the turn of a checkout that entered before the cut.
-    if (feedIsCut || waiting.isEmpty()) {
+  private void addOutsider(Supplier<String> who, Map<String, Integer> basket, FeedEvent event) {
+    countIfBeforeDraw();
+    if (waiting.isEmpty()) {
       return;
     }
     long timeMs = timeMs(event);
     steps.add(
         () -> {
           Entry passed = overtake(Long.MAX_VALUE, basket, timeMs);
-          if (passed != null) {
-            violations.add(who + " got units without waiting, before checkout " + passed.id);
+          if (passed != null && feedIsCut) {
+            doubt =
+                "%s got units before %s; archiving may have cut off its entry"
+                    .formatted(who.get(), name(passed));
+          } else if (passed != null) {
+            violations.add(who.get() + " got units without waiting, before " + name(passed));
           }
         });
   }
@@ -291,17 +366,23 @@ public final class DrawCheck {
                       : "a product may have left the pool since");
       return;
     }
-    record Lot(String hash, Entry entry) {}
-    List<Lot> lots =
+    record Drawn(String hash, Entry entry) {}
+    List<Drawn> lots =
         queue.reversed().values().stream()
             .limit(draw.entries())
-            .map(entry -> new Lot(HexFormat.of().formatHex(draw.lot(entry.id)), entry))
-            .sorted(Comparator.comparing(Lot::hash))
+            .map(entry -> new Drawn(HexFormat.of().formatHex(draw.lot(entry.id)), entry))
+            .sorted(Comparator.comparing(Drawn::hash))
             .toList();
-    for (Lot lot : lots) {
+    if (!lots.isEmpty()) {
+      queue.values().stream()
+          .limit(queue.size() - lots.size())
+          .filter(earlier -> earlier.aheadOf == null)
+          .forEach(earlier -> earlier.aheadOf = draws.size());
+    }
+    for (Drawn lot : lots) {
       Entry entry = lot.entry();
       if (entry.draw != null) {
-        violations.add("draw " + draws.size() + " changed the place of checkout " + entry.id);
+        violations.add("draw " + draws.size() + " changed the place of " + name(entry));
       }
       leave(entry);
       entry.draw = draws.size();
@@ -321,12 +402,32 @@ public final class DrawCheck {
 
   private void serve(Entry entry, long timeMs) {
     turns++;
+    drawnTurns += entry.draw == null ? 0 : 1;
+    if (entry.draw == null && doubt == null) {
+      doubt = missedDraw(entry, timeMs);
+    }
     entry.outcome = "turn";
     leave(entry);
     Entry passed = overtake(entry.rank, entry.basket, timeMs);
     if (passed != null) {
-      violations.add("checkout " + entry.id + " had its turn before checkout " + passed.id);
+      violations.add(name(entry) + " had its turn before " + name(passed));
     }
+  }
+
+  /**
+   * Null unless this checkout waited through the opening, and the feed has no draw for it. That is
+   * only a doubt, because a seller can give an open pool an opening that has passed.
+   */
+  private @Nullable String missedDraw(Entry entry, long turnMs) {
+    if (opening == null) {
+      return null;
+    }
+    long openingMs = opening.toEpochMilli();
+    return entry.enteredMs < openingMs
+            && openingMs <= turnMs
+            && lastDrawMs < openingMs - CLOCKS_DIFFER.toMillis()
+        ? name(entry) + " entered before the opening at " + opening + ", which had no draw"
+        : null;
   }
 
   /** Returns a checkout before this rank that could certainly have been filled, or null. */
@@ -350,7 +451,7 @@ public final class DrawCheck {
           if (!mayBeEnding(head, timeMs)) {
             return head;
           }
-          doubt = "checkout " + head.id + " was passed over, but the store may have been ending it";
+          doubt = name(head) + " was passed over, but the store may have been ending it";
           leaveBasket(head);
         }
       }
@@ -400,11 +501,26 @@ public final class DrawCheck {
         gap == null && feedIsCut && draws.isEmpty()
             ? "archiving has cut off the beginning of the feed, and the rest has no draw"
             : gap == null ? doubt : gap;
+    List<Entry> ahead =
+        inOrder()
+            .filter(entry -> entry.aheadOf != null)
+            .filter(entry -> entry.outcome.equals("turn") || entry.outcome.equals("waiting"))
+            .toList();
+    List<String> findings = new ArrayList<>(violations.stream().limit(MOST_LISTED).toList());
+    for (Entry entry : ahead.subList(0, Math.min(ahead.size(), MOST_LISTED))) {
+      findings.add(
+          "%s stood before draw %s, and %s"
+              .formatted(
+                  name(entry),
+                  entry.aheadOf,
+                  entry.outcome.equals("turn") ? "had its turn" : "still waits"));
+    }
+    if (unknown != null) {
+      findings.add(unknown);
+    }
     return new Report(
         pool,
-        !violations.isEmpty()
-            ? Verdict.VIOLATED
-            : unknown == null ? Verdict.FOLLOWED : Verdict.UNKNOWN,
+        verdict(!ahead.isEmpty(), unknown != null),
         List.copyOf(draws),
         all.size(),
         turns,
@@ -412,16 +528,43 @@ public final class DrawCheck {
         skipped,
         violations.size(),
         feedIsCut,
-        Stream.concat(violations.stream().limit(MOST_LISTED), Stream.ofNullable(unknown)).toList());
+        List.copyOf(findings),
+        drawnTurns,
+        ahead.size(),
+        draws.isEmpty() ? 0 : servedBeforeDraw);
+  }
+
+  private Verdict verdict(boolean preceded, boolean unknown) {
+    if (!violations.isEmpty()) {
+      return Verdict.VIOLATED;
+    } else if (preceded) {
+      return Verdict.PRECEDED;
+    } else if (unknown) {
+      return Verdict.UNKNOWN;
+    }
+    return draws.isEmpty() ? Verdict.NO_DRAW : Verdict.FOLLOWED;
+  }
+
+  private Stream<Entry> inOrder() {
+    runSteps();
+    return all.stream().sorted(BY_RANK);
   }
 
   /** Every checkout that has waited, in the order of the queue. */
   public List<Place> places() {
-    runSteps();
     List<Place> places = new ArrayList<>();
-    for (Entry entry : all.stream().sorted(BY_RANK).toList()) {
+    for (Entry entry : inOrder().toList()) {
       places.add(new Place(places.size() + 1, entry.id, entry.draw, entry.outcome));
     }
     return places;
+  }
+
+  /** Like {@link #places}, without the ids. */
+  public List<Lot> lots() {
+    List<Lot> lots = new ArrayList<>();
+    for (Entry entry : inOrder().toList()) {
+      lots.add(new Lot(lots.size() + 1, lot(entry), entry.draw, seed(entry), entry.outcome));
+    }
+    return lots;
   }
 }

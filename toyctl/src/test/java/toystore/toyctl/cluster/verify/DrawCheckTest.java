@@ -72,7 +72,7 @@ class DrawCheckTest {
         .isEqualTo(
             new DrawCheck.Report(
                 "Hall",
-                Verdict.FOLLOWED,
+                Verdict.PRECEDED,
                 List.of(new Draw("Hall", SEED, 4)),
                 8,
                 6,
@@ -80,7 +80,10 @@ class DrawCheckTest {
                 0,
                 0,
                 false,
-                List.of()));
+                List.of("checkout old stood before draw 1, and had its turn"),
+                4,
+                1,
+                0));
     assertThat(check.places())
         .filteredOn(place -> place.draw() != null)
         .extracting(DrawCheck.Place::checkout)
@@ -114,7 +117,7 @@ class DrawCheckTest {
     event("waiting", "box", "Box", 1);
     adults("waiting", "one", "two");
     adults("reserved", "one", "two");
-    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+    assertThat(check.report().verdict()).isEqualTo(Verdict.NO_DRAW);
     assertThat(check.report().skipped()).isEqualTo(2);
     event("waiting", "larger", "Adult", 4);
     event("reserved", "larger", "Adult", 4);
@@ -182,9 +185,45 @@ class DrawCheckTest {
     drawFour();
     adults("waiting", "e");
     draw("Hall", 1);
-    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+    assertThat(check.report().violations()).isZero();
     draw("Hall", 1);
-    assertThat(check.report().findings()).containsExactly("draw 3 changed the place of checkout e");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.VIOLATED);
+    assertThat(check.report().findings()).startsWith("draw 3 changed the place of checkout e");
+  }
+
+  @Test
+  @DisplayName("The entries of an earlier draw stand before a later one, unless they leave")
+  void earlierDrawPrecedes() {
+    adults("waiting", "friend");
+    draw("Hall", 1);
+    draw("Hall", 0);
+    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+    drawFour();
+    assertThat(check.report().findings())
+        .containsExactly("checkout friend stood before draw 3, and still waits");
+    adults("released", "friend");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+  }
+
+  @Test
+  @DisplayName("Baskets that took units before the first draw are counted")
+  void earlierSalesAreCounted() {
+    adults("reserved", "friend");
+    adults("confirmed", "friend");
+    drawFour();
+    adults("reserved", DRAWN.getFirst());
+    assertThat(check.report().servedBeforeDraw()).isOne();
+  }
+
+  @Test
+  @DisplayName("A late entry needs no draw, even if the order leader's clock is a little behind")
+  void drawNearTheOpeningCounts() {
+    check.expectDrawAt(now.plusSeconds(2));
+    draw("Hall", 0);
+    adults("waiting", "late");
+    now = now.plusSeconds(3);
+    adults("reserved", "late");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
   }
 
   @Test
@@ -193,8 +232,9 @@ class DrawCheckTest {
     check.markFeedAsCut();
     assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
     drawFour();
-    adults("reserved", "entered before the cut");
     assertThat(check.report().verdict()).isEqualTo(Verdict.FOLLOWED);
+    adults("reserved", "entered before the cut");
+    assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
     draw("Hall", 9);
     assertThat(check.report().verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(check.report().findings()).singleElement().asString().contains("archiving");
