@@ -225,6 +225,7 @@ class DiagnosisCommandsTest {
         .containsExactly(
             "JDK", "ports", "disk space", "fsync", "open files", "memory", "clocks", "settings");
     assertThat(result.json().get(1).get("result").asText()).isEqualTo("ok");
+    assertThat(result.out()).contains("no node answers, so no clocks were compared");
   }
 
   @ParameterizedTest

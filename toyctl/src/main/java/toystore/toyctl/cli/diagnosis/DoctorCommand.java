@@ -43,7 +43,7 @@ public final class DoctorCommand implements Callable<Integer> {
         finding(
             "clocks",
             inspection.report().wrongClocks().lines().toList(),
-            "the clocks of all nodes that answer are equal"));
+            inspection.report().comparedClocks()));
     findings.add(settings(SettingsChecks.differences(config, inspection.running())));
     findings.addAll(inspection.certificates());
     if (config.security().encrypted() && inspection.certificates().isEmpty()) {

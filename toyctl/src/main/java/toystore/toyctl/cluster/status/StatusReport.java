@@ -242,6 +242,15 @@ public record StatusReport(
         .collect(Collectors.joining());
   }
 
+  /** What the comparison has shown if there are no {@link #wrongClocks}. */
+  public String comparedClocks() {
+    return nodes.stream().allMatch(view -> view.clockAheadS == null)
+        ? "no node answers, so no clocks were compared"
+        : "each node that answers is within "
+            + (int) NodeView.MAX_CLOCK_DIFFERENCE_S
+            + " s of the median clock; the true time is not checked";
+  }
+
   /**
    * One row for each node.
    *
