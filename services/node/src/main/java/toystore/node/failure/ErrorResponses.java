@@ -37,6 +37,11 @@ public final class ErrorResponses {
     return problem;
   }
 
+  /** A path without the id of a checkout, with which a reader could confirm or release it. */
+  public static String forLog(String path) {
+    return path.replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "{id}");
+  }
+
   /** Adds an error's {@link Refusal} or its further fields to a body of either format. */
   public static byte[] withRefusal(byte[] body, @Nullable Throwable error) {
     if (!(error instanceof ApiException known)

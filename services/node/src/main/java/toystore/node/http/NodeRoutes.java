@@ -317,6 +317,10 @@ public final class NodeRoutes {
   /** The encoded path contains no control characters, so it cannot begin a new line in the log. */
   private static String describe(ServerRequest request, String id) {
     HttpPrologue prologue = request.prologue();
-    return prologue.method() + " " + prologue.uriPath().rawPath() + " with the id " + id;
+    return prologue.method()
+        + " "
+        + ErrorResponses.forLog(prologue.uriPath().rawPath())
+        + " with the id "
+        + id;
   }
 }

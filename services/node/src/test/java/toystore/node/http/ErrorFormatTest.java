@@ -132,11 +132,13 @@ class ErrorFormatTest {
           @Override
           public void close() {}
         };
+    // The id of a checkout is a secret.
+    String secret = "01A216E7-597e-7001-8203-040506070809";
     Logger logger = Logger.getLogger(ErrorResponses.class.getName());
     logger.addHandler(recorder);
     logger.setUseParentHandlers(false);
     try {
-      RawHttp.Response response = get("/broken/%0A%1B", ID + ": " + sent + "\r\n");
+      RawHttp.Response response = get("/broken/%0A%1B" + secret, ID + ": " + sent + "\r\n");
 
       JsonNode error = Json.mapper().readTree(response.body()).get("error");
       String made = response.headers().get(ID);
@@ -145,7 +147,7 @@ class ErrorFormatTest {
       assertThat(lines)
           .singleElement()
           .asString()
-          .contains("GET /broken/%0A%1B with the id " + made);
+          .contains("GET /broken/%0A%1B{id} with the id " + made);
       assertThat(lines.getFirst().replace("/broken/%0A%1B", ""))
           .doesNotContain(sent.isEmpty() ? "\n" : sent);
     } finally {
