@@ -1,5 +1,6 @@
+import { fields, only } from './arguments.js';
 import { Connections } from './connections.js';
-import { read, write, type Parts } from './request.js';
+import { headerText, read, write, type Parts } from './request.js';
 import { Retries, type Reply } from './retries.js';
 import { serverEvents } from './server-events.js';
 import type * as T from './types.js';
@@ -29,15 +30,18 @@ export class Api {
    *   have a path, which ends with a slash
    */
   constructor(addresses: string | readonly string[], options: ClientOptions = {}) {
-    const connections = new Connections([addresses].flat(), options.ca, options.token);
-    this.#retries = new Retries(connections, options.timeoutMs ?? 15_000);
+    const { ca, token, timeoutMs } = fields('options', options);
+    this.#retries = new Retries(
+      new Connections([addresses].flat(), ca, token),
+      timeoutMs ?? 15_000,
+    );
   }
 
   async get<P extends T.GetPath>(
     route: P,
     ...[options]: T.GetArguments<P>
   ): Promise<T.Answer<T.GetBody<P>>> {
-    const parts = (options ?? {}) as Parts;
+    const parts = partsOfRead(options);
     return answer(await this.#retries.send(read(route, parts), parts));
   }
 
@@ -47,8 +51,9 @@ export class Api {
     etag: string,
     ...[options]: T.GetArguments<P>
   ): Promise<T.Answer<T.GetBody<P>> | undefined> {
-    const parts = (options ?? {}) as Parts;
-    const reply = await this.#retries.send(read(route, parts, { 'If-None-Match': etag }), parts);
+    const parts = partsOfRead(options);
+    const request = read(route, parts, { 'If-None-Match': headerText('an ETag', etag) });
+    const reply = await this.#retries.send(request, parts);
     return reply.response.statusCode === 304 ? undefined : answer(reply);
   }
 
@@ -57,7 +62,7 @@ export class Api {
     route: P,
     options: T.PostOptions<P>,
   ): Promise<T.Answer<T.PostBody<P>>> {
-    const parts = options as Parts;
+    const parts = only(options as Parts, 'path', 'body', 'key', 'signal', 'timeoutMs');
     return answer(await this.#retries.send(write(route, parts), parts));
   }
 
@@ -66,7 +71,7 @@ export class Api {
     route: P,
     ...[options]: T.GetArguments<P>
   ): AsyncGenerator<T.ListItem<P>, void> {
-    let parts = (options ?? {}) as Parts;
+    let parts = partsOfRead(options);
     for (;;) {
       const reply = await this.#retries.send(read(route, parts), parts);
       const page = answer<{ data: T.ListItem<P>[] }>(reply);
@@ -86,7 +91,7 @@ export class Api {
     route: P,
     ...[options]: T.GetArguments<P>
   ): AsyncGenerator<T.StreamEvent, void> {
-    const parts = (options ?? {}) as Parts;
+    const parts = partsOfRead(options);
     const request = read(route, parts, { Accept: 'text/event-stream' });
     const { response } = await this.#retries.send(request, parts);
     const { signal, release } = this.#retries.endedBy(parts.signal);
@@ -109,6 +114,10 @@ export class Api {
   protected pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
     return this.#retries.pause(ms, signal);
   }
+}
+
+function partsOfRead(options: unknown): Parts {
+  return only(options as Parts, 'path', 'query', 'key', 'signal', 'timeoutMs');
 }
 
 function answer<Body>({ response: { headers }, body }: Reply): T.Answer<Body> {

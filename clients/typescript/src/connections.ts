@@ -36,7 +36,8 @@ export class NoAnswer extends Error {
 export class Connections {
   readonly frontEnds: URL[];
   readonly #plain = new http.Agent({ keepAlive: true });
-  readonly #encrypted: https.Agent;
+  readonly #encrypted = new https.Agent({ keepAlive: true });
+  readonly #ca: Buffer | undefined;
   readonly #credentials: Record<string, string> = {};
   #probe?: { frontEnd: URL; begun: number; silent: Promise<boolean>; answered?: boolean };
 
@@ -51,9 +52,10 @@ export class Connections {
       );
     }
     if (token !== undefined) {
-      this.#credentials.Authorization = `Bearer ${headerText('a token', token.trim())}`;
+      const trimmed = typeof token === 'string' ? token.trim() : token;
+      this.#credentials.Authorization = `Bearer ${headerText('a token', trimmed)}`;
     }
-    this.#encrypted = new https.Agent({ keepAlive: true, ca: ca === undefined ? ca : pem(ca) });
+    this.#ca = ca === undefined ? ca : pem(ca);
   }
 
   /**
@@ -69,8 +71,10 @@ export class Connections {
     receive: (response: http.IncomingMessage) => Promise<T>,
   ): Promise<T> {
     const encrypted = frontEnd.protocol === 'https:';
+    const kept = encrypted ? this.#encrypted : this.#plain;
     const sent = (encrypted ? https : http).request(frontEnd, {
-      agent: encrypted ? this.#encrypted : this.#plain,
+      agent: request.isSlow ? false : kept,
+      ca: this.#ca,
       method: request.method,
       path: frontEnd.pathname.slice(0, -1) + request.target,
       headers: { ...request.headers, ...this.#credentials },
@@ -105,6 +109,12 @@ export class Connections {
       return await outcome;
     } catch (cause) {
       sent.destroy();
+      if (cause instanceof Overdue) {
+        // A firewall that has silently dropped this connection has dropped the idle ones too.
+        Object.values(kept.freeSockets)
+          .flat()
+          .forEach((idle) => idle?.destroy());
+      }
       const untrusted = (socket as TLSSocket | undefined)?.authorizationError;
       throw new NoAnswer(
         untrusted ? 'untrusted' : connected ? 'lost' : 'unreachable',
@@ -148,7 +158,7 @@ export class Connections {
   }
 }
 
-class Overdue extends Error {
+export class Overdue extends Error {
   constructor(limitMs: number) {
     super(`no answer within ${Math.round(limitMs)} ms`);
   }

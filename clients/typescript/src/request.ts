@@ -2,6 +2,7 @@
 // TypeError before anything is sent.
 
 import { randomUUID } from 'node:crypto';
+import { fields, kindOf } from './arguments.js';
 import { stringify } from './json.js';
 import type { WriteOptions } from './types.js';
 
@@ -17,7 +18,10 @@ export interface Request {
   key?: string;
   /** Whether it can succeed after another front end has refused it, because stock has returned. */
   canOutliveRefusal?: boolean;
-  /** Whether a front end gets all the time of the call, because the next would begin again. */
+  /**
+   * Whether an attempt gets all the time of the call, because the next would begin again. So it
+   * gets a new connection, which no firewall has dropped.
+   */
   isSlow?: boolean;
 }
 
@@ -40,14 +44,14 @@ export function read(route: string, parts: Parts, headers: Record<string, string
 }
 
 export function write(route: string, parts: Parts): Request {
-  const key = headerText('a key', parts.key ?? randomUUID());
+  const key = headerText('a key', parts.key === undefined ? randomUUID() : parts.key);
   const buysAtOnce = (parts.body as { confirm?: unknown } | undefined)?.confirm === true;
   return {
     method: 'POST',
     target: target(route, parts),
     name: `POST ${route}`,
     headers: { 'Content-Type': 'application/json', 'Idempotency-Key': key },
-    body: stringify(parts.body ?? {}),
+    body: stringify(fields('body', parts.body as object | undefined)),
     key,
     // A reservation that nobody knows of expires, and the other refusals are final.
     canOutliveRefusal: route === '/orders' || route === '/product-changes' || buysAtOnce,
@@ -64,9 +68,17 @@ export function headerText(what: string, text: string): string {
   return text;
 }
 
-function target(route: string, { path, query }: Parts): string {
+function target(route: string, parts: Parts): string {
+  const [path, query] = [fields('path', parts.path), fields('query', parts.query)];
+  if (!/^\/[!-~]*$/.test(route) || (route.includes('?') && Object.keys(query).length > 0)) {
+    throw new TypeError('a route must be like /products/{name}, with its values in path and query');
+  }
+  const unused = Object.keys(path).find((name) => !route.includes(`{${name}}`));
+  if (unused !== undefined) {
+    throw new TypeError(`the route has no place for {${unused}}`);
+  }
   const filled = route.replace(/\{(\w+)\}/g, (_, name: string) => {
-    const segment = encode(name, path?.[name] ?? '');
+    const segment = encode(name, path[name] ?? '');
     if (['', '.', '..'].includes(segment)) {
       throw new TypeError(
         `${name} must not be missing, empty, "." or "..", which name other paths`,
@@ -74,26 +86,33 @@ function target(route: string, { path, query }: Parts): string {
     }
     return segment;
   });
-  const parameters = Object.entries(query ?? {}).flatMap(([name, value]) =>
-    valuesOf(name, value).map((one) => `${encode(name, name)}=${encode(name, one)}`),
+  const parameters = Object.entries(query).flatMap(([name, value]) =>
+    valuesOf(name, value).map((one) => `${encode(name, name)}=${one}`),
   );
   return parameters.length === 0 ? filled : `${filled}?${parameters.join('&')}`;
 }
 
 /** Numbers share one parameter. A name can contain a comma, so each one has its own. */
-function valuesOf(name: string, value: Value): NonNullable<Value>[] {
+function valuesOf(name: string, value: Value): string[] {
   if (!Array.isArray(value)) {
-    return value === undefined ? [] : [value];
+    return value === undefined ? [] : [encode(name, value)];
   }
   if (value.length === 0) {
     throw new TypeError(`${name} must not be an empty list`);
   }
-  return typeof value[0] === 'string' ? value : [value];
+  const encoded = Array.from<unknown, string>(value, (one) => encode(name, one));
+  return value.some((one) => typeof one === 'string') ? encoded : [encoded.join('%2C')];
 }
 
-function encode(name: string, value: NonNullable<Value>): string {
-  if (value === null || /\p{Surrogate}/u.test(String(value))) {
-    throw new TypeError(`${name} must not be null or contain half of a surrogate pair`);
+function encode(name: string, value: unknown): string {
+  if (!['string', 'number', 'bigint', 'boolean'].includes(typeof value)) {
+    throw new TypeError(`${name} must be a text or a number, not of the type ${kindOf(value)}`);
+  }
+  if (typeof value === 'number' && !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)) {
+    throw new TypeError(`${name} must be an exact number, not ${value}`);
+  }
+  if (/\p{Surrogate}/u.test(String(value))) {
+    throw new TypeError(`${name} must not contain half of a surrogate pair`);
   }
   return encodeURIComponent(String(value));
 }

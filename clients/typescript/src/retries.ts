@@ -1,15 +1,15 @@
 // Repeats a request at the front ends until one decides it, and works out what a failure means.
 
 import { setMaxListeners } from 'node:events';
-import type { IncomingMessage } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { NoAnswer, type Connections } from './connections.js';
+import { NoAnswer, Overdue, type Connections } from './connections.js';
 import { RefusedError, StoreError, UnavailableError, UnknownOutcomeError } from './errors.js';
 import { parse } from './json.js';
 import type { Request } from './request.js';
 import type { CallOptions, ErrorDetails } from './types.js';
 
-/** If there are several front ends, the next one gets the request after this time. */
+/** After this time, the next front end or a new connection gets the request. */
 const ATTEMPT_MS = 3_000;
 const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 1_000;
@@ -55,8 +55,7 @@ export class Retries {
           if (leftMs <= 0) {
             throw attempts.outOfTime();
           }
-          const limitMs =
-            frontEnds.length > 1 && !request.isSlow ? Math.min(leftMs, ATTEMPT_MS) : leftMs;
+          const limitMs = attempts.nextLimitMs(leftMs, frontEnds.length);
           const reply = attempts.judge(
             await this.connections
               .send(frontEnd, request, limitMs, signal, (response) => receive(request, response))
@@ -123,6 +122,7 @@ class Attempts {
   #inDoubt = false;
   /** Whether an attempt may still be under way at a front end. */
   #lost = false;
+  #wasOverdue = false;
   #notBefore = 0;
   #untrusted?: NoAnswer;
   #last?: Error;
@@ -131,10 +131,19 @@ class Attempts {
 
   constructor(private readonly request: Request) {}
 
+  /** The only front end may be slow and not lost, so it is interrupted only once. */
+  nextLimitMs(leftMs: number, frontEnds: number): number {
+    if (this.request.isSlow || (frontEnds === 1 && this.#wasOverdue)) {
+      return leftMs;
+    }
+    return Math.min(ATTEMPT_MS, frontEnds === 1 ? leftMs / 2 : leftMs);
+  }
+
   /** Returns a success, throws if the call has failed, and returns nothing if it goes on. */
   judge(result: Reply | NoAnswer): Reply | undefined {
     if (result instanceof NoAnswer) {
       this.#last = result;
+      this.#wasOverdue ||= result.cause instanceof Overdue;
       this.#lost ||= result.kind === 'lost';
       this.#inDoubt ||= this.#lost;
       this.#untrusted = result.kind === 'untrusted' ? result : this.#untrusted;
@@ -157,8 +166,7 @@ class Attempts {
     this.#lost ||= status === 502 || status === 504;
     this.#inDoubt ||= status < 300 || status >= 500;
     if ([429, 502, 503, 504].includes(status)) {
-      const seconds = /^\d{1,9}$/.exec(headers['retry-after'] ?? '')?.[0] ?? 0;
-      this.#notBefore = Math.max(this.#notBefore, performance.now() + 1000 * Number(seconds));
+      this.#notBefore = Math.max(this.#notBefore, performance.now() + retryAfterMs(headers));
       this.#last = error;
       this.#lastAnswer = details?.message ?? `status ${status}`;
       return undefined;
@@ -213,7 +221,7 @@ async function receive(request: Request, response: IncomingMessage): Promise<Rep
 }
 
 function isStream(request: Request, response: IncomingMessage): boolean {
-  const type = response.headers['content-type']?.split(';')[0];
+  const type = response.headers['content-type']?.split(';')[0]?.trim().toLowerCase();
   return (
     response.statusCode === 200 && type === 'text/event-stream' && type === request.headers.Accept
   );
@@ -226,6 +234,16 @@ function isSuccess(request: Request, { response, body }: Reply): boolean {
   const hasEnvelope = !['GET /status', 'GET /openapi'].includes(request.name);
   const content = hasEnvelope ? (body as { data?: unknown } | undefined)?.data : body;
   return typeof content === 'object' && content !== null;
+}
+
+/** A date counts from the date of the answer, because this host's clock can differ. */
+function retryAfterMs({ 'retry-after': after = '', date = '' }: IncomingHttpHeaders): number {
+  // Date.parse guesses at any text, and takes the oldest of HTTP's three forms as local time.
+  const time = (text: string) =>
+    /^[A-Z][a-z]{2}.* \d\d:\d\d:\d\d /.test(text)
+      ? Date.parse(text.replace(/( GMT)?$/, ' GMT'))
+      : NaN;
+  return /^\d+$/.test(after) ? 1000 * Number(after) : time(after) - (time(date) || Date.now()) || 0;
 }
 
 function errorIn(body: unknown): ErrorDetails | undefined {

@@ -16,11 +16,10 @@ export async function* serverEvents(
   let cause: unknown;
   try {
     signal.throwIfAborted();
-    let rest = '';
-    for await (const chunk of response.setEncoding('utf8') as AsyncIterable<string>) {
-      const blocks = (rest + chunk).split('\n\n');
-      rest = blocks.pop() ?? '';
-      for (const event of blocks.flatMap(eventIn)) {
+    const block: string[] = [];
+    for await (const line of linesOf(response)) {
+      const event = line === '' ? eventIn(block.splice(0)) : void block.push(line);
+      if (event) {
         signal.throwIfAborted();
         yield event;
         if (event.event === 'end') {
@@ -37,10 +36,23 @@ export async function* serverEvents(
   throw new UnavailableError('the stream broke off', { cause });
 }
 
-function eventIn(block: string): StreamEvent[] {
-  const lines = block.split('\n');
+/** A line ends with CRLF, LF or CR. The decoder removes a byte order mark. */
+async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string, void> {
+  const decoder = new TextDecoder();
+  let [rest, afterCr] = ['', false];
+  for await (const chunk of chunks) {
+    const text = decoder.decode(chunk, { stream: true });
+    const lines = (rest + (afterCr ? text.replace(/^\n/, '') : text)).split(/\r\n|\n|\r/);
+    [rest, afterCr] = [lines.pop() ?? '', text.endsWith('\r')];
+    yield* lines;
+  }
+}
+
+function eventIn(lines: string[]): StreamEvent | undefined {
   const values = (field: string) =>
     lines.filter((line) => line.startsWith(`${field}:`)).map((line) => line.replace(/^\w+: ?/, ''));
   const [[id], [event], data] = [values('id'), values('event'), values('data')];
-  return data.length === 0 ? [] : [{ id, event, data: parse(data.join('\n')) } as StreamEvent];
+  return data.length === 0
+    ? undefined
+    : ({ id, event, data: parse(data.join('\n')) } as StreamEvent);
 }

@@ -1,4 +1,5 @@
 import { Api } from './api.js';
+import { callOptions, checkType, fields, only } from './arguments.js';
 import { PlaceLostError, StoreError, UnavailableError } from './errors.js';
 import { jitter } from './retries.js';
 import type * as T from './types.js';
@@ -21,19 +22,21 @@ export interface FeedOptions {
 /** A client of a store, with a method for each daily task. Reads return the full view. */
 export class ToyStore extends Api {
   async product(name: string, options?: T.CallOptions): Promise<T.Product> {
-    return data(this.get('/products/{name}', { ...options, path: { name }, query: full }));
+    return data(
+      this.get('/products/{name}', { ...callOptions(options), path: { name }, query: full }),
+    );
   }
 
-  products(options?: T.CallOptions): Promise<T.Product[]> {
-    return all(this.list('/products', { ...options, query: full }));
+  async products(options?: T.CallOptions): Promise<T.Product[]> {
+    return all(this.list('/products', { ...callOptions(options), query: full }));
   }
 
   async pool(name: string, options?: T.CallOptions): Promise<T.Pool> {
-    return data(this.get('/pools/{name}', { ...options, path: { name } }));
+    return data(this.get('/pools/{name}', { ...callOptions(options), path: { name } }));
   }
 
-  pools(options?: T.CallOptions): Promise<T.Pool[]> {
-    return all(this.list('/pools', { ...options }));
+  async pools(options?: T.CallOptions): Promise<T.Pool[]> {
+    return all(this.list('/pools', callOptions(options)));
   }
 
   /** Makes all changes or none, and returns the states of the changed products and pools. */
@@ -42,12 +45,15 @@ export class ToyStore extends Api {
     changes: T.ProductChange[],
     options?: T.WriteOptions,
   ): Promise<T.PostBody<'/product-changes'>['data']> {
-    return data(this.post('/product-changes', { ...options, body: { user, changes } }));
+    return data(
+      this.post('/product-changes', { ...callOptions(options), body: { user, changes } }),
+    );
   }
 
   /** Buys one product at once, and returns the number of the order. */
   async buy(purchase: T.RequestBody<'/orders'>, options?: T.WriteOptions): Promise<number> {
-    return (await data(this.post('/orders', { ...options, body: purchase }))).order_number;
+    return (await data(this.post('/orders', { ...callOptions(options), body: purchase })))
+      .order_number;
   }
 
   /**
@@ -55,16 +61,17 @@ export class ToyStore extends Api {
    * repeated key returns its checkout even if that has ended, so look at the state.
    */
   async createCheckout(basket: T.Basket, options?: T.WriteOptions): Promise<T.Checkout> {
-    return data(this.post('/checkouts', { ...options, body: basket }));
+    return data(this.post('/checkouts', { ...callOptions(options), body: basket }));
   }
 
   async checkout(id: string, options?: T.CallOptions): Promise<T.Checkout> {
-    return data(this.get('/checkouts/{id}', { ...options, path: { id } }));
+    return data(this.get('/checkouts/{id}', { ...callOptions(options), path: { id } }));
   }
 
   /** All checkouts of a customer, with a reference, or that are reserved or wait, oldest first. */
-  checkouts(query: T.CheckoutQuery, options?: T.CallOptions): Promise<T.Checkout[]> {
-    return all(this.list('/checkouts', { ...options, query: { ...full, ...query } }));
+  async checkouts(query: T.CheckoutQuery, options?: T.CallOptions): Promise<T.Checkout[]> {
+    query = { ...full, ...fields('query', query) };
+    return all(this.list('/checkouts', { ...callOptions(options), query }));
   }
 
   /**
@@ -76,10 +83,11 @@ export class ToyStore extends Api {
    */
   async awaitTurn(
     id: string,
-    { longestMs = Infinity, signal }: { longestMs?: number; signal?: AbortSignal } = {},
+    options: { longestMs?: number; signal?: AbortSignal } = {},
   ): Promise<T.Checkout> {
-    if (!(longestMs >= 0)) {
-      throw new TypeError(`longestMs must be 0 or more, not ${longestMs}`);
+    const { longestMs = Infinity, signal } = only(options, 'longestMs', 'signal');
+    if (!(typeof longestMs === 'number' && longestMs >= 0)) {
+      throw new TypeError(`longestMs must be a number of 0 or more, not ${longestMs}`);
     }
     const end = performance.now() + longestMs;
     let checkout = await this.checkout(id, { signal });
@@ -117,23 +125,33 @@ export class ToyStore extends Api {
     body: T.RequestBody<'/checkouts/{id}/confirm'> = {},
     options?: T.CallOptions,
   ): Promise<T.ConfirmedCheckout> {
-    const confirmed = this.post('/checkouts/{id}/confirm', { ...options, path: { id }, body });
+    const confirmed = this.post('/checkouts/{id}/confirm', {
+      ...callOptions(options),
+      path: { id },
+      body,
+    });
     return (await data(confirmed)) as T.ConfirmedCheckout;
   }
 
   /** Returns the reserved units, or gives up the place in a queue. */
   async release(id: string, options?: T.CallOptions): Promise<T.Checkout> {
-    return data(this.post('/checkouts/{id}/release', { ...options, path: { id }, body: {} }));
+    return data(
+      this.post('/checkouts/{id}/release', { ...callOptions(options), path: { id }, body: {} }),
+    );
   }
 
   /** Keeps a reservation for at least this many seconds from now, within 24 hours in all. */
   async extend(id: string, seconds: number, options?: T.WriteOptions): Promise<T.Checkout> {
     const body = { expires_in: seconds };
-    return data(this.post('/checkouts/{id}/extend', { ...options, path: { id }, body }));
+    return data(
+      this.post('/checkouts/{id}/extend', { ...callOptions(options), path: { id }, body }),
+    );
   }
 
   async order(number: number, options?: T.CallOptions): Promise<T.Order> {
-    return data(this.get('/orders/{number}', { ...options, path: { number }, query: full }));
+    return data(
+      this.get('/orders/{number}', { ...callOptions(options), path: { number }, query: full }),
+    );
   }
 
   /** Takes back units of an order. Pay the money back only after this has succeeded. */
@@ -143,17 +161,23 @@ export class ToyStore extends Api {
     options?: T.WriteOptions,
   ): Promise<T.Cancellation> {
     return data(
-      this.post('/orders/{number}/cancellations', { ...options, path: { number }, body }),
+      this.post('/orders/{number}/cancellations', {
+        ...callOptions(options),
+        path: { number },
+        body,
+      }),
     );
   }
 
-  cancellations(number: number, options?: T.CallOptions): Promise<T.Cancellation[]> {
-    return all(this.list('/orders/{number}/cancellations', { ...options, path: { number } }));
+  async cancellations(number: number, options?: T.CallOptions): Promise<T.Cancellation[]> {
+    return all(
+      this.list('/orders/{number}/cancellations', { ...callOptions(options), path: { number } }),
+    );
   }
 
   /** The sold and cancelled units with their money, by day or by product. */
   async report(query: T.ReportQuery = {}, options?: T.CallOptions): Promise<T.SalesRow[]> {
-    return data(this.get('/reports/sales', { ...options, query }));
+    return data(this.get('/reports/sales', { ...callOptions(options), query }));
   }
 
   /**
@@ -163,7 +187,10 @@ export class ToyStore extends Api {
    * @throws PlaceLostError if a restore has lost the reader's last event, or the next is archived
    */
   async *feed(options: FeedOptions = {}): AsyncGenerator<T.FeedEvent, void> {
+    options = only(options, 'after', 'follow', 'onUnavailable', 'signal');
     const { follow = true, onUnavailable, signal } = options;
+    checkType('follow', follow, 'boolean');
+    checkType('onUnavailable', onUnavailable ?? undefined, 'function');
     for (let { after } = options; ; ) {
       const page = await this.#eventsAfter(after, signal).catch((error: unknown) => {
         if (!follow || !(error instanceof UnavailableError)) {

@@ -65,6 +65,44 @@ suite('retries', { concurrency: true }, () => {
     assert.ok(first && second && second.time - first.time >= 1000);
   });
 
+  test("Retry-After can be a date, which counts by the sender's clock", async (t) => {
+    const Date = 'Sun, 06 Nov 1994 08:49:37 GMT';
+    for (const headers of [
+      { 'Retry-After': 'Sun, 06 Nov 1994 09:49:37 GMT', Date },
+      { 'Retry-After': 'Sunday, 06-Nov-94 09:49:37 GMT', Date },
+      { 'Retry-After': 'Sun Nov  6 09:49:37 1994', Date },
+      { 'Retry-After': '99999999999', Date },
+    ]) {
+      const front = await frontEnd(t, error(429, {}, headers), bought);
+      await failure(UnavailableError, new ToyStore(front.url, patient).buy(tux));
+    }
+    for (const past of [Date, 'soon', '-3600']) {
+      const front = await frontEnd(t, error(429, {}, { 'Retry-After': past }), bought);
+      assert.equal(await new ToyStore(front.url, patient).buy(tux), 7);
+    }
+  });
+
+  for (const addresses of [1, 2]) {
+    test(`calls to ${addresses} address(es) outlast the silent loss of all kept connections`, async (t) => {
+      const front = await frontEnd(t, ok([]));
+      const store = new ToyStore(Array<string>(addresses).fill(front.url), { timeoutMs: 30_000 });
+      for (const call of [() => store.buy(tux), () => store.report()]) {
+        await Promise.all(Array.from({ length: 30 }, () => store.pools()));
+        front.dropConnections();
+        await call();
+      }
+    });
+  }
+
+  test('the only front end gets a second attempt with the same key, and all the time for it', async (t) => {
+    const front = await frontEnd(t, hang, (...both) => setTimeout(bought, 3_500, ...both));
+    assert.equal(await new ToyStore(front.url, patient).buy(tux, { key: 'k' }), 7);
+    assert.deepEqual(
+      front.requests.map(({ key }) => key),
+      ['k', 'k'],
+    );
+  });
+
   test('a front end that hangs is left, and so is one that stops within its answer', async (t) => {
     const halting: Step = (response) => response.writeHead(200).write('{"data":');
     await Promise.all(
@@ -236,6 +274,69 @@ suite('exact values', () => {
     assert.deepEqual(front.requests, []);
   });
 
+  test('what only plain JavaScript can pass is refused too, with the name of the value', async (t) => {
+    const front = await frontEnd(t, error(400));
+    type Untyped = Record<
+      keyof ToyStore,
+      (...args: unknown[]) => Promise<never> & AsyncIterable<never>
+    >;
+    const store = new ToyStore(front.url) as unknown as Untyped;
+    const change = (fields: object) => store.changeProducts('ada', [{ name: 'Tux', ...fields }]);
+    const calls: [name: string, call: () => Promise<unknown>][] = [
+      ['options', () => store.buy(tux, 'cart-9')],
+      ['options', () => store.buy(tux, AbortSignal.abort())],
+      ['idempotencyKey', () => store.buy(tux, { idempotencyKey: 'cart-9' })],
+      ['key', () => store.buy(tux, { key: null })],
+      ['signal', () => store.buy(tux, { signal: new AbortController() })],
+      ['query', () => store.products({ query: { pool: 'Hall' } })],
+      ['headers', () => store.post('/orders', { body: tux, headers: {} })],
+      ['body', () => store.get('/products', { body: tux })],
+      ['name', () => store.get('/products', { path: { name: 'Tux' } })],
+      ['route', () => store.get('/products/Bär')],
+      ['route', () => store.get('/products?limit=1', { query: { view: 'full' } })],
+      ['ETag', () => store.getIfChanged('/products', undefined)],
+      ['id', () => store.release({ id: 'c' })],
+      ['name', () => store.product(['Tux', 'Whale'])],
+      ['number', () => store.order(NaN)],
+      ['number', () => store.order(2 ** 53)],
+      ['customer', () => store.checkouts({ customer: Promise.resolve('ada') })],
+      ['query', () => store.checkouts('ada')],
+      ['query', () => store.report(new URLSearchParams('by=product'))],
+      ['from', () => store.report({ from: new Date() })],
+      ['product', () => store.report({ product: ['Tux', undefined] })],
+      ['orders', () => store.get('/cancelled-units', { query: { orders: [1, null] } })],
+      ['body', () => store.confirm('c', 'retry')],
+      ['customer', () => store.createCheckout({ lines: [tux], customer: () => 'ada' })],
+      ['lines', () => store.createCheckout({ lines: new Set([tux]) })],
+      ['lines', () => store.createCheckout({ lines: [tux, undefined] })],
+      ['closes_at', () => change({ closes_at: new Date('soon') })],
+      ['limit', () => change({ limit: Symbol() })],
+      ['options', () => store.awaitTurn('c', 5_000)],
+      ['longestMs', () => store.awaitTurn('c', { longestMs: '5000' })],
+      ['options', () => collect(store.feed('an id'))],
+      ['follow', () => collect(store.feed({ follow: 'false' }))],
+      ['onUnavailable', () => collect(store.feed({ onUnavailable: true }))],
+    ];
+    const accepted = [];
+    for (const [name, call] of calls) {
+      const thrown = await call().catch((error: unknown) => error);
+      if (!(thrown instanceof TypeError && thrown.message.includes(name)))
+        accepted.push(String(call));
+    }
+    assert.deepEqual(accepted, []);
+    assert.deepEqual(front.requests, []);
+    assert.throws(() => new ToyStore(front.url, 'a token' as never), /options/);
+    assert.throws(() => new ToyStore('https://127.0.0.1', { token: 7 as never }), /a token must/);
+
+    const time = '2027-01-08T09:00:00.000Z';
+    await failure(StoreError, change({ opens_at: new Date(time), limit: undefined }));
+    await failure(StoreError, store.order('7', null));
+    assert.deepEqual(
+      front.requests.map(({ url, body }) => body || url),
+      [`{"user":"ada","changes":[{"name":"Tux","opens_at":"${time}"}]}`, '/orders/7?view=full'],
+    );
+  });
+
   test('wrong addresses, authorities and tokens are refused at once', () => {
     assert.throws(() => new ToyStore([]), /at least one/);
     assert.throws(() => new ToyStore('localhost:1'), /must be like/);
@@ -299,6 +400,40 @@ suite('the feed and streams', { concurrency: true }, () => {
     await until('it has asked', () => front.requests.length > 0);
     stop.abort(new RangeError());
     await ended;
+  });
+
+  test('a stream can have any line ends, and arrive in any pieces', async (t) => {
+    const lines = [
+      '\ufeffid: 1',
+      'event: order',
+      'data: {"name":',
+      'data:"Bär"}',
+      '',
+      ': comment',
+      '',
+    ];
+    for (const end of ['\n', '\r\n', '\r']) {
+      const bytes = Buffer.from([...lines, 'event: end', 'data: {}', '', ''].join(end));
+      for (const size of [1, bytes.length]) {
+        const front = await frontEnd(t, (response) => {
+          response.writeHead(200, { 'Content-Type': 'Text/Event-Stream ; charset=utf-8' });
+          const send = (from: number) =>
+            from < bytes.length
+              ? response.write(bytes.subarray(from, from + size), () =>
+                  setTimeout(send, 1, from + size),
+                )
+              : response.end();
+          send(0);
+        });
+        assert.deepEqual(
+          await collect(new ToyStore(front.url, patient).stream('/streams/orders')),
+          [
+            { id: '1', event: 'order', data: { name: 'Bär' } },
+            { id: undefined, event: 'end', data: {} },
+          ],
+        );
+      }
+    }
   });
 
   test('a stream ends with its last event, and throws if it breaks off', async (t) => {

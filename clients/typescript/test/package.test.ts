@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
+import { build } from 'esbuild';
 import { frontEnd, HOME, PACKAGE, reply } from './support.js';
 
 const PROGRAM = `
@@ -21,7 +22,7 @@ function blocksOf(document: string): string[] {
   return [...blocks].map(([, code = '']) => code);
 }
 
-test('the packed client works elsewhere as an ES module and as CommonJS, and the documents compile', async (t) => {
+test('the packed client works elsewhere as an ES module, as CommonJS and in bundles, and the documents compile', async (t) => {
   const project = mkdtempSync(join(tmpdir(), 'toystore-user-'));
   t.after(() => rmSync(project, { recursive: true }));
   const run = async (cwd: string, program: string, ...args: string[]) => {
@@ -77,4 +78,22 @@ test('the packed client works elsewhere as an ES module and as CommonJS, and the
   );
   assert.equal(await run(project, 'node', 'esm.mjs'), '1599n');
   assert.equal(await run(project, 'node', 'cjs.cjs'), '1599n');
+
+  // With two copies of a class, `instanceof` would fail.
+  writeFileSync(
+    join(project, 'required.cjs'),
+    `exports.StoreError = require('${name}').StoreError;`,
+  );
+  writeFileSync(
+    join(project, 'both.mjs'),
+    `import './esm.mjs'; import { StoreError } from '${name}'; import other from './required.cjs';
+    console.log(StoreError === other.StoreError);`,
+  );
+  assert.equal(await run(project, 'node', 'both.mjs'), 'true\n1599n');
+  for (const format of ['esm', 'cjs'] as const) {
+    const outfile = join(project, format === 'esm' ? 'bundle.mjs' : 'bundle.cjs');
+    const entryPoints = [join(project, 'both.mjs')];
+    await build({ entryPoints, outfile, format, bundle: true, minify: true, platform: 'node' });
+    assert.equal(await run(project, 'node', outfile), 'true\n1599n');
+  }
 });

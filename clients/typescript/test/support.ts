@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { connect, type AddressInfo } from 'node:net';
+import { connect, type AddressInfo, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -64,8 +64,13 @@ export const hang: Step = () => {};
 /** A front end that takes one step for each request, and repeats the last one. */
 export async function frontEnd(t: TestContext, ...steps: Step[]) {
   const requests: { url: string; key: unknown; body: string; time: number }[] = [];
-  const fake = { url: '', requests, silent: false };
-  const server = createServer((request, response) => {
+  const [open, dropped] = [new Set<Socket>(), new Set<Socket>()];
+  /** Does what a firewall does that has forgotten the connections: it answers nothing on them. */
+  const dropConnections = () => open.forEach((socket) => dropped.add(socket));
+  const fake = { url: '', requests, silent: false, dropConnections };
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
+    open.add(request.socket);
+    if (dropped.has(request.socket)) return;
     if (request.method === 'HEAD') {
       return void (fake.silent || response.end());
     }
