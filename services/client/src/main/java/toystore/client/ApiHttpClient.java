@@ -49,6 +49,7 @@ public final class ApiHttpClient implements AutoCloseable {
 
   private final @Nullable StoreAccess access;
   private final @Nullable SilentHostCheck silence;
+  private final boolean expectsDrops;
 
   /** Creates a client that identifies itself with the default certificate of the JVM, if any. */
   public ApiHttpClient() {
@@ -59,15 +60,28 @@ public final class ApiHttpClient implements AutoCloseable {
    * @param access the certificate and the token for a store that needs them, or null
    */
   public ApiHttpClient(@Nullable StoreAccess access) {
-    this(access, null);
+    this(access, null, false);
   }
 
   /**
+   * Creates a client for a program that runs for long, so that a firewall may drop its connections.
+   *
    * @param silence ends requests to a silent host before their limit, or null to wait
    */
   ApiHttpClient(@Nullable StoreAccess access, @Nullable SilentHostCheck silence) {
+    this(access, silence, true);
+  }
+
+  private ApiHttpClient(
+      @Nullable StoreAccess access, @Nullable SilentHostCheck silence, boolean expectsDrops) {
     this.access = access;
     this.silence = silence;
+    this.expectsDrops = expectsDrops;
+  }
+
+  /** Whether new connections replace the kept ones after a request has timed out. */
+  boolean expectsDrops() {
+    return expectsDrops;
   }
 
   /** An HTTP response with any status. */
@@ -99,6 +113,11 @@ public final class ApiHttpClient implements AutoCloseable {
     return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit);
   }
 
+  /** Like {@link #get}, for a request that may wait for long. It avoids a dropped connection. */
+  Response getSlow(String url, Duration limit) throws IOException, InterruptedException {
+    return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit, expectsDrops);
+  }
+
   /**
    * Sends a POST request with a JSON body.
    *
@@ -123,16 +142,38 @@ public final class ApiHttpClient implements AutoCloseable {
     }
     HttpClient created = encrypt ? encrypted : plain;
     if (created == null) {
-      HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-      if (!encrypt) {
-        created = builder.sslContext(trustingNobody()).build();
-        plain = created;
-      } else {
-        created = (access == null ? builder : builder.sslContext(access.tls())).build();
-        encrypted = created;
-      }
+      created = create(encrypt);
+      keep(encrypt, created);
     }
     return created;
+  }
+
+  private HttpClient create(boolean encrypt) {
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    if (!encrypt) {
+      return builder.sslContext(trustingNobody()).build();
+    }
+    return (access == null ? builder : builder.sslContext(access.tls())).build();
+  }
+
+  private synchronized void keep(boolean encrypt, @Nullable HttpClient client) {
+    if (encrypt) {
+      encrypted = client;
+    } else {
+      plain = client;
+    }
+  }
+
+  /**
+   * A firewall that has silently dropped one connection has dropped the idle ones too. The JDK's
+   * client cannot close these, so a new client takes its place. Its requests in progress go on.
+   */
+  @SuppressWarnings("ReferenceEquality") // another request may have replaced it already
+  private synchronized void retire(boolean encrypt, HttpClient client) {
+    if (expectsDrops && client == (encrypt ? encrypted : plain)) {
+      keep(encrypt, null);
+      shutDown(client, "shutdown");
+    }
   }
 
   /**
@@ -155,15 +196,33 @@ public final class ApiHttpClient implements AutoCloseable {
    * @throws ConnectException if no connection was made; the request was not sent
    * @throws HttpTimeoutException if the whole response does not arrive within the limit
    */
-  @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
   public Response send(HttpRequest.Builder request, Duration limit)
+      throws IOException, InterruptedException {
+    return send(request, limit, false);
+  }
+
+  private Response send(HttpRequest.Builder request, Duration limit, boolean onNewConnection)
+      throws IOException, InterruptedException {
+    HttpRequest built = authorized(request);
+    boolean encrypt = "https".equalsIgnoreCase(built.uri().getScheme());
+    HttpClient kept = client(encrypt);
+    HttpClient own = onNewConnection ? create(encrypt) : null;
+    try {
+      return exchange(own == null ? kept : own, built, encrypt, limit);
+    } catch (HttpTimeoutException e) {
+      retire(encrypt, kept);
+      throw e;
+    } finally {
+      shutDown(own, "shutdownNow");
+    }
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
+  private Response exchange(HttpClient client, HttpRequest built, boolean encrypt, Duration limit)
       throws IOException, InterruptedException {
     // A time limit in the HttpRequest would end when the response headers arrive. A node that
     // pauses in the middle of a body would then block the caller. Therefore the limit applies to
     // the future, which completes when the whole response has arrived.
-    HttpRequest built = authorized(request);
-    boolean encrypt = "https".equalsIgnoreCase(built.uri().getScheme());
-    HttpClient client = client(encrypt);
     Deadline deadline = Deadline.in(limit);
     CompletableFuture<HttpResponse<byte[]>> sent =
         client.sendAsync(built, HttpResponse.BodyHandlers.ofByteArray());
@@ -176,8 +235,9 @@ public final class ApiHttpClient implements AutoCloseable {
       if (silence != null
           && limit.compareTo(SilentHostCheck.PATIENCE) > 0
           && !isDoneWithin(sent, SilentHostCheck.PATIENCE)) {
+        HttpClient current = client(encrypt);
         CompletableFuture<Boolean> silent =
-            silence.isSilent(built.uri(), page -> head(client, page));
+            silence.isSilent(built.uri(), page -> head(current, page));
         if (isDoneWithin(CompletableFuture.anyOf(sent, silent), deadline.left())
             && !sent.isDone()
             && silent.get()) {
@@ -256,19 +316,19 @@ public final class ApiHttpClient implements AutoCloseable {
   public synchronized void close() {
     closed.countDown();
     inProgress.forEach(request -> request.cancel(true));
-    shutDown(plain);
-    shutDown(encrypted);
+    shutDown(plain, "shutdownNow");
+    shutDown(encrypted, "shutdownNow");
     // Before Java 21, the JDK's client stops only when nothing refers to it.
     plain = null;
     encrypted = null;
   }
 
-  private static void shutDown(@Nullable HttpClient client) {
+  private static void shutDown(@Nullable HttpClient client, String method) {
     if (client != null && Runtime.version().feature() >= 21) {
       try {
-        HttpClient.class.getMethod("shutdownNow").invoke(client);
+        HttpClient.class.getMethod(method).invoke(client);
       } catch (ReflectiveOperationException e) {
-        throw new LinkageError("every JDK since 21 has HttpClient.shutdownNow", e);
+        throw new LinkageError("every JDK since 21 has HttpClient." + method, e);
       }
     }
   }

@@ -3,9 +3,7 @@ package toystore.client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
-import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
 
 /**
@@ -73,7 +71,7 @@ final class FrontEndSelector {
           new StoreResult.Refused<>(
               response.status(),
               response.errorMessage(),
-              retryAfter(response.header("Retry-After")));
+              RetryAfter.in(response.header("Retry-After"), response.header("Date")));
       if (refused.temporary()) {
         moveFrom(used);
       }
@@ -100,15 +98,5 @@ final class FrontEndSelector {
     if (current == failed) {
       current = (failed + 1) % frontEnds.size();
     }
-  }
-
-  /**
-   * Parses a Retry-After header that contains a number of seconds; returns null for any other
-   * header.
-   */
-  private static @Nullable Duration retryAfter(@Nullable String header) {
-    return header != null && header.matches("[0-9]{1,9}")
-        ? Duration.ofSeconds(Long.parseLong(header))
-        : null;
   }
 }

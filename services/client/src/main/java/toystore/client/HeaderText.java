@@ -1,5 +1,6 @@
 package toystore.client;
 
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.UnsendableTextException;
 
 /**
@@ -8,6 +9,14 @@ import toystore.protocol.api.UnsendableTextException;
  */
 final class HeaderText {
   private HeaderText() {}
+
+  /** Without a key, each repetition of a write would take effect. */
+  static void requireKey(@Nullable String key) {
+    if (key == null) {
+      throw new UnsendableTextException(
+          "a key must not be null, because the client may repeat the request");
+    }
+  }
 
   /**
    * Returns the text. The message of the exception does not contain it, because it may be a secret.

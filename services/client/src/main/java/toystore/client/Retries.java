@@ -1,15 +1,13 @@
 package toystore.client;
 
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when an operation that failed at one front end continues at the next one. */
 final class Retries {
-  /**
-   * If there are several front ends, the time after which the next one gets the request, because
-   * the first one might hang.
-   */
+  /** After this time, the next front end or a new connection gets the request. */
   private static final Duration MAX_ATTEMPT = Duration.ofSeconds(3);
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
@@ -20,6 +18,8 @@ final class Retries {
   private final Deadline deadline;
   private Duration pause = FIRST_PAUSE;
   private int failures;
+  private boolean timedOut;
+  private Deadline notBefore = Deadline.in(Duration.ZERO);
   private StoreResult.@Nullable Refused<?> lastAnswer;
 
   /**
@@ -33,15 +33,21 @@ final class Retries {
 
   /** The deadline of the next request. */
   Deadline nextAttempt() {
-    return frontEnds == 1 || deadline.left().compareTo(MAX_ATTEMPT) <= 0
-        ? deadline
-        : Deadline.in(MAX_ATTEMPT);
+    if (frontEnds > 1) {
+      return deadline.left().compareTo(MAX_ATTEMPT) <= 0 ? deadline : Deadline.in(MAX_ATTEMPT);
+    }
+    // The only front end may be slow and not lost, so it is interrupted only once.
+    if (timedOut || !http.expectsDrops()) {
+      return deadline;
+    }
+    Duration half = deadline.left().dividedBy(2);
+    return Deadline.in(half.compareTo(MAX_ATTEMPT) < 0 ? half : MAX_ATTEMPT);
   }
 
   /**
    * Waits before the next attempt. The next front end gets the request at once. After all front
    * ends have failed, this method waits for a random time, so that the clients of a store that was
-   * down do not all return together. The wait grows with each round, and is at least as long as the
+   * down do not all return together. The wait grows with each round, and is at least as long as any
    * front end requested.
    *
    * @return false if the client is closed, or if the deadline passes before another attempt may
@@ -50,7 +56,15 @@ final class Retries {
   boolean pause(StoreResult.Failed<?> failure) throws InterruptedException {
     keepLastAnswer(failure);
     failures++;
-    Duration wait = failures % frontEnds == 0 ? nextPause(failure) : Duration.ZERO;
+    timedOut |=
+        failure instanceof StoreResult.Unanswered<?> unanswered
+            && unanswered.cause() instanceof HttpTimeoutException;
+    Duration requested =
+        failure instanceof StoreResult.Refused<?> refused ? refused.retryAfter() : null;
+    if (requested != null && requested.compareTo(notBefore.left()) > 0) {
+      notBefore = Deadline.in(requested);
+    }
+    Duration wait = failures % frontEnds == 0 ? nextPause() : Duration.ZERO;
     return wait.compareTo(deadline.left()) < 0 && !http.isClosedWithin(wait);
   }
 
@@ -63,13 +77,9 @@ final class Retries {
     }
   }
 
-  private Duration nextPause(StoreResult.Failed<?> failure) {
-    Duration requested =
-        failure instanceof StoreResult.Refused<?> refused && refused.retryAfter() != null
-            ? refused.retryAfter()
-            : Duration.ZERO;
+  private Duration nextPause() {
     long half = pause.toNanos() / 2;
     pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : MAX_PAUSE;
-    return requested.plusNanos(half + ThreadLocalRandom.current().nextLong(half));
+    return notBefore.left().plusNanos(half + ThreadLocalRandom.current().nextLong(half));
   }
 }

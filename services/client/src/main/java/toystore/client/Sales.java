@@ -76,13 +76,13 @@ public final class Sales {
    * place in a queue; see {@link #awaitTurn}.
    */
   public Checkout create(Basket basket, String key) throws InterruptedException {
-    return send(ApiPaths.CHECKOUTS, basket, key, one(Checkout.class));
+    return write(ApiPaths.CHECKOUTS, basket, key, one(Checkout.class));
   }
 
   /** Buys one product for a customer, once for each key. It counts for the product's limit. */
   public StoreClient.Purchase buy(String name, long quantity, String customer, String key)
       throws InterruptedException {
-    return send(
+    return write(
         ApiPaths.ORDERS,
         given("name", name, "quantity", quantity, "customer", customer),
         key,
@@ -145,7 +145,7 @@ public final class Sales {
 
   /** Keeps a reservation for at least this many seconds from now, within 24 hours in all. */
   public Checkout extend(String id, int seconds, String key) throws InterruptedException {
-    return send(
+    return write(
         ApiPaths.checkout(id) + "/extend", Map.of("expires_in", seconds), key, one(Checkout.class));
   }
 
@@ -209,7 +209,7 @@ public final class Sales {
   public Cancellation cancel(
       long order, int quantity, boolean restock, @Nullable String reason, String key)
       throws InterruptedException {
-    return send(
+    return write(
         ApiPaths.ORDERS + "/" + order + ApiPaths.CANCELLATIONS,
         given("quantity", quantity, "restock", restock, "reason", reason),
         key,
@@ -386,6 +386,17 @@ public final class Sales {
 
   private <T> T get(String path, FrontEndSelector.Decode<T> content) throws InterruptedException {
     return send(path, null, null, content);
+  }
+
+  /** Sends a write that needs a key. Without a body, {@link #send} would make a read of it. */
+  private <T> T write(
+      String path, @Nullable Object body, String key, FrontEndSelector.Decode<T> content)
+      throws InterruptedException {
+    HeaderText.requireKey(key);
+    if (body == null) {
+      throw new IllegalArgumentException("the content of a request must not be null");
+    }
+    return send(path, body, key, content);
   }
 
   private <T> T send(

@@ -301,6 +301,7 @@ public final class StoreClient {
       BooleanSupplier worthWaiting,
       Consumer<@Nullable Refusal> onConflict)
       throws InterruptedException {
+    HeaderText.requireKey(key);
     byte[] body = purchaseBody(name, quantity);
     Retries retries = new Retries(http, frontEnds.count(), deadline);
     boolean sent = false;
@@ -370,7 +371,7 @@ public final class StoreClient {
       throws InterruptedException {
     return frontEnds.attempt(
         frontEnd -> {
-          ApiHttpClient.Response response = http.get(frontEnd + path, deadline.timeLimit());
+          ApiHttpClient.Response response = http.getSlow(frontEnd + path, deadline.timeLimit());
           if (!response.ok()) {
             onError.accept(response.body());
           }

@@ -96,6 +96,14 @@ class ExactInputTest {
   }
 
   @Test
+  @DisplayName("A write that is repeated needs its key, and a checkout its basket")
+  @SuppressWarnings("NullAway") // what a program without such a checker can pass
+  void refusesNulls() {
+    assertRefused(writesWith(null), "must not be null");
+    assertRefused(List.of(() -> sales.create(null, "k")), "must not be null");
+  }
+
+  @Test
   @DisplayName("All other keys are sent as they are, so they match the orders of earlier releases")
   void sendsOtherKeysExactly() {
     for (String key : List.of("b?r-1", "b%C3%A4r", "a  b", "\"k\"", "a,b;c=\\~")) {

@@ -7,10 +7,14 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Front ends that give prepared answers. */
 final class TestFrontEnds implements AutoCloseable {
@@ -22,6 +26,8 @@ final class TestFrontEnds implements AutoCloseable {
 
   private final List<HttpServer> servers = new ArrayList<>();
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
+  private final Set<InetSocketAddress> dropped = ConcurrentHashMap.newKeySet();
 
   /** The Idempotency-Key of each request, or "null". */
   final List<String> keys = new CopyOnWriteArrayList<>();
@@ -33,7 +39,10 @@ final class TestFrontEnds implements AutoCloseable {
     server.createContext(
         "/",
         exchange -> {
-          if (exchange.getRequestMethod().equals("HEAD")) {
+          connections.add(exchange.getRemoteAddress());
+          if (dropped.contains(exchange.getRemoteAddress())) {
+            hang(exchange);
+          } else if (exchange.getRequestMethod().equals("HEAD")) {
             exchange.sendResponseHeaders(200, -1);
           } else {
             keys.add(String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key")));
@@ -59,10 +68,20 @@ final class TestFrontEnds implements AutoCloseable {
     };
   }
 
+  /** Does what a firewall does that has forgotten the connections: it answers nothing on them. */
+  void dropConnections() {
+    dropped.addAll(connections);
+  }
+
   /** Never answers. */
   void hang(HttpExchange exchange) {
+    stall(Duration.ofDays(1));
+  }
+
+  /** Delays an answer. */
+  void stall(Duration time) {
     try {
-      closed.await();
+      var _ = closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
