@@ -1,29 +1,24 @@
-// Keeps the money at Stripe in step with the tickets in the store.
+// Turns each payment at Stripe into tickets in the store, or else into a refund.
 //
 // The shop can die between any two lines of this file, and each method can run twice at once. So
 // every step can be repeated, and something repeats it: Stripe sends a callback until it gets
-// status 200, and the place in the feed moves only after the refund.
+// status 200, and the shop itself looks at each basket until its payment has ended.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
-import {
-  RefusedError,
-  StoreError,
-  toCents,
-  type Cancellation,
-  type Checkout,
-  type ToyStore,
-} from 'toystore-client';
-import type { Records } from './records.js';
+import { RefusedError, StoreError, toCents, type Checkout, type ToyStore } from 'toystore-client';
+import { FREE, report, type Records } from './records.js';
+import type { Refunds } from './refunds.js';
+import { lineItems } from './stripe.js';
 
-/** The store knows no currency. This one must have two decimal places, as the prices do. */
-export const CURRENCY = 'eur';
 /** Stripe refuses a session that would end less than 30 minutes after it has got the request. */
 export const SESSION_SECONDS = 31 * 60;
+const SWEEP_MS = 10 * 60_000;
 
 type Session = Stripe.Checkout.Session;
 
-export type PaymentState = 'unpaid' | 'pending' | 'paid' | 'refunded';
+/** Only the first two can still change. */
+export type PaymentState = 'unpaid' | 'pending' | 'paid' | 'refunded' | 'failed' | 'ended';
 
 export class Payments {
   /** @param holdSeconds how long the places stay reserved once the buyer has begun to pay */
@@ -31,19 +26,22 @@ export class Payments {
     private readonly store: ToyStore,
     private readonly stripe: Stripe,
     private readonly records: Records,
+    private readonly refunds: Refunds,
     private readonly holdSeconds: number,
   ) {}
 
   /** Returns the address at which the buyer pays, or nothing if there is nothing to pay now. */
-  async begin(id: string, returnUrl: string): Promise<string | undefined> {
-    const checkout = await this.store.checkout(id);
-    if (checkout.state !== 'reserved') return undefined;
+  async begin(checkout: Checkout, returnUrl: string): Promise<string | undefined> {
+    const { id, state, total } = checkout;
+    if (state !== 'reserved') return undefined;
+    let created: Session | undefined;
     if (!(await this.records.sessions.get(id))) {
       // Two tabs can both get here. Only the session that is stored first is ever shown, so nobody
       // can pay twice for one basket.
-      const created = await this.createSession(checkout, returnUrl);
-      await this.records.sessions.insert(id, created.id);
+      if (toCents(total) > 0n) created = await this.createSession(checkout, returnUrl);
+      await this.records.sessions.insert(id, created?.id ?? FREE);
     }
+    await this.records.unsettled.insert(id, '');
     try {
       // The turn is shorter than the session. With this key, further clicks gain no more time.
       await this.store.extend(id, this.holdSeconds, { key: `payment-${this.holdSeconds}` });
@@ -51,21 +49,15 @@ export class Payments {
       if (error instanceof RefusedError) return undefined;
       throw error;
     }
-    return (await this.sessionOf(id))?.url ?? undefined;
+    const isOurs = created && created.id === (await this.records.sessions.get(id));
+    return (isOurs ? created : await this.sessionOf(id))?.url ?? undefined;
   }
 
   private createSession(checkout: Checkout, returnUrl: string): Promise<Session> {
     return this.stripe.checkout.sessions.create({
       mode: 'payment',
       client_reference_id: checkout.id,
-      line_items: checkout.lines.map(({ name, quantity, unit_price }) => ({
-        quantity,
-        price_data: {
-          currency: CURRENCY,
-          unit_amount: Number(toCents(unit_price)),
-          product_data: { name },
-        },
-      })),
+      line_items: lineItems(checkout),
       expires_at: Math.floor(Date.now() / 1000) + SESSION_SECONDS,
       success_url: returnUrl,
       cancel_url: returnUrl,
@@ -73,9 +65,9 @@ export class Payments {
   }
 
   /**
-   * Turns a payment into tickets, or else into a refund. It runs for each callback, and when the
-   * buyer returns. Callbacks come twice, late and out of order, so it asks Stripe for the present
-   * state instead of believing one.
+   * Does what the state of a payment asks for. It runs for each callback, and when the buyer
+   * returns. Callbacks come twice, late and out of order, so it asks Stripe for the present state
+   * instead of believing one.
    */
   async settle(id: string): Promise<PaymentState> {
     // A buyer who has tickets sees them also while Stripe is down. A restore may have lost them.
@@ -83,11 +75,20 @@ export class Payments {
       const checkout = await this.store.checkout(id).catch(() => undefined);
       if (checkout?.state === 'confirmed') return 'paid';
     }
+    // A restore may bring back the reservation of a buyer who has got the money back.
+    if (await this.refunds.coversWhole(id)) return 'refunded';
+    if ((await this.records.sessions.get(id)) === FREE) return this.confirm(id, 0);
     const session = await this.sessionOf(id);
-    if (session?.status === 'expired') await this.release(id);
-    if (session?.status !== 'complete') return 'unpaid';
-    // A bank transfer completes the session days before the money arrives.
-    if (!['paid', 'no_payment_required'].includes(session.payment_status)) return 'pending';
+    if (!session || session.status === 'open') return 'unpaid';
+    if (session.status === 'expired') return this.release(id).then(() => 'ended');
+    if (session.payment_status !== 'unpaid') return this.confirm(id, session.amount_total ?? 0);
+    // A bank transfer completes the session days before the money arrives, or fails to.
+    const { status } = await this.stripe.paymentIntents.retrieve(session.payment_intent as string);
+    if (status !== 'requires_payment_method' && status !== 'canceled') return 'pending';
+    return this.release(id).then(() => 'failed');
+  }
+
+  private async confirm(id: string, paidCents: number): Promise<PaymentState> {
     try {
       const { lines } = await this.store.confirm(id, { if_expired: 'retry' });
       const tickets = lines.map(
@@ -99,16 +100,28 @@ export class Payments {
       );
       return 'paid';
     } catch (error) {
-      // A proxy's 404 has no details.
-      if (error instanceof StoreError && error.details?.code === 404) {
-        await this.report(session.id, `basket ${id} is paid, but a restore has lost it`);
-        return 'pending';
+      if (isLost(error)) {
+        await report(this.records, id, `basket ${id} is paid, but a restore has lost it`);
+        return 'ended';
       }
       // Only a final refusal allows a refund. After any other error the orders may exist, so the
       // callback must fail and come again.
       if (!(error instanceof RefusedError) || error.refusal.reason === 'waiting') throw error;
-      await this.refund(session, 'no-tickets', session.amount_total ?? 0);
+      if (paidCents === 0) return 'ended';
+      await this.refunds.oweWhole(id, paidCents);
       return 'refunded';
+    }
+  }
+
+  /** Settles the payments whose callbacks never came, for example while the shop was down. */
+  async sweep(): Promise<never> {
+    for (; ; await sleep(SWEEP_MS)) {
+      for (const id of await this.records.unsettled.keys()) {
+        const state = await this.settle(id).catch(console.error);
+        if (state && state !== 'unpaid' && state !== 'pending') {
+          await this.records.unsettled.delete(id);
+        }
+      }
     }
   }
 
@@ -123,79 +136,20 @@ export class Payments {
     }
   }
 
-  /**
-   * Pays back each cancelled ticket, whether the buyer or the box office has cancelled it. It ends
-   * only with an error, such as the PlaceLostError after a restore of the store.
-   */
-  async refundCancellations(): Promise<void> {
-    const after = await this.records.places.get('feed');
-    let saved = -Infinity;
-    for await (const event of this.store.feed({ after, onUnavailable: console.error })) {
-      if (event.type === 'order.cancelled') {
-        while (!(await this.tryToRefund(event.data))) await sleep(2_000);
-      } else if (performance.now() - saved < 1_000) {
-        continue; // A rush has too many events to save each place. Reading again is harmless.
-      }
-      await this.records.places.set('feed', event.id);
-      saved = performance.now();
-    }
-  }
-
-  private async tryToRefund(cancelled: Cancellation): Promise<boolean> {
-    const { checkout, order_number, quantity, remaining, unit_price } = cancelled;
-    try {
-      const session = checkout && (await this.sessionOf(checkout));
-      if (session && unit_price) {
-        const cents = Number(toCents(unit_price)) * quantity;
-        await this.refund(session, `order-${order_number}-down-to-${remaining}`, cents);
-      }
-      return true;
-    } catch (error) {
-      if (error instanceof Stripe.errors.StripeInvalidRequestError) {
-        // For example, the session belongs to another key. It must not hold up later refunds.
-        await this.report(`order-${order_number}`, `order ${order_number}: ${error.message}`);
-        return true;
-      }
-      console.error(error);
-      return false;
-    }
-  }
-
-  /** Refunds once for each purpose. */
-  private async refund(session: Session, purpose: string, amount: number): Promise<void> {
-    const payment_intent = session.payment_intent;
-    if (typeof payment_intent !== 'string' || amount === 0) return; // The tickets were free.
-    // The key stops two requests at once, but Stripe may forget it after a day. The list does not.
-    const idempotencyKey = `${session.id}-${purpose}`;
-    for await (const earlier of this.stripe.refunds.list({ payment_intent })) {
-      if (earlier.metadata?.purpose === purpose) return;
-    }
-    try {
-      await this.stripe.refunds.create(
-        { payment_intent, amount, metadata: { purpose } },
-        { idempotencyKey },
-      );
-    } catch (error) {
-      // For example, the buyer disputes the payment. No repetition would help.
-      if (!(error instanceof Stripe.errors.StripeInvalidRequestError)) throw error;
-      const problem = `no refund of ${amount} cents for ${payment_intent}: ${error.message}`;
-      await this.report(idempotencyKey, problem);
-    }
-  }
-
-  private async report(key: string, problem: string): Promise<void> {
-    console.error(problem);
-    await this.records.problems.insert(key, problem);
-  }
-
   private async release(id: string): Promise<void> {
     await this.store.release(id).catch((error: unknown) => {
-      if (!(error instanceof RefusedError)) throw error; // A refusal means that it has ended.
+      // A refusal means that it has ended.
+      if (!(error instanceof RefusedError || isLost(error))) throw error;
     });
   }
 
   private async sessionOf(id: string): Promise<Session | undefined> {
-    const session = await this.records.sessions.get(id);
-    return session ? this.stripe.checkout.sessions.retrieve(session) : undefined;
+    const session = (await this.records.sessions.get(id)) ?? FREE;
+    return session === FREE ? undefined : this.stripe.checkout.sessions.retrieve(session);
   }
+}
+
+/** Whether a restore has lost the checkout. A proxy's 404 has no details. */
+function isLost(error: unknown): boolean {
+  return error instanceof StoreError && error.details?.code === 404;
 }

@@ -1,7 +1,8 @@
 // Stands in for the part of Stripe that the shop uses, on this computer and in memory. The package
 // `stripe` talks to it as it would to Stripe. Your shop does not need this file.
 //
-// It is as awkward as Stripe may be: it sends each callback twice, late, and in any order.
+// It refuses what Stripe's documents forbid, and is as awkward as Stripe may be: it sends each
+// callback twice, late, and in any order.
 
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -10,7 +11,8 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
 import { fromCents } from 'toystore-client';
-import { html, HttpError, readForm, redirect, sendPage } from './web.js';
+import { ApiError, checkParameters, Gate } from './stand-in-gate.js';
+import { html, readForm, redirect, sendPage } from './web.js';
 
 export type Session = Pick<
   Stripe.Checkout.Session,
@@ -26,25 +28,33 @@ export type Session = Pick<
 
 type Refund = Pick<Stripe.Refund, 'id' | 'amount' | 'payment_intent' | 'metadata' | 'status'>;
 
+const LINE_FIELDS = [
+  '[quantity]',
+  '[price_data][currency]',
+  '[price_data][unit_amount]',
+  '[price_data][product_data][name]',
+];
+
 const MAX_DELAY_MS = 1_500;
 const newId = (kind: string) => `${kind}_${randomUUID().replaceAll('-', '')}`;
 
 export class StandIn {
   readonly sessions = new Map<string, Session>();
   readonly refunds: Refund[] = [];
+  readonly gate = new Gate();
   /** The callbacks that the shop has not accepted yet, and the transfers that are under way. */
   unfinished = 0;
 
   readonly server = createServer((request, response) => {
     this.route(request, response).catch((error: Error) => {
-      const status = error instanceof HttpError ? error.status : 500;
-      sendJson(response, status, JSON.stringify({ error: { message: error.message } }));
+      const { status, json } = error instanceof ApiError ? error : new ApiError(500, error.message);
+      sendJson(response, status, json);
     });
   });
 
   private readonly secretKey = newId('sk_test');
   private readonly webhookSecret = newId('whsec');
-  private readonly answers = new Map<string, { request: string; json: string }>();
+  private readonly intents = new Map<string, Stripe.PaymentIntent.Status>();
 
   constructor(
     private readonly callbackUrl: string,
@@ -68,22 +78,22 @@ export class StandIn {
   private async route(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? '', 'http://127.0.0.1');
     const form = request.method === 'POST' ? await readForm(request) : url.searchParams;
-    const id = /cs_test_\w+/.exec(url.pathname)?.[0] ?? '';
+    const id = /(cs_test|pi)_\w+/.exec(url.pathname)?.[0] ?? '';
     const route = `${request.method} ${id ? url.pathname.replace(id, 'ID') : url.pathname}`;
-    if (route === 'GET /pay/ID') return sendPage(response, this.page(this.session(id)));
+    if (route === 'GET /pay/ID') return sendPage(response, this.page(this.session(id)), '');
     if (route === 'POST /pay/ID') return redirect(response, this.pay(this.session(id), form));
 
-    if (request.headers.authorization !== `Bearer ${this.secretKey}`)
-      throw new HttpError(401, 'wrong key');
-    const key = request.headers['idempotency-key']?.toString();
-    const asked = `${url.pathname} ${form.toString()}`;
-    const answer = (key && this.answers.get(key)) || {
-      request: asked,
-      json: JSON.stringify(this.call(route, id, form)),
-    };
-    if (answer.request !== asked) throw new HttpError(400, 'this key had other parameters');
-    if (key) this.answers.set(key, answer);
-    sendJson(response, 200, answer.json);
+    if (request.headers.authorization !== `Bearer ${this.secretKey}`) {
+      throw new ApiError(401, 'wrong key');
+    }
+    const key = request.method === 'POST' ? request.headers['idempotency-key'] : undefined;
+    const { status, json } = this.gate.pass(
+      route,
+      key?.toString(),
+      `${id} ${form.toString()}`,
+      () => this.call(route, id, form),
+    );
+    sendJson(response, status, json);
   }
 
   private call(route: string, id: string, form: URLSearchParams): object {
@@ -92,28 +102,48 @@ export class StandIn {
       case 'POST /v1/checkout/sessions':
         return this.createSession(form);
       case 'GET /v1/checkout/sessions/ID':
+        checkParameters(form, []);
         return this.session(id);
       case 'POST /v1/checkout/sessions/ID/expire':
-        if (this.session(id).status !== 'open') throw new HttpError(400, 'the session is not open');
+        checkParameters(form, []);
+        if (this.session(id).status !== 'open') throw new ApiError(400, 'the session is not open');
         return this.expire(this.session(id));
+      case 'GET /v1/payment_intents/ID':
+        checkParameters(form, []);
+        if (!this.intents.has(id)) throw new ApiError(404, 'no such payment');
+        return { id, object: 'payment_intent', status: this.intents.get(id) };
       case 'GET /v1/refunds':
-        return { object: 'list', data: refunds, has_more: false };
+        checkParameters(form, ['payment_intent'], ['limit', 'starting_after']);
+        return pageOf(refunds.reverse(), form);
       case 'POST /v1/refunds':
+        checkParameters(form, ['payment_intent'], ['amount', 'reason', 'metadata[purpose]']);
         return this.refund(form, refunds);
       default:
-        throw new HttpError(404, `the stand-in lacks ${route}`);
+        throw new ApiError(404, `the stand-in lacks ${route}`);
     }
   }
 
   private createSession(form: URLSearchParams): Session {
-    const seconds = Number(form.get('expires_at')) - Date.now() / 1000;
+    const count = [...form.keys()].filter((name) => name.endsWith('[quantity]')).length;
+    const lines = Array.from({ length: count || 1 }, (_, i) => `line_items[${i}]`);
+    checkParameters(
+      form,
+      ['mode', 'success_url', ...lines.flatMap((line) => LINE_FIELDS.map((field) => line + field))],
+      ['cancel_url', 'client_reference_id', 'expires_at'],
+    );
+    if (count > 100) throw new ApiError(400, 'a session can have at most 100 lines');
+    const now = Math.floor(Date.now() / 1000);
+    const seconds = Number(form.get('expires_at') ?? now + 24 * 3600) - now;
     if (!(seconds >= 30 * 60 && seconds <= 24 * 3600)) {
-      throw new HttpError(400, 'a session must last from 30 minutes to 24 hours');
+      throw new ApiError(400, 'a session must last from 30 minutes to 24 hours');
     }
     let total = 0;
-    for (let i = 0; form.has(`line_items[${i}][quantity]`); i++) {
-      const price = Number(form.get(`line_items[${i}][price_data][unit_amount]`));
-      total += price * Number(form.get(`line_items[${i}][quantity]`));
+    for (const line of lines) {
+      const price = whole(form, `${line}[price_data][unit_amount]`, 0);
+      total += price * whole(form, `${line}[quantity]`, 1);
+    }
+    if (total !== 0 && (total < 50 || total > 99_999_999)) {
+      throw new ApiError(400, 'the total must be from 0.50 to 999,999.99');
     }
     const id = newId('cs_test');
     const session: Session = {
@@ -125,7 +155,7 @@ export class StandIn {
       client_reference_id: form.get('client_reference_id'),
       amount_total: total,
       currency: form.get('line_items[0][price_data][currency]') ?? '',
-      expires_at: Number(form.get('expires_at')),
+      expires_at: now + seconds,
       url: `http://127.0.0.1:${this.port}/pay/${id}`,
       success_url: form.get('success_url') ?? '',
       cancel_url: form.get('cancel_url') ?? '',
@@ -137,7 +167,7 @@ export class StandIn {
 
   private session(id: string): Session {
     const session = this.sessions.get(id);
-    if (!session) throw new HttpError(404, 'no such session');
+    if (!session) throw new ApiError(404, 'no such session');
     return session;
   }
 
@@ -151,6 +181,7 @@ export class StandIn {
       <form method="post">
         <button name="by" value="card">Pay by card</button>
         <button name="by" value="bank">Pay by bank transfer</button>
+        <button name="by" value="failing bank">Let a transfer fail</button>
       </form>`;
     const content = html`${status === 'open' ? form : html`<p>This session is ${status ?? ''}.</p>`}
       <p><a href="${cancel_url}">Back to the shop</a></p>`;
@@ -161,21 +192,26 @@ export class StandIn {
   private pay(session: Session, form: URLSearchParams): string {
     if (session.status !== 'open') return `/pay/${session.id}`;
     const free = session.amount_total === 0;
-    const slow = !free && form.get('by') === 'bank';
+    const by = form.get('by');
+    const slow = !free && (by === 'bank' || by === 'failing bank');
+    const intent = newId('pi');
+    this.intents.set(intent, slow ? 'processing' : 'succeeded');
     this.change(session, 'checkout.session.completed', {
       status: 'complete',
       url: null,
-      payment_intent: free ? null : newId('pi'),
+      payment_intent: free ? null : intent,
       payment_status: free ? 'no_payment_required' : slow ? 'unpaid' : 'paid',
     });
-    if (slow) {
-      void this.later(() =>
-        this.change(session, 'checkout.session.async_payment_succeeded', {
-          payment_status: 'paid',
-        }),
-      );
-    }
+    if (slow) void this.later(() => this.endTransfer(session, intent, by === 'bank'));
     return session.success_url;
+  }
+
+  /** After a failure, the session looks as it did while the transfer was under way. */
+  private endTransfer(session: Session, intent: string, isPaid: boolean): Session {
+    this.intents.set(intent, isPaid ? 'succeeded' : 'requires_payment_method');
+    return isPaid
+      ? this.change(session, 'checkout.session.async_payment_succeeded', { payment_status: 'paid' })
+      : this.change(session, 'checkout.session.async_payment_failed', {});
   }
 
   private refund(form: URLSearchParams, earlier: Refund[]): Refund {
@@ -183,27 +219,30 @@ export class StandIn {
     const paid = [...this.sessions.values()].find(
       (session) => session.payment_intent === payment_intent && session.payment_status === 'paid',
     );
-    const amount = Number(form.get('amount'));
-    const left = earlier.reduce((rest, refund) => rest - refund.amount, paid?.amount_total ?? 0);
-    if (!(amount > 0 && amount <= left)) throw new HttpError(400, `${left} cents can be refunded`);
-    const metadata = { purpose: form.get('metadata[purpose]') ?? '' };
+    const left = earlier
+      .filter(({ status }) => status !== 'failed')
+      .reduce((rest, refund) => rest - refund.amount, paid?.amount_total ?? 0);
+    const amount = form.has('amount') ? whole(form, 'amount', 1) : left;
+    if (left === 0 || amount > left) throw new ApiError(400, `${left} cents can be refunded`);
+    const purpose = form.get('metadata[purpose]');
+    const metadata: Stripe.Metadata = purpose ? { purpose } : {};
     const refund = { id: newId('re'), payment_intent, amount, metadata, status: 'succeeded' };
     this.refunds.push(refund);
     this.server.emit('refund', refund);
     return refund;
   }
 
-  private change(session: Session, type: Stripe.Event.Type, fields: Partial<Session>): Session {
-    Object.assign(session, fields);
-    const payload = JSON.stringify({
-      id: newId('evt'),
-      object: 'event',
-      type,
-      data: { object: session },
-    });
+  /** The buyer's bank sends the money of a refund back. */
+  failRefund(refund: Refund): void {
+    this.change(refund, 'refund.failed', { status: 'failed' });
+  }
+
+  private change<T extends object>(object: T, type: Stripe.Event.Type, fields: Partial<T>): T {
+    Object.assign(object, fields);
+    const payload = JSON.stringify({ id: newId('evt'), object: 'event', type, data: { object } });
     void this.later(() => this.deliver(payload));
     void this.later(() => this.deliver(payload));
-    return session;
+    return object;
   }
 
   private async deliver(payload: string): Promise<void> {
@@ -225,6 +264,18 @@ export class StandIn {
     if (this.server.listening) await action();
     this.unfinished--;
   }
+}
+
+function whole(form: URLSearchParams, name: string, least: number, most = Infinity): number {
+  const text = form.get(name) ?? '';
+  if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
+  throw new ApiError(400, `${name} must be a whole number from ${least} to ${most}`);
+}
+
+function pageOf(items: { id: string }[], form: URLSearchParams) {
+  const rest = items.slice(items.findIndex(({ id }) => id === form.get('starting_after')) + 1);
+  const limit = form.has('limit') ? whole(form, 'limit', 1, 100) : 10;
+  return { object: 'list', data: rest.slice(0, limit), has_more: rest.length > limit };
 }
 
 function sendJson(response: ServerResponse, status: number, json: string): void {

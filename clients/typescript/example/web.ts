@@ -56,7 +56,8 @@ export interface Page {
   reloadSeconds?: number;
 }
 
-export function sendPage(response: ServerResponse, page: Page, status = 200): void {
+/** @param base the path at which the links of the page begin */
+export function sendPage(response: ServerResponse, page: Page, base: string, status = 200): void {
   response.writeHead(status, {
     'Content-Type': 'text/html; charset=utf-8',
     'Content-Security-Policy':
@@ -69,6 +70,7 @@ export function sendPage(response: ServerResponse, page: Page, status = 200): vo
   const document = html`<!doctype html>
     <html lang="en">
       <meta name="viewport" content="width=device-width, initial-scale=1" />
+      <base href="${base}" />
       <title>${page.title}</title>
       <style>
         :root { color-scheme: light dark; font: 1.1rem/1.5 system-ui, sans-serif; }

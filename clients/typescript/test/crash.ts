@@ -3,7 +3,6 @@
 // though not their timing.
 
 import assert from 'node:assert/strict';
-import { spawn, type ChildProcess } from 'node:child_process';
 import { createHash, randomInt, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -14,7 +13,8 @@ import { toCents, type FeedEvent, type ToyStore } from 'toystore-client';
 import { recordsIn } from '../example/records.js';
 import { StandIn, type Session } from '../example/stand-in.js';
 import type { ExampleStore } from './example-store.js';
-import { collect, PACKAGE, until } from './support.js';
+import { ShopProcess } from './shop-process.js';
+import { collect, until } from './support.js';
 
 const PLANS = [
   'prompt',
@@ -58,7 +58,7 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
     })),
   ]);
   const data = join(example.directory, pool);
-  const { places } = recordsIn(data);
+  const { places, debts, problems } = recordsIn(data);
   const start = (await store.get('/events', { query: { after: 'now' } })).next ?? assert.fail();
   await places.set('feed', start);
 
@@ -87,9 +87,10 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   // The second copy of a callback would hide a shop that accepts the first before its work is done.
   const acceptedEarly: Session[] = [];
   standIn.server.on('accepted', (session: Session) => {
-    const isSettled =
-      existsSync(join(data, 'confirmations', `${session.client_reference_id}.txt`)) ||
-      standIn.refunds.some(({ payment_intent }) => payment_intent === session.payment_intent);
+    const id = session.client_reference_id;
+    const isSettled = [`confirmations/${id}`, `debts/${id}-no-tickets`, `refunds/${id}-no-tickets`]
+      .map((record) => join(data, `${record}.txt`))
+      .some(existsSync);
     if (session.payment_status === 'paid' && !isSettled) acceptedEarly.push(session);
   });
   const actors = await Promise.allSettled([
@@ -125,8 +126,10 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
     const all = await collect(store.feed({ after: start, follow: false }));
     const place = await places.get('feed');
     const unhandled = all.slice(all.findIndex(({ id }) => id === place) + 1);
-    return unhandled.every(({ type }) => type !== 'order.cancelled') && all;
+    const isRead = unhandled.every(({ type }) => type !== 'order.cancelled');
+    return isRead && (await debts.keys()).length === 0 && all;
   });
+  assert.deepEqual(await problems.keys(), [], shop.errors);
   const outcomes = audit(standIn, events, data);
   t.diagnostic(`${JSON.stringify(outcomes)}, kills of the shop: ${shop.kills}, of the leader: 1`);
   assert.ok(outcomes.tickets > 0 && outcomes.refunded > 0, 'both outcomes have occurred');
@@ -183,7 +186,6 @@ function audit(standIn: StandIn, events: FeedEvent[], data: string) {
   );
   assert.deepEqual(unpaid, [], 'no order lacks its payment');
   assert.equal(confirmations.length, outcomes.tickets);
-  assert.equal(existsSync(join(data, 'problems')), false, 'no refund was asked for twice');
   return outcomes;
 }
 
@@ -270,53 +272,5 @@ async function buy(
     assert.ok(order, 'the page of the tickets offers a return');
     const form = { key: randomUUID() };
     await Promise.all([1, 2].map(() => visit(`${basket}/return?order=${order}`, form)));
-  }
-}
-
-/** The shop, which comes back after each kill. */
-class ShopProcess {
-  isUp = false;
-  kills = 0;
-  errors = '';
-  readonly otherExits: unknown[] = [];
-  #child?: ChildProcess;
-  #stopped = false;
-
-  constructor(private readonly env: NodeJS.ProcessEnv) {}
-
-  async start(): Promise<void> {
-    this.#spawn();
-    await until('the shop runs', () => this.isUp || this.otherExits.length > 0);
-    assert.ok(this.isUp, this.errors);
-  }
-
-  #spawn(): void {
-    const child = spawn(process.execPath, [`${PACKAGE}build/example/main.js`], { env: this.env });
-    this.#child = child;
-    child.stdout.once('data', () => (this.isUp = !child.killed));
-    child.stderr.on('data', (chunk) => (this.errors += String(chunk)));
-    child.on('exit', (code, signal) => {
-      this.isUp = false;
-      if (signal !== 'SIGKILL') {
-        this.otherExits.push(code ?? signal);
-      } else if (!this.#stopped) {
-        this.kills++;
-        this.#spawn();
-      }
-    });
-  }
-
-  kill(): void {
-    this.isUp = false;
-    this.#child?.kill('SIGKILL');
-  }
-
-  async stop(): Promise<void> {
-    this.#stopped = true;
-    this.kill();
-    await until(
-      'the shop has ended',
-      () => (this.#child?.exitCode ?? this.#child?.signalCode) !== null,
-    );
   }
 }

@@ -9,6 +9,7 @@ import Stripe from 'stripe';
 import { StoreError, ToyStore } from 'toystore-client';
 import { Payments } from '../example/payments.js';
 import { recordsIn } from '../example/records.js';
+import { Refunds } from '../example/refunds.js';
 import { error, failure, frontEnd, ok, reply, type Step } from './support.js';
 
 /** A shop whose basket `b` has the session `cs_1`. Stripe always gives the same answer. */
@@ -22,15 +23,16 @@ async function shop(t: TestContext, atStripe: Step, ...atStore: Step[]) {
   const stripe = new Stripe('sk_test_1', { host: '127.0.0.1', port, protocol: 'http' });
   const store = new ToyStore((await frontEnd(t, ...atStore)).url, { timeoutMs: 60_000 });
   t.after(() => store.close());
-  return { records, payments: new Payments(store, stripe, records, 60) };
+  const refunds = new Refunds(store, stripe, records);
+  return { records, payments: new Payments(store, stripe, records, refunds, 60) };
 }
 
 test('a payment for a basket that the store has lost is left to a person', async (t) => {
   const paid = reply(200, { id: 'cs_1', status: 'complete', payment_status: 'paid' });
   const { records, payments } = await shop(t, paid, error(404));
 
-  assert.equal(await payments.settle('b'), 'pending');
-  assert.match((await records.problems.get('cs_1')) ?? '', /basket b is paid/);
+  assert.equal(await payments.settle('b'), 'ended');
+  assert.match((await records.problems.get('b')) ?? '', /basket b is paid/);
 });
 
 test('a 404 of a proxy fails the callback, so that Stripe repeats it', async (t) => {
@@ -38,7 +40,7 @@ test('a 404 of a proxy fails the callback, so that Stripe repeats it', async (t)
   const { records, payments } = await shop(t, paid, reply(404, {}));
 
   await failure(StoreError, payments.settle('b'));
-  assert.equal(await records.problems.get('cs_1'), undefined);
+  assert.deepEqual(await records.problems.keys(), []);
 });
 
 test('a confirmed basket needs no answer from Stripe, unless a restore has undone it', async (t) => {
@@ -50,14 +52,18 @@ test('a confirmed basket needs no answer from Stripe, unless a restore has undon
   await assert.rejects(payments.settle('b'), Stripe.errors.StripeAuthenticationError);
 });
 
-test('a session that Stripe does not know holds up no later refund', { timeout: 60_000 }, async (t) => {
-  const unknown = reply(404, { error: { type: 'invalid_request_error', message: 'no session' } });
-  const data = { checkout: 'b', order_number: 7, quantity: 1, remaining: 0, unit_price: 5 };
-  const event = { id: 'e1', type: 'order.cancelled', data };
-  const { records, payments } = await shop(t, unknown, ok([event]), error(403));
+test('a refunded basket gets no tickets, even if a restore has brought back its places', async (t) => {
+  const paid = reply(200, { status: 'complete', payment_status: 'paid', amount_total: 2000 });
+  const confirmed = ok({ state: 'confirmed', lines: [] });
+  const { records, payments } = await shop(t, paid, error(409, { reason: 'expired' }), confirmed);
 
-  await failure(StoreError, payments.refundCancellations());
+  assert.equal(await payments.settle('b'), 'refunded');
+  assert.equal(await payments.settle('b'), 'refunded');
+  assert.deepEqual(await records.debts.keys(), ['b-no-tickets']);
+});
 
-  assert.equal(await records.places.get('feed'), 'e1');
-  assert.equal(await records.problems.get('order-7'), 'order 7: no session');
+test('an expired session of a basket that the store has lost does not fail its callback', async (t) => {
+  const { payments } = await shop(t, reply(200, { status: 'expired' }), error(404));
+
+  assert.equal(await payments.settle('b'), 'ended');
 });

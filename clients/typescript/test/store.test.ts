@@ -7,6 +7,7 @@ import { browserTests } from './browser.js';
 import { crashTests } from './crash.js';
 import { ExampleStore, isRunning } from './example-store.js';
 import { realClientTests } from './real-client.js';
+import { shopTests } from './shop.js';
 
 suite('with the store of example/start', { timeout: 1_800_000 }, () => {
   const example = new ExampleStore();
@@ -15,6 +16,7 @@ suite('with the store of example/start', { timeout: 1_800_000 }, () => {
 
   browserTests(example);
   realClientTests(example);
+  shopTests(example);
   crashTests(example);
 
   test('Ctrl-C stops the shop and the store, and deletes their data', async () => {

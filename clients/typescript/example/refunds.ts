@@ -1,0 +1,169 @@
+// Pays money back. The shop first records what it owes, and pays from these records. So a crash
+// loses no refund, and a refund that Stripe does not make holds up no other.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import Stripe from 'stripe';
+import { toCents, type Checkout, type ToyStore } from 'toystore-client';
+import { FREE, report, type Records } from './records.js';
+
+/** The purpose of the refund of a payment that has got no tickets. */
+const WHOLE = 'no-tickets';
+const [FIRST_PAUSE_MS, MAX_PAUSE_MS] = [1_000, 3_600_000];
+
+interface Debt {
+  basket: string;
+  /** The shop refunds once for each basket and purpose. */
+  purpose: string;
+  cents: number;
+}
+
+export class Refunds {
+  private readonly delays = new Map<string, { pauseMs: number; until: number }>();
+
+  constructor(
+    private readonly store: ToyStore,
+    private readonly stripe: Stripe,
+    private readonly records: Records,
+  ) {}
+
+  async oweWhole(basket: string, cents: number): Promise<void> {
+    await this.owe({ basket, purpose: WHOLE, cents });
+  }
+
+  async coversWhole(basket: string): Promise<boolean> {
+    const key = `${basket}-${WHOLE}`;
+    return Boolean((await this.records.debts.get(key)) ?? (await this.records.refunds.get(key)));
+  }
+
+  /**
+   * Owes the price of each cancelled ticket, whether the buyer or the box office has cancelled it.
+   * It ends only with an error, such as the PlaceLostError after a restore of the store.
+   */
+  async followCancellations(): Promise<void> {
+    const after = await this.records.places.get('feed');
+    let saved = -Infinity;
+    for await (const event of this.store.feed({ after, onUnavailable: console.error })) {
+      if (event.type === 'order.cancelled') {
+        const { checkout: basket, order_number, quantity, remaining, unit_price } = event.data;
+        const purpose = `order-${order_number}-down-to-${remaining}`;
+        const cents = Number(toCents(unit_price ?? '0')) * quantity;
+        if (basket && cents > 0) await this.owe({ basket, purpose, cents });
+      } else if (performance.now() - saved < 1_000) {
+        continue; // A rush has too many events to save each place. Reading again is harmless.
+      }
+      await this.records.places.set('feed', event.id);
+      saved = performance.now();
+    }
+  }
+
+  private async owe(debt: Debt): Promise<void> {
+    await this.records.debts.insert(`${debt.basket}-${debt.purpose}`, JSON.stringify(debt));
+  }
+
+  /** Pays one debt at a time, because each looks at what the others have paid. */
+  async payDebts(): Promise<never> {
+    for (; ; await sleep(500)) {
+      for (const key of await this.records.debts.keys()) {
+        if ((this.delays.get(key)?.until ?? 0) < performance.now()) await this.tryToPay(key);
+      }
+    }
+  }
+
+  private async tryToPay(key: string): Promise<void> {
+    const { debts, refunds, problems } = this.records;
+    const debt = await debts.get(key);
+    if (debt && !(await refunds.get(key))) {
+      try {
+        await this.pay(key, JSON.parse(debt) as Debt);
+        await problems.delete(key);
+      } catch (error) {
+        const why = `${debt} is not refunded: ${(error as Error).message}`;
+        if (!isFinal(error)) return this.delay(key, why);
+        await report(this.records, key, `${why}\nThe shop has given up. Pay it yourself.`);
+      }
+      await refunds.insert(key, debt);
+    }
+    await debts.delete(key);
+    this.delays.delete(key);
+  }
+
+  private async delay(key: string, why: string): Promise<void> {
+    const pauseMs = Math.min(2 * (this.delays.get(key)?.pauseMs ?? FIRST_PAUSE_MS), MAX_PAUSE_MS);
+    this.delays.set(key, { pauseMs, until: performance.now() + pauseMs });
+    const advice = 'To pay it yourself, first move its record from debts to refunds.';
+    await report(this.records, key, `${why}\nThe shop tries again. ${advice}`);
+  }
+
+  private async pay(key: string, { basket, purpose, cents }: Debt): Promise<void> {
+    const id = (await this.records.sessions.get(basket)) ?? FREE;
+    if (id === FREE) return; // This shop has taken no money for it.
+    const session = await this.stripe.checkout.sessions.retrieve(id);
+    if (session.payment_status !== 'paid') {
+      // The box office can confirm a basket while a transfer is under way, and then cancel it.
+      const note = `basket ${basket} has lost tickets before it was paid; compare it with ${id}`;
+      return report(this.records, `${key}-unpaid`, note);
+    }
+    const payment_intent = session.payment_intent as string;
+
+    // Stripe's list also has the refunds by hand, and those whose answer the shop never got.
+    let refunded = 0;
+    for await (const earlier of this.stripe.refunds.list({ payment_intent, limit: 100 })) {
+      if (earlier.metadata?.purpose === purpose) return this.check(earlier);
+      if (!hasFailed(earlier)) refunded += earlier.amount;
+    }
+    const due = purpose === WHOLE ? cents : await this.worthOfCancelled(basket);
+    const amount = Math.max(0, Math.min(cents, due - refunded));
+    if (amount < cents) {
+      const note = `${payment_intent} has refunds of ${refunded} cents, and ${due} are due in all`;
+      await report(this.records, `${key}-less`, `${note}. The shop pays ${amount}, not ${cents}.`);
+    }
+    if (amount === 0) return;
+    // After status 500, Stripe may still make the refund, so a new key could pay twice. With the
+    // same key it repeats the 500 for a day, and then takes the request as a new one.
+    const options = { idempotencyKey: `${id}-${purpose}` };
+    await this.check(
+      await this.stripe.refunds.create({ payment_intent, amount, metadata: { purpose } }, options),
+    );
+  }
+
+  private async worthOfCancelled(basket: string): Promise<number> {
+    const checkout = await this.store.checkout(basket);
+    const cancelled = await cancelledUnits(this.store, checkout);
+    return checkout.lines.reduce(
+      (sum, { order_number = -1, unit_price }) =>
+        sum + (cancelled.get(order_number) ?? 0) * Number(toCents(unit_price)),
+      0,
+    );
+  }
+
+  /** A refund can fail days later, for example at a closed account. Another would fail too. */
+  async check(refund: Stripe.Refund): Promise<void> {
+    if (!hasFailed(refund)) return;
+    const what = `the refund ${refund.id} of ${refund.amount} cents`;
+    await report(this.records, refund.id, `${what} has failed. Pay it in another way.`);
+  }
+}
+
+/** The cancelled units of a basket by the number of their order. */
+export async function cancelledUnits(store: ToyStore, { lines }: Checkout) {
+  const numbers = lines.flatMap((line) => line.order_number ?? []);
+  const units = new Map<number, number>();
+  while (numbers.length > 0) {
+    const query = { orders: numbers.splice(0, 100) };
+    const { body } = await store.get('/cancelled-units', { query });
+    body.data.forEach(({ order_number, quantity }) => units.set(order_number, quantity));
+  }
+  return units;
+}
+
+function hasFailed({ status }: Stripe.Refund): boolean {
+  return status === 'failed' || status === 'canceled';
+}
+
+/** Whether Stripe has refused this very refund, for example of a payment that is disputed. */
+function isFinal(error: unknown): boolean {
+  const { StripeInvalidRequestError, StripeIdempotencyError, StripeCardError } = Stripe.errors;
+  return [StripeInvalidRequestError, StripeIdempotencyError, StripeCardError].some(
+    (type) => error instanceof type,
+  );
+}

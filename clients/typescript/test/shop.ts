@@ -1,0 +1,342 @@
+// The shop as its buyers and its seller meet it, while Stripe limits, refuses and fails.
+
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { after, before, suite, test } from 'node:test';
+import type { ProductChange } from 'toystore-client';
+import { recordsIn } from '../example/records.js';
+import { ApiError } from '../example/stand-in-gate.js';
+import { StandIn } from '../example/stand-in.js';
+import { connectToStripe } from '../example/stripe.js';
+import type { ExampleStore } from './example-store.js';
+import { ShopProcess } from './shop-process.js';
+import { until } from './support.js';
+
+const POOL = 'Arena';
+const PINS = Array.from({ length: 101 }, (_, i) => `Pin ${i}`);
+
+export function shopTests(example: ExampleStore): void {
+  const origin = `http://127.0.0.1:${example.portBase + 82}`;
+  const data = join(example.directory, POOL);
+  const records = recordsIn(data);
+  const standIn = new StandIn(`${origin}/tickets/stripe`, () => 0.1);
+  /** What Stripe does instead of the next refund of a payment. */
+  const faults = new Map<unknown, (work: () => object) => never>();
+  const calls: string[] = [];
+  let keys: Awaited<ReturnType<StandIn['listen']>>;
+  let env: NodeJS.ProcessEnv;
+  let shop: ShopProcess;
+
+  const add = (name: string, price: string, more: Partial<ProductChange> = {}): ProductChange => {
+    return {
+      action: 'add',
+      name,
+      price,
+      quantity: 99,
+      uses: [{ name: POOL, quantity: 1 }],
+      ...more,
+    };
+  };
+
+  function browser(customer = randomUUID()) {
+    return async (address: string, form?: Record<string, string>) => {
+      const post = form && { method: 'POST', body: new URLSearchParams(form) };
+      const headers = { Cookie: `customer=${customer}` };
+      const page = await fetch(new URL(address, origin), { headers, redirect: 'manual', ...post });
+      return {
+        status: page.status,
+        to: page.headers.get('Location') ?? '',
+        text: await page.text(),
+      };
+    };
+  }
+
+  function formOf(quantities: Record<string, number>) {
+    const fields = Object.entries(quantities).map(
+      ([name, n]) => [`quantity:${name}`, `${n}`] as const,
+    );
+    return { key: randomUUID(), ...Object.fromEntries(fields) };
+  }
+
+  async function reserve(quantities: Record<string, number>) {
+    const visit = browser();
+    const { to: basket, text } = await visit('/baskets', formOf(quantities));
+    const id = /baskets\/(.*)/.exec(basket)?.[1] ?? assert.fail(text);
+    await example.client.awaitTurn(id, { longestMs: 60_000 });
+    return { visit, basket, id };
+  }
+
+  async function pay(quantities: Record<string, number>, by = 'card') {
+    const buyer = await reserve(quantities);
+    const { to, text } = await buyer.visit(`${buyer.basket}/pay`, {});
+    const session = standIn.sessions.get(to.split('/').at(-1) ?? '') ?? assert.fail(text);
+    return { ...buyer, session, back: (await buyer.visit(to, { by })).to };
+  }
+
+  /** Three tickets of 20.00. */
+  async function tickets() {
+    const { visit, basket, id, session } = await pay({ Stall: 3 });
+    await visit(basket);
+    const order = (await example.client.checkout(id)).lines[0]?.order_number ?? assert.fail();
+    const payment_intent = session.payment_intent as string;
+    const refunds = () => standIn.refunds.filter((one) => one.payment_intent === payment_intent);
+    return {
+      ...{ visit, basket, id, order, payment_intent, refunds },
+      cancel: () => example.client.cancel(order, { quantity: 1, restock: true }),
+      byHand: (amount: number) =>
+        connectToStripe(keys.STRIPE_SECRET_KEY, keys.STRIPE_STAND_IN_PORT).refunds.create({
+          payment_intent,
+          amount,
+        }),
+      /** Waits until the shop has closed this number of debts, and compares the refunds. */
+      async expect(closed: number, amounts: number[]) {
+        const ours = async () => (await records.refunds.keys()).filter((key) => key.startsWith(id));
+        await until(`${closed} debts are closed`, async () => (await ours()).length === closed);
+        assert.deepEqual(
+          refunds().map(({ amount }) => amount),
+          amounts,
+        );
+      },
+    };
+  }
+
+  async function problemsOf(id: string): Promise<string> {
+    const keys = (await records.problems.keys()).filter((key) => key.startsWith(id));
+    return (await Promise.all(keys.map((key) => records.problems.get(key)))).join('\n');
+  }
+
+  const failWith =
+    (status: number, isMade = false) =>
+    (work: () => object): never => {
+      if (isMade) work();
+      throw new ApiError(status, `status ${status}`);
+    };
+
+  suite('the shop', () => {
+    before(async () => {
+      const store = example.client;
+      const inArenaAnd = (name: string) => ({
+        uses: [POOL, name].map((name) => ({ name, quantity: 1 })),
+      });
+      await store.changeProducts('test', [
+        { action: 'add-pool', name: POOL, quantity: 1000, queue: true },
+        { action: 'add-pool', name: 'Terrace', quantity: 9, opens_at: '2099-07-01T08:00:00Z' },
+        { action: 'add-pool', name: 'Lounge', quantity: 0 },
+        add('Stall', '20.00'),
+        add('Sticker', '0.49'),
+        add('Guest', '0'),
+        add('Throne', '600000.00'),
+        add('Last', '20.00', { quantity: 1 }),
+        add('Lark', '20.00', { closes_at: '2020-01-01T00:00:00Z' }),
+        add('Sofa', '20.00', { quantity: 0 }),
+        add('Encore', '20.00', { opens_at: '2099-01-08T09:00:00Z' }),
+        add('Sun', '20.00', { opens_at: '2099-01-08T09:00:00Z', ...inArenaAnd('Terrace') }),
+        add('Vip', '20.00', inArenaAnd('Lounge')),
+        ...PINS.map((name) => add(name, '1.00')),
+      ]);
+      const now = (await store.get('/events', { query: { after: 'now' } })).next;
+      await records.places.set('feed', now ?? assert.fail());
+      standIn.gate.run = (route, parameters, work) => {
+        calls.push(route);
+        const payment = route === 'POST /v1/refunds' && /pi_\w+/.exec(parameters)?.[0];
+        const fault = faults.get(payment);
+        faults.delete(payment);
+        return fault ? fault(work) : work();
+      };
+      keys = await standIn.listen();
+      env = {
+        ...example.env,
+        ...keys,
+        SHOP_PORT: new URL(origin).port,
+        SHOP_URL: `${origin}/tickets`,
+        SHOP_ZONE: 'Europe/Berlin',
+        SHOP_DATA: data,
+        SHOP_POOL: POOL,
+      };
+      shop = new ShopProcess(env);
+      await shop.start();
+    });
+
+    after(async () => {
+      standIn.server.close().closeAllConnections();
+      await shop.stop();
+    });
+
+    test('waits after status 429, and does not read the session that it has just made', async () => {
+      const { visit, basket } = await reserve({ Stall: 1 });
+      standIn.server.prependOnceListener('request', () => {
+        for (let i = 0; i < 25; i++)
+          standIn.gate.pass('POST /v1/checkout/sessions', '', '', Object);
+      });
+      assert.match((await visit(`${basket}/pay`, {})).to, /pay\/cs_test/);
+      assert.deepEqual(calls, Array<string>(26).fill('POST /v1/checkout/sessions'));
+    });
+
+    suite('with many buyers', { concurrency: true }, () => {
+      test('offers only what is on sale, and names times in its zone', async () => {
+        await reserve({ Last: 1 });
+        const visit = browser();
+        const page = await until('the figure of reserved units has caught up', async () => {
+          const { status, text } = await visit('/tickets/');
+          assert.equal(status, 200);
+          return text.includes('All are reserved') && text;
+        });
+        const sections = page.split('<h2>');
+        const look = (name: string) => {
+          const section = sections.find((text) => text.includes(`>${name}<`)) ?? '';
+          const row = section.split('<tr>').find((text) => text.includes(`>${name}<`)) ?? '';
+          const [heading, note] = [/^(.*)<\/h2>/.exec(section), /<small>(.*)<\/small>/.exec(row)];
+          return [heading?.[1], note?.[1], row.includes('<input')];
+        };
+        const january = 'Thursday, 8 January 2099 at 10:00:00 CET';
+        assert.deepEqual(['Stall', 'Last', 'Sofa', 'Vip', 'Lark', 'Encore', 'Sun'].map(look), [
+          [undefined, undefined, true],
+          ['Waiting list', 'All are reserved. Some may become free.', true],
+          ['Waiting list', 'Sold out', true],
+          ['Waiting list', 'Sold out', true],
+          ['Not on sale', 'No longer on sale', false],
+          ['Not on sale', `On sale from ${january}`, false],
+          ['Not on sale', 'On sale from Wednesday, 1 July 2099 at 10:00:00 CEST', false],
+        ]);
+        assert.match((await visit('/baskets', formOf({ Encore: 1 }))).text, new RegExp(january));
+        assert.match((await visit('/baskets', formOf({ Lark: 1 }))).text, /no longer on sale/);
+      });
+
+      test('keeps the path of its address, whether a proxy passes it on or not', async () => {
+        const { visit, basket, id, back } = await pay({ Stall: 1 });
+        assert.deepEqual([basket, back], [`/tickets/baskets/${id}`, origin + basket]);
+        for (const path of ['/', '/tickets', '/tickets/', basket, `/baskets/${id}`]) {
+          const { status, text } = await visit(path);
+          assert.equal(status, 200);
+          assert.deepEqual(text.match(/(\w+ )?(href|action)="\/[^"]*"/g), [
+            'base href="/tickets/"',
+          ]);
+        }
+        assert.match((await fetch(origin)).headers.get('Set-Cookie') ?? '', /Path=\/tickets$/);
+        const wrong = new ShopProcess({ ...env, SHOP_URL: `${origin}/?shop=2` });
+        await assert.rejects(wrong.start(), /SHOP_URL must be like/);
+      });
+
+      test('lets only the buyer return tickets or give up a basket', async () => {
+        const [bought, reserved, other] = [await tickets(), await reserve({ Stall: 1 }), browser()];
+        const back = `${bought.basket}/return?order=${bought.order}`;
+        assert.equal((await other(back, { key: randomUUID() })).status, 403);
+        assert.equal((await fetch(origin + back)).status, 403);
+        assert.equal((await other(`${reserved.basket}/abandon`, {})).status, 403);
+        assert.doesNotMatch((await other(bought.basket)).text, /Return one/);
+        assert.doesNotMatch((await other(reserved.basket)).text, /Give up/);
+        assert.deepEqual(await example.client.cancellations(bought.order), []);
+        assert.equal((await bought.visit(back, { key: randomUUID() })).status, 303);
+        assert.equal((await reserved.visit(`${reserved.basket}/abandon`, {})).status, 303);
+      });
+
+      test('refuses a total that Stripe would refuse, and keeps no places for it', async () => {
+        for (const [name, quantity] of Object.entries({ Sticker: 1, Throne: 2 })) {
+          const customer = randomUUID();
+          const { status, text } = await browser(customer)(
+            '/baskets',
+            formOf({ [name]: quantity }),
+          );
+          assert.equal(status, 400);
+          assert.match(text, /from 0\.50/);
+          assert.equal((await example.client.checkouts({ customer }))[0]?.state, 'released');
+        }
+      });
+
+      test('gives free tickets without Stripe', async () => {
+        const { visit, basket, id } = await reserve({ Guest: 2 });
+        assert.equal((await visit(`${basket}/pay`, {})).to, basket);
+        assert.match((await visit(basket)).text, /2 × Guest/);
+        assert.ok(await records.confirmations.get(id));
+      });
+
+      test('sells a basket with more lines than Stripe takes', async () => {
+        const { visit, basket, session } = await pay(
+          Object.fromEntries(PINS.map((pin) => [pin, 1])),
+        );
+        assert.equal(session.amount_total, 10_100);
+        assert.equal((await visit(basket)).text.match(/Return one/g)?.length, 101);
+      });
+
+      test('frees the places after a failed transfer, and tells the buyer', async () => {
+        const { visit, basket, id } = await pay({ Stall: 1 }, 'failing bank');
+        await until(
+          'it is released',
+          async () => (await example.client.checkout(id)).state === 'released',
+        );
+        assert.match((await visit(basket)).text, /Your payment has failed/);
+      });
+
+      test('counts refunds by hand, and notes them', async () => {
+        const bought = await tickets();
+        await bought.byHand(2500);
+        await bought.cancel();
+        await bought.expect(1, [2500]);
+        await bought.cancel();
+        await bought.expect(2, [2500, 1500]);
+        await bought.cancel();
+        await bought.expect(3, [2500, 1500, 2000]);
+        assert.match(await problemsOf(bought.id), /pays 1500, not 2000/);
+      });
+
+      test('notes a refund that fails later, and counts none that has failed', async () => {
+        const bought = await tickets();
+        const { id } = await bought.byHand(2000);
+        standIn.failRefund(bought.refunds()[0] ?? assert.fail());
+        assert.match(await until('it is noted', () => problemsOf(id)), /2000 cents has failed/);
+        await bought.cancel();
+        await bought.expect(1, [2000, 2000]);
+      });
+
+      for (const status of [400, 402, 404]) {
+        test(`leaves a refund with status ${status} to a person, and makes the next`, async () => {
+          const bought = await tickets();
+          faults.set(bought.payment_intent, failWith(status));
+          await bought.cancel();
+          await bought.cancel();
+          await bought.expect(2, [2000]);
+          assert.match(await problemsOf(bought.id), new RegExp(`status ${status}\n.*given up`));
+        });
+      }
+
+      test('makes no second refund after a 500 that hid the first', async () => {
+        const bought = await tickets();
+        faults.set(bought.payment_intent, failWith(500, true));
+        await bought.cancel();
+        await bought.expect(1, [2000]);
+        assert.equal(await problemsOf(bought.id), '');
+      });
+    });
+
+    test('makes later refunds while a key repeats an error, and that one a day later', async () => {
+      const stuck = await Promise.all(
+        [500, 403].map(async (status) => {
+          const bought = await tickets();
+          faults.set(bought.payment_intent, failWith(status));
+          await bought.cancel();
+          await bought.cancel();
+          await bought.expect(1, [2000]);
+          await until('it is noted', async () => /tries again/.test(await problemsOf(bought.id)));
+          return bought;
+        }),
+      );
+      standIn.gate.now = () => Date.now() + 86_400_000;
+      for (const bought of stuck) {
+        await bought.expect(2, [2000, 2000]);
+        assert.equal(await problemsOf(bought.id), '');
+      }
+    });
+
+    test('finds a payment whose callbacks never come', async (t) => {
+      const { visit, basket, id } = await reserve({ Stall: 1 });
+      const { to } = await visit(`${basket}/pay`, {});
+      await shop.stop();
+      await visit(to, { by: 'card' });
+      const deaf = new ShopProcess({ ...env, STRIPE_WEBHOOK_SECRET: 'whsec_other' });
+      t.after(() => deaf.stop());
+      await deaf.start();
+      await until('it has its tickets', () => records.confirmations.get(id));
+    });
+  });
+}
