@@ -24,7 +24,7 @@ public record TimeText(long ms, boolean isLocal) {
   private static final Pattern TIME =
       Pattern.compile(
           "(?i)(\\d{4}-\\d\\d-\\d\\d)[T\\h]\\h*(\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)"
-              + "\\h*(Z|UTC|[-+]\\d\\d(?::?\\d\\d)?)?");
+              + "\\h*(Z|(?:UTC|GMT)(?:[-+]0?0(?::?00)?)?|[-+]\\d\\d(?::?\\d\\d)?)?");
 
   /**
    * Reads a time, or "none".

@@ -223,7 +223,17 @@ class DiagnosisCommandsTest {
     CliHarness.Result result = cli.run("doctor", "-o", "json");
     assertThat(result.json().findValuesAsText("check"))
         .containsExactly(
-            "JDK", "ports", "disk space", "fsync", "open files", "memory", "clocks", "settings");
+            "JDK",
+            "ports",
+            "disk space",
+            "fsync",
+            "open files",
+            "memory",
+            "time zones",
+            "clocks",
+            "settings");
+    assertThat(result.json().get(6).get("details").asText())
+        .containsPattern("version 20\\d\\d[a-z]");
     assertThat(result.json().get(1).get("result").asText()).isEqualTo("ok");
     assertThat(result.out()).contains("no node answers, so no clocks were compared");
   }

@@ -7,7 +7,6 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +45,8 @@ public record SalesQuery(By by, @Nullable LocalDate from, @Nullable LocalDate to
     if (from != null && to != null && from.isAfter(to)) {
       throw ApiException.badRequest("from (" + from + ") must not be after to (" + to + ")");
     }
-    return new SalesQuery(by(parameters.apply("by")), from, to, zone(parameters.apply("zone")));
+    return new SalesQuery(
+        by(parameters.apply("by")), from, to, ZoneNames.parse(parameters.apply("zone")));
   }
 
   private static By by(@Nullable String text) {
@@ -72,23 +72,6 @@ public record SalesQuery(By by, @Nullable LocalDate from, @Nullable LocalDate to
       }
     }
     throw new ApiException(new ApiProblem(400, name + " " + why, text, null));
-  }
-
-  /** Offsets are refused: they ignore summer time, and systems disagree on the sign in UTC+1. */
-  private static ZoneId zone(@Nullable String text) {
-    if (text == null || text.equals(UTC)) {
-      return ZoneOffset.UTC;
-    }
-    Set<String> known = ZoneId.getAvailableZoneIds();
-    if (known.contains(text)) {
-      return ZoneId.of(text);
-    }
-    throw new ApiException(
-        new ApiProblem(
-            400,
-            "zone must be the name of an IANA time zone, such as Europe/Berlin or UTC",
-            text,
-            Spelling.nearest(text, known)));
   }
 
   /** The parameters that {@link #parse} reads. */

@@ -16,10 +16,14 @@ public final class Spelling {
    * characters. In words of up to three characters, one edit is allowed. Letter case is ignored.
    */
   public static @Nullable String nearest(String word, Collection<String> names) {
+    return nearest(word, names, Math.max(1, Math.min(word.length() / 2, MOST_EDITS)));
+  }
+
+  static @Nullable String nearest(String word, Collection<String> names, int mostEdits) {
     String typed = word.toLowerCase(Locale.ROOT);
     long letters = letters(typed);
     String best = null;
-    int fewest = Math.max(1, Math.min(typed.length() / 2, MOST_EDITS)) + 1;
+    int fewest = mostEdits + 1;
     for (String name : names) {
       String candidate = name.toLowerCase(Locale.ROOT);
       // One edit removes at most one letter and adds at most one letter. Therefore, most names can

@@ -42,6 +42,16 @@ class SalesQueryTest {
     "from, 2027-01-09, from (2027-01-09) must not be after to (2027-01-08),",
     "zone, +01:00, zone must be the name of an IANA time zone,",
     "zone, UTC+01:00, zone must be the name of an IANA time zone,",
+    "zone, GMT+1, zone must be the name of an IANA time zone,",
+    "zone, UTC-5, zone must be the name of an IANA time zone,",
+    "zone, Etc/GMT 5, zone must be the name of an IANA time zone,",
+    "zone, Etc/GMT+13, zone must be the name of an IANA time zone,",
+    "zone, IST, zone must be the name of an IANA time zone,",
+    "zone, PST, zone must be the name of an IANA time zone,",
+    "zone, Asia/Bali, zone must be the name of an IANA time zone,",
+    "zone, America/Salem, zone must be the name of an IANA time zone,",
+    "zone, America/Rome, zone must be the name of an IANA time zone,",
+    "zone, America/New York, zone must be the name of an IANA time zone, America/New_York",
     "zone, europe/berlin, zone must be the name of an IANA time zone, Europe/Berlin",
     "zone, Asia/Tokio, zone must be the name of an IANA time zone, Asia/Tokyo"
   })
@@ -57,5 +67,28 @@ class SalesQueryTest {
                 assertThat(e.problem())
                     .returns(400, ApiProblem::code)
                     .returns(suggestion, ApiProblem::suggestion));
+  }
+
+  @ParameterizedTest
+  @DisplayName("Other names of UTC, and IANA names that the JDK does not list, are zones too")
+  @CsvSource({
+    "GMT+0, UTC",
+    "GMT-0, UTC",
+    "UTC+0, UTC",
+    "GMT+00:00, UTC",
+    "utc, UTC",
+    "Z, UTC",
+    "+00:00, UTC",
+    "GMT 0, UTC",
+    "UT, UTC",
+    "Etc/GMT+0, Etc/GMT+0",
+    "ROC, Asia/Taipei",
+    "EST, America/Panama",
+    "MST, America/Phoenix",
+    "HST, Pacific/Honolulu"
+  })
+  void otherNames(String name, String meant) {
+    assertThat(SalesQuery.parse(Map.of("zone", name)::get).parameters())
+        .containsEntry("zone", meant);
   }
 }

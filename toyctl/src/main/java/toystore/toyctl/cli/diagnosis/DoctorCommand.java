@@ -23,8 +23,8 @@ import toystore.toyctl.cluster.status.StatusReader;
     name = "doctor",
     description = {
       "Checks whether this host and the settings are suitable for the store.",
-      "Checks Java, ports, disk space, the time of a sync, limits, clocks, certificates, and"
-          + " settings that work against each other. The exit code is 1 if there is a problem."
+      "Checks Java, ports, disk space, the time of a sync, limits, time zones, clocks,"
+          + " certificates, and settings that work against each other. The exit code is 1 if there is a problem."
     })
 public final class DoctorCommand implements Callable<Integer> {
   private final CommandContext context;

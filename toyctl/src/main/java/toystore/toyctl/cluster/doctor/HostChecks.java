@@ -8,6 +8,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.ZoneId;
+import java.time.zone.ZoneRulesProvider;
 import java.util.Arrays;
 import java.util.List;
 import toystore.config.JvmProfile;
@@ -45,7 +47,17 @@ public final class HostChecks {
     List<Node> local = NodePorts.local(config.nodes());
     Finding memory =
         MemoryCheck.of(JvmProfile.ofThisMachine(config.jvm()), local, MemoryCheck.availableBytes());
-    return List.of(java(), ports(local), diskSpace(), syncLatency(), openFiles(), memory);
+    return List.of(
+        java(), ports(local), diskSpace(), syncLatency(), openFiles(), memory, timeZones());
+  }
+
+  /** A JDK has its own copy of the rules, which an update of the system's copy does not change. */
+  private static Finding timeZones() {
+    return new Finding(
+        "time zones",
+        Result.OK,
+        "the JDK's zone data have version %s, and the local zone is %s; a later change of a zone's law needs a newer JDK"
+            .formatted(ZoneRulesProvider.getVersions("UTC").lastKey(), ZoneId.systemDefault()));
   }
 
   private static Finding java() {
