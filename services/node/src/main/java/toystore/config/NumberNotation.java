@@ -30,6 +30,8 @@ public final class NumberNotation {
   /** Nearly all cells look like this, and need none of the slower patterns. */
   private static final Pattern PLAIN = Pattern.compile("[0-9]{0,12}(\\.[0-9]{1,2})?");
 
+  private static final Pattern THREE_PLACES = Pattern.compile("[^.,]*[.,][0-9]{3}");
+
   private enum Mark {
     POINT('.', ','),
     COMMA(',', '.');
@@ -65,6 +67,9 @@ public final class NumberNotation {
   /** The columns in which some number has neither point nor comma. */
   private final Set<String> withoutMark = new HashSet<>();
 
+  /** The columns in which some number surely has three decimal places, such as 2400.000. */
+  private final Set<String> withThreePlaces = new HashSet<>();
+
   private @Nullable String currency;
 
   /**
@@ -88,6 +93,9 @@ public final class NumberNotation {
     String text = isPlain ? cell : Cell.of(column, cell).number();
     if (isPlain ? hasMark(text) : Mark.POINT.fits(text) != Mark.COMMA.fits(text)) {
       marks.add(isPlain || Mark.POINT.fits(text) ? Mark.POINT : Mark.COMMA);
+      if (!isPlain && THREE_PLACES.matcher(text).matches()) {
+        withThreePlaces.add(column);
+      }
     } else if (!text.isEmpty() && !hasMark(text)) {
       withoutMark.add(column);
     }
@@ -130,8 +138,9 @@ public final class NumberNotation {
     if (marks.equals(Set.of(other))) {
       return other.value(text);
     }
-    // A program that writes three decimal places writes them in the whole column.
-    boolean isUniform = !withoutMark.contains(column);
+    // A program that writes three decimal places writes them in the whole column. A decimal
+    // point in the prices proves nothing: a person may still type 1.000 for a thousand units.
+    boolean isUniform = withThreePlaces.contains(column) && !withoutMark.contains(column);
     boolean isPrice = column.equals(PRICE);
     if (marks.isEmpty()
         ? prefersPoint && currency == null && own == Mark.POINT

@@ -1,12 +1,10 @@
 package toystore.config;
 
-import com.fasterxml.jackson.dataformat.csv.CsvFactory;
-import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +156,9 @@ public final class ProductCsv {
       boolean isPlain = titles.isEmpty() && table.has(ProductRows.wanted(titles));
       ShopExport shop = isPlain ? null : ShopExport.find(fileName, text);
       if (shop == null) {
+        if (!isPlain && titles.isEmpty()) {
+          ShopifyExport.refuseInventory(fileName, text);
+        }
         throw e;
       }
       return new ProductRows(shop.table, titles, shop, maxQuantity).read();
@@ -165,8 +166,8 @@ public final class ProductCsv {
   }
 
   /** The file that {@link #read} turns into these products, without the final line break. */
-  public static String text(List<Item> items) throws IOException {
-    return text(items, null);
+  public static String text(List<Item> items) {
+    return text(items, null, CsvForm.COMMAS);
   }
 
   /**
@@ -175,43 +176,40 @@ public final class ProductCsv {
    * @param reserved the reserved units of each product, which reading adds to the quantity; null
    *     for a file without that column
    */
-  public static String text(List<Item> items, @Nullable Map<String, Long> reserved)
-      throws IOException {
+  public static String text(List<Item> items, @Nullable Map<String, Long> reserved, CsvForm form) {
     boolean hasRules = items.stream().anyMatch(i -> i.restock() != null || i.limit() != null);
     boolean hasTerms = items.stream().anyMatch(i -> i.pool() || i.terms() != null);
-    StringWriter text = new StringWriter();
     TotalsRows totals = new TotalsRows();
-    try (CsvGenerator out = new CsvFactory().createGenerator(text)) {
-      write(
-          out,
-          COLUMNS.subList(0, hasRules ? 5 : 3),
-          hasTerms ? TermsColumns.ALL : List.of(),
-          reserved == null ? null : RESERVED);
-      for (Item item : items) {
-        String name = SpreadsheetText.escape(item.name());
-        List<String> cells =
-            List.of(
-                !item.pool() && totals.needsMark(item) ? "'" + name : name,
-                item.pool() ? "" : item.price().toString(),
-                Long.toString(item.quantity()),
-                Objects.toString(item.restock(), ""),
-                Objects.toString(item.limit(), ""));
-        write(
-            out,
-            cells.subList(0, hasRules ? 5 : 3),
-            hasTerms ? TermsColumns.cells(item) : List.of(),
-            reserved == null ? null : Long.toString(reserved.getOrDefault(item.name(), 0L)));
-      }
+    List<List<Object>> rows = new ArrayList<>();
+    rows.add(
+        row(
+            COLUMNS.subList(0, hasRules ? 5 : 3),
+            hasTerms ? TermsColumns.ALL : List.of(),
+            reserved == null ? null : RESERVED));
+    for (Item item : items) {
+      String name = SpreadsheetText.escape(item.name(), form);
+      List<Object> cells =
+          List.of(
+              !item.pool() && totals.needsMark(item) ? "'" + name : name,
+              item.pool() ? "" : item.price().amount(),
+              item.quantity(),
+              Objects.toString(item.restock(), ""),
+              item.limit() == null ? "" : item.limit());
+      rows.add(
+          row(
+              cells.subList(0, hasRules ? 5 : 3),
+              hasTerms ? TermsColumns.cells(item, form) : List.of(),
+              reserved == null ? null : reserved.getOrDefault(item.name(), 0L)));
     }
-    return text.toString().stripTrailing();
+    return form.text(rows);
   }
 
-  private static void write(
-      CsvGenerator out, List<String> cells, List<String> terms, @Nullable String last)
-      throws IOException {
-    String[] row =
-        Stream.concat(Stream.concat(cells.stream(), terms.stream()), Stream.ofNullable(last))
-            .toArray(String[]::new);
-    out.writeArray(row, 0, row.length);
+  private static List<Object> row(List<?> cells, List<?> terms, @Nullable Object last) {
+    List<Object> row = new ArrayList<>(cells);
+    row.addAll(terms);
+    if (last != null) {
+      row.add(last);
+    }
+    return row;
   }
 }

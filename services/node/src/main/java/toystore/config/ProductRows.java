@@ -76,7 +76,12 @@ final class ProductRows {
     List<String> missing =
         wanted(titles).stream().filter(title -> table.columns(title).isEmpty()).toList();
     if (!missing.isEmpty()) {
-      throw invalid(table.line(), "no column is called " + String.join(" or ", missing) + remedy());
+      String advice = shop == null || chosen.containsKey(QUANTITY) ? null : shop.whyNoStock();
+      throw invalid(
+          table.line(),
+          advice != null
+              ? advice
+              : "no column is called " + String.join(" or ", missing) + remedy());
     }
     // A shop's file may have a column of its own that is called Uses or Pace.
     boolean event =
@@ -176,7 +181,8 @@ final class ProductRows {
   }
 
   private void learn(List<String> row) {
-    List.of(PRICE, QUANTITY, LIMIT).forEach(column -> numbers.learn(column, cell(row, column)));
+    List.of(PRICE, QUANTITY, LIMIT, TermsColumns.PACE)
+        .forEach(column -> numbers.learn(column, cell(row, column)));
     for (int i = 0; i < row.size(); i++) {
       if (!row.get(i).isBlank()) {
         filledColumns.set(i);

@@ -42,6 +42,9 @@ abstract sealed class ShopExport permits ShopifyExport, WooCommerceExport {
     return table.has(WooCommerceExport.HEADER) ? new WooCommerceExport(table) : null;
   }
 
+  /** Why the file has no column for the stock, and what helps. Null if it has one. */
+  abstract @Nullable String whyNoStock();
+
   /** A product as the shop offers it. The price is the text of a cell. */
   record Offer(String name, String price, boolean isPublished) {}
 

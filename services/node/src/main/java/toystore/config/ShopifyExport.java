@@ -1,5 +1,6 @@
 package toystore.config;
 
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,13 @@ final class ShopifyExport extends ShopExport {
   /** Shopify has renamed its columns, and files with both kinds of names are in use. */
   static final List<List<String>> HEADERS =
       List.of(List.of("Handle", "Title", "Variant Price"), List.of("URL handle", "Title", "Price"));
+
+  private static final List<String> INVENTORY_HEADER =
+      List.of("Handle", "Title", "Option1 Value", "SKU");
+
+  private static final String STOCK_ADVICE =
+      "add a column quantity to the export of the products, and fill it with the available units"
+          + " that this store may sell; Shopify exports them for each location under Products > Inventory";
 
   private static final String TITLE = "Title";
 
@@ -45,6 +53,29 @@ final class ShopifyExport extends ShopExport {
     String restock =
         title("restock", "Variant Inventory Policy", "Continue selling when out of stock");
     return Map.of("name", TITLE, "price", price, "quantity", stock, "restock", restock);
+  }
+
+  @Override
+  @Nullable String whyNoStock() {
+    return has(stock)
+        ? null
+        : "this export of Shopify has no stock, as with several locations; " + STOCK_ADVICE;
+  }
+
+  /**
+   * Explains why Shopify's inventory file is not enough.
+   *
+   * @throws ConfigException if the text is such a file
+   */
+  static void refuseInventory(String fileName, String text) throws IOException {
+    CsvTable table = CsvTable.find(fileName, text, INVENTORY_HEADER);
+    if (table.has(INVENTORY_HEADER)) {
+      throw UnicodeText.invalid(
+          fileName,
+          table.line(),
+          "this looks like Shopify's inventory file, which has no prices; " + STOCK_ADVICE,
+          null);
+    }
   }
 
   @Override

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -76,16 +75,16 @@ final class TermsColumns {
   }
 
   /** The cells for {@link #ALL}. */
-  static List<String> cells(Item item) {
+  static List<Object> cells(Item item, CsvForm form) {
     TermsChange terms = requireNonNullElse(item.terms(), TermsChange.NONE);
     return List.of(
         item.pool() ? "yes" : "no",
         item.pool() || terms.uses() == null
             ? ""
-            : SpreadsheetText.escape(UsesText.format(terms.uses())),
+            : SpreadsheetText.escape(UsesText.format(terms.uses()), form),
         requireNonNullElse(SaleTimes.format(terms.opensAtMs()), ""),
         requireNonNullElse(SaleTimes.format(terms.closesAtMs()), ""),
         !item.pool() || terms.queue() == null ? "" : terms.queue() ? "yes" : "no",
-        item.pool() ? Objects.toString(terms.pace(), "") : "");
+        !item.pool() || terms.pace() == null ? "" : terms.pace());
   }
 }

@@ -40,6 +40,13 @@ final class WooCommerceExport extends ShopExport {
   }
 
   @Override
+  @Nullable String whyNoStock() {
+    return has(title("Stock", "quantity"))
+        ? null
+        : "this export of WooCommerce has no column Stock; export all columns, or add a column quantity";
+  }
+
+  @Override
   void learn(List<String> row) {
     if (isParent(row)) {
       Offer parent = new Offer(text(row, NAME), "", isPublished(row));

@@ -65,6 +65,11 @@ class SavedProductFilesTest {
           name,price,quantity/A,2.500,5/B,1.200,5         | 2 | '2.500' can mean 2500 or 2.5,
           name,price,quantity/A,1,2/B,2,3/Total value,8,5 | 4 | 'Total value' looks like a row of totals
           name,price,quantity/A,2.50,1.000/B,3,35         | 2 | '1.000' can mean 1000 or 1,
+          name,price,quantity/A,2.50,1.000/B,3,2.000      | 2 | '1.000' can mean 1000 or 1,
+          name;price;quantity/A;2,50;1,000                | 2 | '1,000' can mean 1000 or 1,
+          name,price,quantity/A,2.50,1.000/B,3,35.0       | 2 | '1.000' can mean 1000 or 1,
+          name,price,quantity,limit/A,2.50,5,1.000        | 2 | '1.000' can mean 1000 or 1,
+          name,price,quantity,is_pool,pace/A,0.00,5,y,1.000 | 2 | '1.000' can mean 1000 or 1,
           name,price,quantity/A,2,"1,000"                 | 2 | '1,000' can mean 1000 or 1,
           name;price;quantity/A;1.20,5;5                  | 2 | '1.20,5' is not a price
           name;price;quantity/A;1,200,5;5                 | 2 | '1,200,5' is not a price

@@ -121,11 +121,28 @@ class ShopExportTest {
             "f:5: 'Total' looks like a row of totals");
   }
 
+  @ParameterizedTest
+  @DisplayName("Shopify's files of a shop with several locations are refused with what helps")
+  @ValueSource(
+      strings = {
+        "Handle,Title,Variant Price",
+        "URL handle,Title,Price",
+        "Handle,Title,Option1 Value,SKU,Location,Available,On hand",
+        "Handle,Title,Option1 Value,SKU,HS Code,COO,Warehouse"
+      })
+  void missingStockIsExplained(String header) {
+    assertThatThrownBy(() -> read(header + "\n"))
+        .hasMessageContainingAll("f:1: ", "Shopify", "Products > Inventory", "column quantity")
+        .hasMessageNotContaining("Variant Inventory Qty");
+  }
+
   @Test
-  @DisplayName("An export without the column of the stock is refused with the name of that column")
-  void missingStockColumnIsNamed() {
-    assertThatThrownBy(() -> read("Handle,Title,Variant Price\ncap,Cap,12.00\n"))
-        .hasMessageContainingAll("f:1: no column is called Variant Inventory Qty", "Shopify");
+  @DisplayName("A column quantity gives a Shopify export its stock")
+  void addedStockIsRead() throws IOException {
+    assertThat(read("URL handle,Title,Price,quantity\ncap,Cap,12.00,7\n"))
+        .singleElement()
+        .asString()
+        .startsWith("Cap: 7 at 12.00");
   }
 
   @Test

@@ -15,6 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.Deadline;
+import toystore.config.CsvForm;
 import toystore.config.StoreConfig;
 import toystore.config.logs.LogTime;
 import toystore.protocol.api.FullOrder;
@@ -244,7 +245,9 @@ final class OrderCommand {
         last = number(page.getLast());
         List<?> orders = page;
         boolean header = first;
-        if (!context.output().elements(orders, header, () -> DataText.csv(orders, header))) {
+        if (!context
+            .output()
+            .elements(orders, header, () -> DataText.csv(orders, header, CsvForm.COMMAS))) {
           break;
         }
         first = false;

@@ -268,7 +268,7 @@ final class ProductFileCommands {
           .output()
           .warn("the store has not told the restock rules and limits, so they are missing");
       List<Item> items = products.stream().map(StoredProduct::item).toList();
-      context.output().dataOrCsv(products, ProductCsv.text(items));
+      context.output().dataOrCsv(products, ProductCsv.text(items, null, context.output().csvForm()));
       return ExitCode.OK;
     }
 
@@ -323,7 +323,7 @@ final class ProductFileCommands {
               "has " + units + " reserved");
         }
       }
-      context.output().dataOrCsv(data, ProductCsv.text(items, withReserved ? reserved : null));
+      context.output().dataOrCsv(data, ProductCsv.text(items, withReserved ? reserved : null, context.output().csvForm()));
       for (String warning : warnings.lines()) {
         context.output().warn(warning);
         context.output().hint("toyctl product export --with-reserved");

@@ -1,6 +1,7 @@
 package toystore.toyctl.cli;
 
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -62,19 +63,31 @@ final class ReportCommand implements Callable<Integer> {
     List<SalesRow> rows = context.sales("report", null, sales -> read(sales, query));
     boolean byDay = query.by() == SalesQuery.By.DAY;
     CommandOutput output = context.output();
-    if (output.isForPeople() || rows.isEmpty()) {
-      if (output.isCsv()) {
-        output.dataOrCsv(rows, (byDay ? "day," : "") + "name,sold,cancelled,revenue,refunded,net");
-      } else {
-        output.data(rows, () -> table(rows, byDay));
-      }
+    if (output.isForPeople()) {
+      output.data(rows, () -> table(rows, byDay) + "\n" + zoneInWords(query));
       return ExitCode.OK;
+    }
+    output.progress(zoneInWords(query));
+    if (rows.isEmpty()) {
+      String header = (byDay ? "day," : "") + "name,sold,cancelled,revenue,refunded,net";
+      output.dataOrCsv(rows, output.csvForm().text(List.of(List.of(header.split(",", -1)))));
     }
     for (int at = 0; at < rows.size() && output.isRead(); at += PART) {
       int end = Math.min(at + PART, rows.size());
       output.part(List.of(), rows.subList(at, end), at == 0, end == rows.size(), () -> "");
     }
     return ExitCode.OK;
+  }
+
+  private String zoneInWords(SalesQuery query) {
+    ZoneId local = ZoneId.systemDefault();
+    boolean offersLocal =
+        zone == null
+            && !local.getRules().equals(query.zone().getRules())
+            && ZoneId.getAvailableZoneIds().contains(local.getId());
+    return "Days are those of the time zone "
+        + query.parameters().get("zone")
+        + (offersLocal ? "; for local days, add --zone " + local : ".");
   }
 
   private static List<SalesRow> read(Sales sales, SalesQuery query) throws InterruptedException {

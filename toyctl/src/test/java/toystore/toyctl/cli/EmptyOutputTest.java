@@ -59,9 +59,14 @@ class EmptyOutputTest {
       Files.createFile(Files.createDirectories(cli.data.resolve("logs")).resolve("catalog.log"));
 
       assertThat(out(cli, command + " -o csv")).startsWith(csv).hasLineCount(1);
+      assertThat(out(cli, command + " -o semicolon"))
+          .startsWith("\ufeff" + csv.replace(',', ';'))
+          .hasLineCount(1);
       assertThat(out(cli, command + " -o yaml")).isEqualTo("[]\n");
       assertThat(out(cli, command + " -o json")).isEqualTo(json.isEmpty() ? "" : json + "\n");
-      assertThat(out(cli, command)).startsWith(table).hasLineCount(table.isEmpty() ? 0 : 1);
+      assertThat(out(cli, command))
+          .startsWith(table)
+          .hasLineCount(table.isEmpty() ? 0 : command.startsWith("report") ? 2 : 1);
     }
   }
 

@@ -60,7 +60,7 @@ class OfferedValuesTest {
         }
       }
     }
-    choices.put("toyctl order list -o", "table wide json yaml csv");
+    choices.put("toyctl order list -o", "table wide json yaml csv semicolon");
     choices.put("toyctl completion", "bash zsh fish");
     choices.put("toyctl feed --after", "now");
     choices.put("toyctl demo crash --target", "leader frontend " + REPLICAS);

@@ -73,7 +73,8 @@ class ReportCommandTest {
             "DAY NAME SOLD CANCELLED REVENUE REFUNDED NET",
             "2027-01-08 =Tux 3 1 99999999999999999.90 0.00 99999999999999999.90",
             "2027-01-09 Fox 3 1 1.00 2.50 -1.50",
-            " (total) 6 2 100000000000000000.90 2.50 99999999999999998.40");
+            " (total) 6 2 100000000000000000.90 2.50 99999999999999998.40",
+            "Days are those of the time zone Asia/Kolkata.");
     assertThat(asked)
         .contains("/reports/sales?by=day&from=2027-01-08&to=2027-01-09&zone=Asia/Kolkata");
     assertThat(run("-o wide").out()).contains("(total)");
@@ -82,6 +83,13 @@ class ReportCommandTest {
             "day,name,sold,cancelled,revenue,refunded,net",
             "2027-01-08,\"'=Tux\",3,1,99999999999999999.90,0.00,99999999999999999.90",
             "2027-01-09,Fox,3,1,1.00,2.50,-1.50");
+    assertThat(run("-o semicolon").out().lines())
+        .containsExactly(
+            "\ufeffday;name;sold;cancelled;revenue;refunded;net",
+            "\"2027-01-08\";\"'=Tux\";3;1;99999999999999999,90;0,00;99999999999999999,90",
+            "\"2027-01-09\";Fox;3;1;1,00;2,50;-1,50");
+    assertThat(run("-o csv").err()).contains("time zone UTC");
+    assertThat(run("--by product -q").out()).contains("time zone UTC");
     assertThat(run("-o json").out().replace('"', '\''))
         .contains("'revenue':99999999999999999.90,")
         .endsWith(
@@ -99,6 +107,7 @@ class ReportCommandTest {
 
     assertThat(run("--by product -o json").json()).hasSize(1_001).noneMatch(row -> row.has("day"));
     assertThat(run("--by product -o csv").out()).startsWith("name,sold,").hasLineCount(1_002);
+    assertThat(run("--by product -o semicolon").out()).containsOnlyOnce("\ufeff");
   }
 
   @ParameterizedTest

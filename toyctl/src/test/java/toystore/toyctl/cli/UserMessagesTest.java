@@ -137,7 +137,7 @@ class UserMessagesTest {
           buy Tux 99999999999999999999 | is out of range                                      | toyctl buy --help
           load --clients           | --clients: needs a value                                 | toyctl load --help
           load --buy-probability x | 'x' is not a number                                      | toyctl load --help
-          status -o xml            | --output: must be table, wide, json, yaml or csv, not 'xml'                | toyctl status --help
+          status -o xml            | --output: must be table, wide, json, yaml, csv or semicolon, not 'xml'                | toyctl status --help
           order                    | a command is missing: get, list                          | toyctl order --help
           """)
   void mistakeIsExplained(String line, String message, String hint) {

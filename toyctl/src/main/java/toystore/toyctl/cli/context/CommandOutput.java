@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import toystore.config.CsvForm;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.ToyctlException;
@@ -22,11 +23,15 @@ public final class CommandOutput {
   /** Moves to the first line and deletes everything after it (ECMA-48). */
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[J";
 
+  /** Without this mark, Excel does not take a file for UTF-8. */
+  private static final char BYTE_ORDER_MARK = '\ufeff';
+
   private final GlobalOptions options;
   private final PrintWriter out;
   private final PrintWriter err;
   private final ProgressLine progressLine;
   private boolean replacesScreen;
+  private boolean hasPrinted;
 
   CommandOutput(GlobalOptions options, PrintWriter out, PrintWriter err) {
     this.options = options;
@@ -40,7 +45,11 @@ public final class CommandOutput {
   }
 
   public boolean isCsv() {
-    return options.output == OutputFormat.CSV;
+    return options.output == OutputFormat.CSV || options.output == OutputFormat.SEMICOLON;
+  }
+
+  public CsvForm csvForm() {
+    return options.output == OutputFormat.SEMICOLON ? CsvForm.SEMICOLONS : CsvForm.COMMAS;
   }
 
   /** Whether the format is one with text and tables. */
@@ -129,6 +138,12 @@ public final class CommandOutput {
       out.print(CLEAR_SCREEN);
       replacesScreen = false;
     }
+    if (!hasPrinted
+        && options.output == OutputFormat.SEMICOLON
+        && ProgressLine.terminal() == null) {
+      out.print(BYTE_ORDER_MARK);
+    }
+    hasPrinted = true;
     out.println(text);
   }
 
@@ -155,7 +170,7 @@ public final class CommandOutput {
           case TABLE, WIDE -> text.get();
           case JSON -> DataText.json(data);
           case YAML -> DataText.yaml(data);
-          case CSV -> forTerminal(DataText.csv(data, true));
+          case CSV, SEMICOLON -> forTerminal(DataText.csv(data, true, csvForm()));
         });
   }
 
@@ -164,7 +179,7 @@ public final class CommandOutput {
    */
   public void rows(Class<?> type, List<?> rows, Supplier<String> text) {
     if (isCsv() && rows.isEmpty()) {
-      print(DataText.header(type));
+      print(DataText.header(type, csvForm()));
     } else {
       data(rows, text);
     }
@@ -183,7 +198,7 @@ public final class CommandOutput {
       boolean last,
       Supplier<String> text) {
     if (isCsv()) {
-      print(forTerminal(DataText.csv(rows, columns, first)));
+      print(forTerminal(DataText.csv(rows, columns, first, csvForm())));
     } else if (isJson()) {
       String list = DataText.json(rows);
       out.print((first ? "[" : ",") + list.substring(1, list.length() - 1));
@@ -203,7 +218,7 @@ public final class CommandOutput {
    */
   public void noElements(Class<?> type, boolean csvForPeople) {
     if (options.output.isForPeople() ? csvForPeople : !isJson()) {
-      rows(type, List.of(), () -> DataText.header(type));
+      rows(type, List.of(), () -> DataText.header(type, csvForm()));
     }
   }
 
@@ -229,7 +244,7 @@ public final class CommandOutput {
           case TABLE, WIDE -> forTerminal(text.get());
           case JSON -> data.stream().map(DataText::json).collect(Collectors.joining("\n"));
           case YAML -> DataText.yaml(data);
-          case CSV -> forTerminal(DataText.csv(data, first));
+          case CSV, SEMICOLON -> forTerminal(DataText.csv(data, first, csvForm()));
         });
     return isRead();
   }

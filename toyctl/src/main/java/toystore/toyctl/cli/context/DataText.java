@@ -2,8 +2,6 @@ package toystore.toyctl.cli.context;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -19,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import toystore.config.CsvForm;
 import toystore.config.SpreadsheetText;
 import toystore.protocol.codec.Json;
 
@@ -72,17 +70,17 @@ public final class DataText {
    *
    * @param header whether the first line contains the names of the columns
    */
-  public static String csv(Object value, boolean header) {
-    return csv(value, List.of(), header);
+  public static String csv(Object value, boolean header, CsvForm form) {
+    return csv(value, List.of(), header, form);
   }
 
-  /** Like {@link #csv(Object, boolean)}, with these columns first, even if no row has them. */
-  static String csv(Object value, Collection<String> columns, boolean header) {
+  /** Like the other method, with these columns first, even if no row has them. */
+  static String csv(Object value, Collection<String> columns, boolean header, CsvForm form) {
     JsonNode data = tree(value);
-    List<Map<String, String>> rows = new ArrayList<>();
+    List<Map<String, Object>> rows = new ArrayList<>();
     for (JsonNode element : data.isArray() ? data : List.of(data)) {
-      Map<String, String> row = new LinkedHashMap<>();
-      addCells(row, "", element);
+      Map<String, Object> row = new LinkedHashMap<>();
+      addCells(row, "", element, form);
       rows.add(row);
     }
     Set<String> names = new LinkedHashSet<>(columns);
@@ -90,28 +88,28 @@ public final class DataText {
     if (names.isEmpty()) {
       return "";
     }
-    CsvSchema.Builder schema = CsvSchema.builder().setUseHeader(header).setLineSeparator("\n");
-    names.forEach(schema::addColumn);
-    try {
-      String text = new CsvMapper().writer(schema.build()).writeValueAsString(rows);
-      return text.substring(0, text.length() - 1);
-    } catch (IOException e) {
-      throw new UncheckedIOException("the data cannot be written as CSV", e);
+    List<List<?>> lines = new ArrayList<>();
+    if (header) {
+      lines.add(List.copyOf(names));
     }
+    rows.forEach(row -> lines.add(names.stream().map(name -> row.getOrDefault(name, "")).toList()));
+    return form.text(lines);
   }
 
   /** The first line of CSV, with a column for each field of a type. */
-  static String header(Class<?> type) {
-    return Json.mapper()
-        .getSerializationConfig()
-        .introspect(Json.mapper().constructType(type))
-        .findProperties()
-        .stream()
-        .map(BeanPropertyDefinition::getName)
-        .collect(Collectors.joining(","));
+  static String header(Class<?> type, CsvForm form) {
+    return form.text(
+        List.of(
+            Json.mapper()
+                .getSerializationConfig()
+                .introspect(Json.mapper().constructType(type))
+                .findProperties()
+                .stream()
+                .map(BeanPropertyDefinition::getName)
+                .toList()));
   }
 
-  private static void addCells(Map<String, String> row, String name, JsonNode value) {
+  private static void addCells(Map<String, Object> row, String name, JsonNode value, CsvForm form) {
     if (value.isObject()) {
       value
           .properties()
@@ -120,16 +118,23 @@ public final class DataText {
                   addCells(
                       row,
                       name.isEmpty() ? field.getKey() : name + "." + field.getKey(),
-                      field.getValue()));
+                      field.getValue(),
+                      form));
     } else {
-      row.put(
-          name.isEmpty() ? "value" : SpreadsheetText.escape(name),
-          value.isNull()
-              ? ""
-              : value.isTextual()
-                  ? SpreadsheetText.escape(value.textValue())
-                  : value.isValueNode() ? value.asText() : value.toString());
+      row.put(name.isEmpty() ? "value" : SpreadsheetText.escape(name, form), cell(value, form));
     }
+  }
+
+  private static Object cell(JsonNode value, CsvForm form) {
+    if (value.isNumber()) {
+      return value.numberValue();
+    }
+    // A reader of the JSON in a cell gets the same value, and a spreadsheet finds no semicolon.
+    String text =
+        value.isArray()
+            ? value.toString().replace(";", "\\u003b")
+            : value.isNull() ? "" : value.asText();
+    return SpreadsheetText.escape(text, form);
   }
 
   private static JsonNode tree(Object value) {

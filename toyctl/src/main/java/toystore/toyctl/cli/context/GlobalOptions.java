@@ -38,10 +38,11 @@ public final class GlobalOptions {
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "table|wide|json|yaml|csv",
+      paramLabel = "table|wide|json|yaml|csv|semicolon",
       scope = ScopeType.INHERIT,
       description =
-          "The output format (default: table). The format wide is a table with more columns.")
+          "The output format (default: table). The format wide is a table with more columns."
+              + " The format semicolon is CSV for a spreadsheet with a decimal comma.")
   OutputFormat output = OutputFormat.TABLE;
 
   @Option(

@@ -11,7 +11,9 @@ enum OutputFormat {
   /** A YAML document. */
   YAML,
   /** Comma-separated values, with the names of the columns in the first line. */
-  CSV;
+  CSV,
+  /** CSV with semicolons and a decimal comma, for spreadsheets that expect this form. */
+  SEMICOLON;
 
   boolean isForPeople() {
     return this == TABLE || this == WIDE;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.yaml.snakeyaml.Yaml;
+import toystore.config.CsvForm;
 import toystore.config.SpreadsheetText;
 import toystore.protocol.codec.Json;
 
@@ -36,7 +37,7 @@ class DataTextTest {
       JsonNode rows =
           new CsvMapper()
               .enable(CsvParser.Feature.WRAP_AS_ARRAY)
-              .readTree(DataText.csv(data, true) + "\n");
+              .readTree(DataText.csv(data, true, CsvForm.COMMAS) + "\n");
       assertThat(rows)
           .hasSize(2)
           .extracting(row -> row.get(0).asText())
@@ -56,6 +57,24 @@ class DataTextTest {
   @Test
   @DisplayName("An empty list is an empty CSV text")
   void emptyListIsEmptyCsv() {
-    assertThat(DataText.csv(List.of(), true)).isEmpty();
+    assertThat(DataText.csv(List.of(), true, CsvForm.COMMAS)).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A list in a cell stays the same JSON, and has no formula after either separator")
+  void listHasNoFormula() throws IOException {
+    Map<String, Object> data = Map.of("lines", List.of("a;=1+1", "b,=1+1"));
+
+    String commas = DataText.csv(data, false, CsvForm.COMMAS);
+
+    assertThat(commas).doesNotContain(";");
+    String cell =
+        new CsvMapper()
+            .enable(CsvParser.Feature.WRAP_AS_ARRAY)
+            .readTree(commas)
+            .at("/0/0")
+            .asText();
+    assertThat(Json.mapper().readValue(cell, Object.class)).isEqualTo(data.get("lines"));
+    assertThat(DataText.csv(data, false, CsvForm.SEMICOLONS)).doesNotContainPattern("[;,][\" ]*=");
   }
 }
