@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ConfigException;
 import toystore.config.ItemTerms;
@@ -20,6 +21,7 @@ import toystore.config.ProductCsv.Item;
 import toystore.config.ProductWarnings;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.SaleState;
 import toystore.protocol.codec.Json;
 import toystore.protocol.pool.TermsChange;
 
@@ -39,7 +41,22 @@ final class ImportPlan {
    *
    * @param storeRefills whether the store restocks sold-out products at all
    */
-  record Mode(boolean setsQuantities, boolean storeRefills) {}
+  record Mode(Quantities quantities, boolean storeRefills) {}
+
+  /** What the quantities of the file mean for the products that are on sale. */
+  enum Quantities {
+    KEPT(""),
+    /** The free, the reserved and the sold units. */
+    TOTAL(" --set-totals"),
+    /** The free and the reserved units. */
+    UNSOLD(" --set-quantities");
+
+    final String option;
+
+    Quantities(String option) {
+      this.option = option;
+    }
+  }
 
   /**
    * One difference between the store and the file, for people.
@@ -80,6 +97,15 @@ final class ImportPlan {
   /** The pools that can get their queue only after products have left other queues. */
   private final Set<String> lateQueues = new HashSet<>();
 
+  private final Map<String, StoredProduct> before;
+
+  /** The store as the import will leave it. */
+  private final Map<String, StoredProduct> after;
+
+  private final ImportedQuantities quantities;
+  private final ImportEffects effects;
+  private final List<String> unbuyable;
+
   private int unchangedProducts;
   private int unchangedPools;
 
@@ -90,6 +116,9 @@ final class ImportPlan {
    */
   ImportPlan(String file, ProductCsv.Content content, Map<String, StoredProduct> store, Mode mode) {
     this.mode = mode;
+    this.before = store;
+    this.after = new LinkedHashMap<>(store);
+    this.quantities = new ImportedQuantities(mode, content.columns().contains("is_pool"), warnings);
     if (content.unreadTerms()
         && store.values().stream().anyMatch(known -> known.product().pool())) {
       throw new ConfigException(
@@ -139,6 +168,17 @@ final class ImportPlan {
           "a store can have at most %s products, retired ones included; it has %s, and the file adds %s"
               .formatted(ProductCsv.MAX_PRODUCTS, store.size(), added));
     }
+    effects = new ImportEffects(store, after, mode);
+    for (Item row : resolved.items()) {
+      effects.add(
+          row,
+          requireNonNull(resolved.lines().get(row.name())),
+          quantities.isEvent(store.get(row.name())));
+    }
+    Set<String> listed = resolved.items().stream().map(Item::name).collect(Collectors.toSet());
+    unbuyable =
+        Unbuyable.warnings(
+            after, listed, name -> !store.containsKey(name) || retired.contains(name));
   }
 
   /** A queue is switched off before another one is switched on, and products come last. */
@@ -171,13 +211,17 @@ final class ImportPlan {
   }
 
   /**
-   * The file of an event still has the planned opening after a person has opened the sale early.
+   * The file of an event still has the planned opening after a person has opened the sale early. A
+   * closed sale takes the new opening, because a new close alone would open it at once.
    */
-  private TermsChange keepingOpen(Item item, TermsChange terms, Item now) {
+  private TermsChange keepingOpen(Item item, TermsChange terms, StoredProduct known) {
     Long opens = terms.opensAtMs();
-    long opened = requireNonNull(ItemTerms.after(now).opensAtMs());
+    long opened = SaleWindow.own(known).opensMs();
     long nowMs = System.currentTimeMillis();
-    if (opens == null || opens <= nowMs || opened > nowMs) {
+    if (opens == null
+        || opens <= nowMs
+        || opened > nowMs
+        || SaleWindow.withPools(known, before).state(nowMs) == SaleState.CLOSED) {
       return terms;
     }
     if (opened == TermsChange.NO_TIME) {
@@ -193,10 +237,13 @@ final class ImportPlan {
 
   /** A retired product has kept its stock, and the action add adds to that. */
   private List<Map<String, Object>> add(Item item, @Nullable StoredProduct retired) {
-    long wanted = wantedOnHand(item, retired);
-    long missing = retired == null ? wanted : missing(retired, wanted);
+    long wanted = quantities.wantedOnHand(item, retired);
+    long missing = retired == null ? wanted : ImportedQuantities.missing(retired, wanted);
     long first = Math.clamp(missing, 0, ProductCsv.MAX_QUANTITY);
     TermsChange terms = newTerms(item, retired == null ? null : retired.product());
+    after.put(
+        item.name(),
+        (retired == null ? StoredProduct.unsold(item) : retired).changed(item, terms, wanted));
     String rules = rules(item, terms);
     differences.add(
         new Difference(
@@ -222,72 +269,26 @@ final class ImportPlan {
       differ(item, Kind.PRICE, now.price(), item.price());
       needed.add(change(PRICE, item, PRICE, item.price().amount()));
     }
-    TermsChange terms = keepingOpen(item, newTerms(item, now), now);
+    TermsChange terms = keepingOpen(item, newTerms(item, now), known);
     if (!terms.equals(TermsChange.NONE)
         || (item.restock() != null && item.restock() != now.restock())
         || (item.limit() != null && !item.limit().equals(now.limit()))) {
-      TermsChange before = ItemTerms.changed(ItemTerms.after(now, item), ItemTerms.after(now));
-      differ(item, Kind.RULES, rules(now, before), rules(item, terms));
+      TermsChange old = ItemTerms.changed(ItemTerms.after(now, item), ItemTerms.after(now));
+      differ(item, Kind.RULES, rules(now, old), rules(item, terms));
       needed.add(withRules(item, terms, Map.of("action", "set", "name", item.name())));
     }
-    if (mode.setsQuantities()) {
-      long wanted = wantedOnHand(item, known);
-      if (wanted != now.quantity()) {
-        differ(item, Kind.QUANTITY, now.quantity(), wanted);
-        changeStock(item, missing(known, wanted), needed);
-      }
-    } else if (item.quantity() != now.quantity() + known.reserved()) {
+    long wanted =
+        mode.quantities() == Quantities.KEPT
+            ? now.quantity()
+            : quantities.wantedOnHand(item, known);
+    if (wanted != now.quantity()) {
+      differ(item, Kind.QUANTITY, now.quantity(), wanted);
+      changeStock(item, ImportedQuantities.missing(known, wanted), needed);
+    } else if (mode.quantities() == Quantities.KEPT && quantities.ignores(item, known)) {
       differ(item, Kind.IGNORED, now.quantity() + known.reserved(), item.quantity());
-      warnings.add(
-          "products on sale keep their stock",
-          item.name(),
-          ("has " + now.quantity())
-              + (known.reserved() == 0 ? "" : " and " + known.reserved() + " reserved")
-              + (", not the file's " + item.quantity()));
     }
+    after.put(item.name(), known.changed(item, terms, wanted));
     return needed;
-  }
-
-  /** Reserved and held units may come back, so the quantity of the file includes them. */
-  private long wantedOnHand(Item item, @Nullable StoredProduct known) {
-    long reserved = known == null ? 0 : known.reserved();
-    long held = known == null ? 0 : known.held();
-    long wanted = Math.max(0, item.quantity() - reserved - held);
-    if (held > 0) {
-      warnings.add(
-          "the file's quantity includes the units of purchases in progress, even if these have just succeeded",
-          item.name(),
-          "has " + held + " held, so " + wanted + " can be bought");
-    }
-    if (reserved > item.quantity()) {
-      warnings.add(
-          "reservations stay valid, and their units are on sale again if they end",
-          item.name(),
-          "has " + reserved + " reserved, but the file has " + item.quantity());
-    } else if (reserved > 0) {
-      warnings.add(
-          "the file's quantity includes the reserved units",
-          item.name(),
-          "has " + reserved + " reserved, so " + wanted + " can be bought");
-    }
-    RestockPolicy restock =
-        item.restock() == null && known != null ? known.product().restock() : item.restock();
-    boolean isPooled =
-        item.pool()
-            || !ItemTerms.uses(ItemTerms.after(known == null ? null : known.product(), item))
-                .isEmpty();
-    if (wanted == 0 && restock != RestockPolicy.NEVER && !isPooled && mode.storeRefills()) {
-      warnings.add(
-          "the store will refill these sold-out products within seconds, and sell units that you may not have; to prevent this, set their restock to never, or catalog.restock-to to 0",
-          item.name());
-    }
-    return wanted;
-  }
-
-  /** The units to add, or to remove if the number is negative. */
-  private static long missing(StoredProduct known, long wanted) {
-    long units = wanted - known.product().quantity();
-    return units > 0 ? units + known.shortfall() : units;
   }
 
   private void warnOfEmptyRules(Item item, Item now, Set<String> columns) {
@@ -367,7 +368,15 @@ final class ImportPlan {
 
   /** Where the store will differ from what a person may expect of the file. */
   List<String> warnings() {
-    return warnings.lines();
+    return Stream.concat(warnings.lines().stream(), unbuyable.stream()).toList();
+  }
+
+  ImportEffects effects() {
+    return effects;
+  }
+
+  List<Quantities> offered() {
+    return quantities.offered();
   }
 
   int count(Kind kind) {

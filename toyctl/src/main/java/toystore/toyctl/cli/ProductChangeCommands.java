@@ -96,6 +96,7 @@ final class ProductChangeCommands {
         context.output().progress(String.join(", ", TermsWords.words(terms)));
       }
       warnings(product).forEach(context.output()::warn);
+      unbuyable(store, product, fields).forEach(context.output()::warn);
       FullProduct full =
           setsRules() && context.output().isVerbose()
               ? store.ifKnown(context.timeout(), sales -> sales.product(name))
@@ -104,6 +105,27 @@ final class ProductChangeCommands {
         context.output().say(StockCommands.Rules.inWords(full));
       }
       return ExitCode.OK;
+    }
+
+    /** The change is made, so a store that does not answer only costs the warnings. */
+    private List<String> unbuyable(
+        ThrowingStoreClient store, ProductChanges.State changed, Map<String, Object> fields)
+        throws InterruptedException {
+      String action = String.valueOf(fields.get("action"));
+      boolean isPool = subject != Subject.PRODUCT;
+      boolean mayHinder =
+          isPool
+              ? !action.equals("retire")
+              : !terms().equals(TermsChange.NONE) || changed.ownQuantity() != null;
+      List<String> warnings =
+          mayHinder
+              ? store.ifKnown(
+                  context.timeout(),
+                  sales ->
+                      Unbuyable.afterChange(
+                          sales, ProductName.canonical(name), isPool, action.startsWith(ADD)))
+              : null;
+      return requireNonNullElse(warnings, List.of());
     }
 
     private ProductChanges.State send(ThrowingStoreClient store, Map<String, Object> fields)
@@ -138,12 +160,6 @@ final class ProductChangeCommands {
                     added.pool() == null
                         ? "toyctl product adjust --help"
                         : "toyctl pool adjust --help"));
-      }
-      if (added.ownQuantity() != null && quantity == 0) {
-        return List.of(
-            "nobody can buy '"
-                + added.name()
-                + "' yet: its own stock is a second cap besides its pools, and 'toyctl product restock' raises it");
       }
       return NameAppearance.hasStrayCharacter(added.name())
           ? List.of(ImportedNames.STRAY + ": '" + NameAppearance.spelled(added.name()) + "'")

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.client.Sales;
+import toystore.config.BadRows;
 import toystore.config.ConfigException;
 import toystore.config.ProductCsv;
 import toystore.config.ProductCsv.Item;
@@ -30,8 +30,11 @@ import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.pool.SaleTimes;
 import toystore.protocol.pool.TermsChange;
+import toystore.toyctl.cli.ImportEffects.Objection;
+import toystore.toyctl.cli.ImportEffects.Risk;
 import toystore.toyctl.cli.ImportPlan.Difference;
 import toystore.toyctl.cli.ImportPlan.Kind;
+import toystore.toyctl.cli.ImportPlan.Quantities;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -52,7 +55,9 @@ final class ProductFileCommands {
             + " and may have restock (auto or never) and limit, and for an event is_pool with uses,"
             + " opens_at, closes_at, queue and pace. A retired product is sold again,"
             + " with the quantity of the file. Exports of Shopify and WooCommerce are read as they"
-            + " are."
+            + " are.",
+        "The import says what changes for an event, and needs a further option before it"
+            + " reopens or oversells one."
       })
   static final class ImportCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -71,6 +76,26 @@ final class ProductFileCommands {
             "Also set the stock of products that are on sale, reserved units included. Units that"
                 + " were sold since the file was written are then on sale again.")
     private boolean setQuantities;
+
+    @Option(
+        names = "--set-totals",
+        description =
+            "Like --set-quantities, but the file's quantities include the sold units too, as the"
+                + " size of a hall does. Not for an export, which lacks them.")
+    private boolean setTotals;
+
+    @Option(
+        names = "--reopen",
+        description =
+            "Let the file open an event's sale that is closed, paused, not yet open or retired.")
+    private boolean reopen;
+
+    @Option(
+        names = "--allow-oversell",
+        description =
+            "Let an event's quantities come on top of its sold units, and let products leave a"
+                + " pool, or join one that does not count their earlier sales.")
+    private boolean allowOversell;
 
     ImportCommand(CommandContext context) {
       this.context = context;
@@ -107,15 +132,22 @@ final class ProductFileCommands {
 
     @Override
     public Integer call() throws InterruptedException {
+      if (setQuantities && setTotals) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--set-totals",
+            "cannot be combined with --set-quantities",
+            "toyctl product import --help");
+      }
       ProductCsv.Content content = options.imported(file, context.output());
       context.interruption().interruptThisThread();
       StoreConfig config = context.settings(OWN_PORTS);
       ImportPlan plan = plan(content, config);
+      requireConsent(plan.effects().objections());
       // An import that stops in the middle needs its warnings too.
       plan.warnings().forEach(context.output()::warn);
-      if (plan.count(Kind.IGNORED) > 0) {
-        context.output().hint(again(true) + " --dry-run");
-      }
+      plan.offered().forEach(way -> context.output().hint(again(way) + " --dry-run"));
+      plan.effects().consequences().forEach(context.output()::progress);
       if (!dryRun) {
         send(context.store(config), plan.requests(config.http().maxBodyBytes()));
       }
@@ -123,11 +155,37 @@ final class ProductFileCommands {
       return ExitCode.OK;
     }
 
+    private Quantities quantities() {
+      return setTotals ? Quantities.TOTAL : setQuantities ? Quantities.UNSOLD : Quantities.KEPT;
+    }
+
+    /** A dry run goes on, so that the user can see what the further options would do. */
+    private void requireConsent(List<Objection> objections) {
+      List<Objection> open =
+          objections.stream()
+              .filter(o -> !(o.risk() == Risk.REOPENS ? reopen : allowOversell))
+              .toList();
+      BadRows rows = new BadRows(file.toString());
+      open.forEach(objection -> rows.add(objection.line(), objection.text()));
+      try {
+        rows.requireNone();
+      } catch (ConfigException e) {
+        if (!dryRun) {
+          boolean meansTotals = open.stream().anyMatch(o -> o.risk() == Risk.SELLS_AGAIN);
+          String remedy = again(meansTotals ? Quantities.TOTAL : quantities()) + " --dry-run";
+          throw ProductFileOptions.invalid("nothing was changed", remedy, e);
+        }
+        String.valueOf(e.getMessage())
+            .lines()
+            .forEach(row -> context.output().warn("refused without --dry-run: " + row));
+      }
+    }
+
     private ImportPlan plan(ProductCsv.Content content, StoreConfig config)
         throws InterruptedException {
       Map<String, StoredProduct> store =
-          StoredProduct.read(context, config, content.items(), setQuantities);
-      var mode = new ImportPlan.Mode(setQuantities, config.catalog().restockTo() > 0);
+          StoredProduct.read(context, config, content.items(), quantities());
+      var mode = new ImportPlan.Mode(quantities(), config.catalog().restockTo() > 0);
       try {
         return new ImportPlan(file.toString(), content, store, mode);
       } catch (ConfigException e) {
@@ -151,7 +209,7 @@ final class ProductFileCommands {
               ExitCode.STATE_UNKNOWN,
               "import",
               "interrupted" + progress(all, made, changes.size()),
-              again(setQuantities),
+              again(quantities()),
               e);
         }
         made += changes.size();
@@ -164,11 +222,24 @@ final class ProductFileCommands {
           + "; a repeated import makes only those that are missing";
     }
 
-    private String again(boolean withQuantities) {
+    private String again(Quantities quantities) {
       return "toyctl product import "
           + ShellWord.quoted(file.toString())
           + options.typed()
-          + (withQuantities ? " --set-quantities" : "");
+          + quantities.option
+          + (reopen ? " --reopen" : "")
+          + (allowOversell ? " --allow-oversell" : "");
+    }
+
+    /** Prices are texts here, because other changes share their columns. */
+    private Difference forCsv(Difference d) {
+      return d.change() == Kind.PRICE && d.from() != null
+          ? new Difference(
+              d.name(),
+              d.change(),
+              context.output().csvForm().decimal(d.from()),
+              context.output().csvForm().decimal(d.to()))
+          : d;
     }
 
     private void report(ImportPlan plan, boolean hasPools) {
@@ -189,7 +260,9 @@ final class ProductFileCommands {
         context
             .output()
             .data(
-                context.output().isCsv() ? plan.differences() : imported,
+                context.output().isCsv()
+                    ? plan.differences().stream().map(this::forCsv).toList()
+                    : imported,
                 () -> table.render() + "\nwithout --dry-run: " + imported.text());
       } else {
         context.output().outcome(imported, imported::text);
@@ -253,7 +326,7 @@ final class ProductFileCommands {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws InterruptedException {
       ThrowingStoreClient store = context.store();
       List<FullProduct> full =
           withReserved
@@ -268,7 +341,9 @@ final class ProductFileCommands {
           .output()
           .warn("the store has not told the restock rules and limits, so they are missing");
       List<Item> items = products.stream().map(StoredProduct::item).toList();
-      context.output().dataOrCsv(products, ProductCsv.text(items, null, context.output().csvForm()));
+      context
+          .output()
+          .dataOrCsv(products, ProductCsv.text(items, null, context.output().csvForm()));
       return ExitCode.OK;
     }
 
@@ -288,7 +363,7 @@ final class ProductFileCommands {
       return requireNonNullElse(pools, List.of());
     }
 
-    private void export(List<Pool> pools, List<FullProduct> full) throws IOException {
+    private void export(List<Pool> pools, List<FullProduct> full) {
       // A store that uses no rules, or no pools and times, gets no columns for them.
       boolean hasTerms = !pools.isEmpty() || full.stream().anyMatch(TermsWords::hasTerms);
       boolean hasRules =
@@ -323,7 +398,11 @@ final class ProductFileCommands {
               "has " + units + " reserved");
         }
       }
-      context.output().dataOrCsv(data, ProductCsv.text(items, withReserved ? reserved : null, context.output().csvForm()));
+      context
+          .output()
+          .dataOrCsv(
+              data,
+              ProductCsv.text(items, withReserved ? reserved : null, context.output().csvForm()));
       for (String warning : warnings.lines()) {
         context.output().warn(warning);
         context.output().hint("toyctl product export --with-reserved");

@@ -53,7 +53,9 @@ final class ProductFileOptions {
       ProductWarnings warnings = new ProductWarnings(ImportPlan.MOST_NAMED);
       content = ImportedNames.resolve(file.toString(), content, Set.of(), warnings);
       warnings.lines().forEach(output::warn);
-      return requireRoom(file, content.firstProducts(file.toString()));
+      List<ProductCsv.Item> items = requireRoom(file, content.firstProducts(file.toString()));
+      Unbuyable.inNewStore(items).forEach(output::warn);
+      return items;
     } catch (ConfigException e) {
       throw invalid("invalid catalog", "toyctl up --catalog OTHER_FILE", e);
     }

@@ -11,18 +11,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.client.Sales;
+import toystore.config.ItemTerms;
 import toystore.config.NameAppearance;
 import toystore.config.ProductCsv.Item;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.pool.TermsChange;
+import toystore.toyctl.cli.ImportPlan.Quantities;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ThrowingStoreClient;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -30,19 +34,78 @@ import toystore.toyctl.cluster.verify.OrderFence;
 import toystore.toyctl.cluster.verify.StockReader;
 
 /**
- * What an import knows about a product or pool of the store.
+ * What toyctl knows about a product or pool of the store.
  *
  * @param product with its own units on hand. Its rules are null if the store has not told them
  * @param reserved the units of reserved checkouts, which may come back
  * @param held the units of purchases in progress, which may come back too
+ * @param sold the units of orders, less those that cancellations have returned
  * @param shortfall the units that the catalog takes from the next ones that are added
  */
-record StoredProduct(Item product, boolean retired, long reserved, long held, long shortfall) {
+record StoredProduct(
+    Item product, boolean retired, long reserved, long held, long sold, long shortfall) {
   /** An import does not wait long for the catalog if the front end's answer is nearly as good. */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(4);
 
   /** The catalog normally learns of a sale 100 ms after the buyer. */
   private static final Duration SETTLE_WAIT = Duration.ofSeconds(2);
+
+  /** All units, whether they are free, reserved or sold. */
+  long total() {
+    return product.quantity() + taken();
+  }
+
+  long taken() {
+    return reserved + held + sold;
+  }
+
+  /** The terms, with a value for each field. */
+  TermsChange terms() {
+    return ItemTerms.after(product);
+  }
+
+  List<PoolUse> uses() {
+    return ItemTerms.uses(terms());
+  }
+
+  long limit() {
+    return requireNonNullElse(product.limit(), 0L);
+  }
+
+  /** Whether the product never refills itself, so that its total means something. */
+  boolean isFinite(boolean storeRefills) {
+    return !storeRefills
+        || product.pool()
+        || !uses().isEmpty()
+        || product.restock() == RestockPolicy.NEVER;
+  }
+
+  /** The same product on sale, with the rules of a row, these further terms, and this stock. */
+  StoredProduct changed(Item row, TermsChange terms, long onHand) {
+    Item item =
+        new Item(
+            row.name(),
+            row.price(),
+            onHand,
+            row.restock() == null ? product.restock() : row.restock(),
+            row.limit() == null ? product.limit() : row.limit(),
+            row.pool(),
+            ItemTerms.after(product, row.withTerms(terms)));
+    return new StoredProduct(item, false, reserved, held, sold, shortfall);
+  }
+
+  /** A product or pool of which nothing is sold yet. */
+  static StoredProduct unsold(Item item) {
+    return new StoredProduct(item, false, 0, 0, 0, 0);
+  }
+
+  static StoredProduct shown(FullProduct p) {
+    return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0);
+  }
+
+  static StoredProduct shown(Pool p) {
+    return new StoredProduct(item(p), false, p.reserved(), 0, p.sold(), 0);
+  }
 
   static Item item(Product product) {
     return new Item(product.name(), product.price(), product.quantity());
@@ -78,8 +141,9 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
 
   /** Reads the products by their names, as exactly as the import of these items needs them. */
   static Map<String, StoredProduct> read(
-      CommandContext context, StoreConfig config, List<Item> items, boolean setsQuantities)
+      CommandContext context, StoreConfig config, List<Item> items, Quantities quantities)
       throws InterruptedException {
+    boolean setsQuantities = quantities != Quantities.KEPT;
     ThrowingStoreClient store = context.store(config);
     Map<String, StoredProduct> all = new LinkedHashMap<>();
     boolean hasTerms = items.stream().anyMatch(item -> item.pool() || item.terms() != null);
@@ -88,15 +152,13 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
             ? store.sales("product import", null, context.timeout(), Sales::products)
             : store.fullProductsIfKnown(context.timeout());
     if (full == null) {
-      store
-          .products(context.timeout())
-          .forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, 0, 0, 0)));
+      store.products(context.timeout()).forEach(p -> all.put(p.name(), unsold(item(p))));
     } else {
-      full.forEach(p -> all.put(p.name(), new StoredProduct(item(p), false, p.reserved(), 0, 0)));
+      full.forEach(p -> all.put(p.name(), shown(p)));
     }
     if (hasTerms || (full != null && full.stream().anyMatch(p -> !TermsWords.uses(p).isEmpty()))) {
       for (Pool pool : store.sales("product import", null, context.timeout(), Sales::pools)) {
-        all.put(pool.name(), new StoredProduct(item(pool), false, pool.reserved(), 0, 0));
+        all.put(pool.name(), shown(pool));
       }
     }
     boolean hasOthers = !items.stream().allMatch(item -> all.containsKey(item.name()));
@@ -106,7 +168,9 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
     // Front ends show neither retired products nor the reservations of the last moment.
     NodeClient client = context.nodeClient(config);
     StockReader catalog = new StockReader(config, client);
-    Stock.Report report = catalog.read(Deadline.in(hasOthers ? context.timeout() : SHORT_WAIT));
+    boolean setsTotals = quantities == Quantities.TOTAL;
+    Stock.Report report =
+        catalog.read(Deadline.in(hasOthers || setsTotals ? context.timeout() : SHORT_WAIT));
     if (report != null) {
       List<String> unsure = unsure(report, items, setsQuantities);
       if (!unsure.isEmpty()) {
@@ -114,6 +178,12 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
         report = catalog.awaitSettled(report, unsure, records, Deadline.in(SETTLE_WAIT));
       }
       report.stock().forEach(s -> all.put(s.name(), of(s, all.get(s.name()))));
+    } else if (setsTotals) {
+      throw new ToyctlException(
+          ExitCode.STATE_UNKNOWN,
+          "nothing was changed",
+          "no catalog answers this host, and --set-totals needs its exact number of sold units",
+          "toyctl status");
     } else if (hasOthers) {
       context
           .output()
@@ -165,6 +235,7 @@ record StoredProduct(Item product, boolean retired, long reserved, long held, lo
         s.retired(),
         s.reservedUnits(),
         s.held(),
+        s.sold(),
         requireNonNullElse(s.shortfall(), 0L));
   }
 }

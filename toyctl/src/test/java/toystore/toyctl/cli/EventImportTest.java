@@ -36,12 +36,13 @@ class EventImportTest {
 
   private void has(String text) throws IOException {
     for (Item item : content(text).items()) {
-      store.put(item.name(), new StoredProduct(item, false, 0, 0, 0));
+      store.put(item.name(), StoredProduct.unsold(item));
     }
   }
 
   private ImportPlan plan(String text) throws IOException {
-    return new ImportPlan("f", content(text), store, new ImportPlan.Mode(true, true));
+    return new ImportPlan(
+        "f", content(text), store, new ImportPlan.Mode(ImportPlan.Quantities.UNSOLD, true));
   }
 
   private List<String> sent(String text) throws IOException {

@@ -64,6 +64,7 @@ class PoolCommandsTest {
   private final List<JsonNode> sent = new CopyOnWriteArrayList<>();
   private final List<FeedEvent> feed = new CopyOnWriteArrayList<>();
   private String now = "2020-01-31T09:00:00Z";
+  private volatile FullProduct adult = ADULT;
   private volatile int statusOfFirstOrder = 404;
 
   private Reply answer(FakeServer.Request request) throws IOException {
@@ -76,8 +77,9 @@ class PoolCommandsTest {
       case "/products" ->
           Reply.data(
               request.query().contains("view=full")
-                  ? List.of(ADULT)
+                  ? List.of(adult)
                   : List.of(new Product("Adult", PRICE, 3)));
+      case "/products/Adult" -> Reply.data(adult);
       case "/product-changes" ->
           Reply.data(
               List.of(
@@ -163,7 +165,45 @@ class PoolCommandsTest {
         run("product import " + Files.writeString(directory.resolve("f"), text));
     assertThat(again.out() + again.err())
         .isEqualTo("0 products added, 0 prices changed, 1 pool unchanged, 1 product unchanged\n");
+    String semicolons = run("product export -o semicolon").out();
+    assertThat(semicolons).startsWith("\ufeffname;price;").contains("\nAdult;39,50;96;never;0;no;");
+    assertThat(run("product import " + Files.writeString(directory.resolve("f"), semicolons)))
+        .isEqualTo(again);
     assertThat(sent).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @DisplayName("A command warns if nobody can buy a product under the settings that it leaves")
+  @ValueSource(
+      strings = {
+        "pool set Hall --limit 6",
+        "pool add Hall --quantity 3",
+        "pool adjust Hall -1",
+        "product set Adult --uses Hall=7",
+        "product add Adult --price 1 --quantity 5 --uses Hall=7"
+      })
+  void unbuyableProductIsNamed(String command) throws IOException {
+    assertThat(run(command).err()).doesNotContain("nobody can buy");
+    var uses = List.of(new PoolUse("Hall", 7));
+    adult =
+        new FullProduct(
+            "Adult",
+            PRICE,
+            0,
+            0,
+            0,
+            RestockPolicy.NEVER,
+            0,
+            1,
+            5L,
+            1L,
+            uses,
+            null,
+            null,
+            SaleState.UPCOMING);
+    assertThat(run(command).err())
+        .contains(
+            "nobody can buy", "'Adult' needs 7 places of 'Hall', whose limit for a customer is 6");
   }
 
   @Test

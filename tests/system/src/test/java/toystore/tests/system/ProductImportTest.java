@@ -57,6 +57,20 @@ class ProductImportTest {
           .contains("5 units were added to its old stock of 10");
       assertThat(store.toyctl().run("product", "price", "Kite", "1e999999999").err())
           .contains("price must be from 0 to 10000000");
+
+      String event =
+          "name,is_pool,price,quantity,uses,closes_at\nBarn,yes,,%d,,none\nSeat,no,20,500,Barn,\n";
+      run(store, "product import " + Files.writeString(file, event.formatted(10)));
+      run(store, "buy Seat 8");
+      run(store, "pool set Barn --closes-at now");
+      Files.writeString(file, event.formatted(12));
+      assertThat(store.toyctl().run("product", "import", "--set-totals", file.toString()).err())
+          .contains("'Barn' closed at", "--reopen");
+      run(store, "product import --set-totals --reopen " + file);
+      run(store, "buy Seat 4");
+      assertThat(store.quantities()).containsEntry("Seat", 0L);
+      assertThat(run(store, "product set Seat --uses Barn=13").err())
+          .contains("'Seat' needs 13 places of 'Barn'");
       store.assertExact();
     }
   }
