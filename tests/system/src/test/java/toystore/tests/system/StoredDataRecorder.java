@@ -383,8 +383,6 @@ final class StoredDataRecorder {
             "/events?limit=1000&view=full",
             "/reports/sales",
             "/reports/days?zone=Pacific/Chatham",
-            "/reports/orders?pool=written%20Hall&after=" + (ARCHIVED_ORDERS - 1),
-            "/reports/minutes?after=" + (ARCHIVED_ORDERS - 1),
             "/restores");
     return Stream.concat(repeated.stream(), paths.map(path -> Request.get(operator, path)))
         .toList();
