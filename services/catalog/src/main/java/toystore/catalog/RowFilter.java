@@ -5,6 +5,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,27 @@ record RowFilter(List<String> words, @Nullable String pool) implements Predicate
   private static final int ROWS_PER_READ = 1_000;
 
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
+  private static final Pattern SIGN = Pattern.compile("[^ -~]");
+
+  /**
+   * Letters and signs that Unicode does not split into a plain letter and an accent. The pages have
+   * the same table in search.js.
+   */
+  private static final Map<String, String> PLAIN =
+      Map.ofEntries(
+          Map.entry("ß", "ss"),
+          Map.entry("æ", "ae"),
+          Map.entry("œ", "oe"),
+          Map.entry("þ", "th"),
+          Map.entry("ø", "o"),
+          Map.entry("ł", "l"),
+          Map.entry("đ", "d"),
+          Map.entry("ð", "d"),
+          Map.entry("ħ", "h"),
+          Map.entry("ı", "i"),
+          Map.entry("ς", "σ"),
+          Map.entry("’", "'"),
+          Map.entry("–", "-"));
 
   static RowFilter of(ServerRequest request) {
     return of(RequestParameters.text(request, "search"), RequestParameters.text(request, "pool"));
@@ -41,8 +63,9 @@ record RowFilter(List<String> words, @Nullable String pool) implements Predicate
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) > '~') {
         String split = Normalizer.normalize(text, Normalizer.Form.NFKD);
-        return ProductName.ignoringCase(ACCENTS.matcher(split).replaceAll(""))
-            .replace('\u03c2', '\u03c3');
+        String bare = ProductName.ignoringCase(ACCENTS.matcher(split).replaceAll(""));
+        return SIGN.matcher(bare)
+            .replaceAll(sign -> PLAIN.getOrDefault(sign.group(), sign.group()));
       }
     }
     return text.toLowerCase(Locale.ROOT);
