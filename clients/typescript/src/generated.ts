@@ -683,7 +683,7 @@ export interface components {
             queue?: components["schemas"]["Queue"];
             /** @description Only for `add-pool` and `set` of a pool. */
             pace?: components["schemas"]["Pace"];
-            /** @description The `own_version` that was counted. Required for `count`, and only allowed there. */
+            /** @description The `own_version` that was counted. Only for `count`, which needs it unless the change before it adds the same name. */
             if_version?: number;
             /** @description Only for `adjust` and `count`. */
             reason?: components["schemas"]["Note"];
@@ -1358,6 +1358,7 @@ export interface components {
         /** @description The orders after this event are archived, or a restore has lost the event. */
         EventGone: {
             headers: {
+                "Cache-Control": components["headers"]["NoStore"];
                 Vary: components["headers"]["VaryByAccept"];
                 "X-Request-Id": components["headers"]["RequestId"];
                 [name: string]: unknown;
@@ -1370,6 +1371,7 @@ export interface components {
         /** @description The product or pool is retired. Its orders remain. */
         Retired: {
             headers: {
+                "Cache-Control": components["headers"]["NoStore"];
                 Vary: components["headers"]["VaryByAccept"];
                 "X-Request-Id": components["headers"]["RequestId"];
                 [name: string]: unknown;
@@ -1385,6 +1387,7 @@ export interface components {
          */
         Archived: {
             headers: {
+                "Cache-Control": components["headers"]["NoStore"];
                 Vary: components["headers"]["VaryByAccept"];
                 "X-Request-Id": components["headers"]["RequestId"];
                 [name: string]: unknown;
@@ -1397,6 +1400,7 @@ export interface components {
         /** @description The range reaches into archived orders. `first_day` is the earliest `from` that does not. */
         DaysArchived: {
             headers: {
+                "Cache-Control": components["headers"]["NoStore"];
                 Vary: components["headers"]["VaryByAccept"];
                 "X-Request-Id": components["headers"]["RequestId"];
                 [name: string]: unknown;

@@ -1525,6 +1525,7 @@ components:
     EventGone:
       description: The orders after this event are archived, or a restore has lost the event.
       headers:
+        Cache-Control: {$ref: "#/components/headers/NoStore"}
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
       content:
@@ -1535,6 +1536,7 @@ components:
     Retired:
       description: The product or pool is retired. Its orders remain.
       headers:
+        Cache-Control: {$ref: "#/components/headers/NoStore"}
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
       content:
@@ -1547,6 +1549,7 @@ components:
         An operator has archived the order, or the first order that the request asks for. The
         message names the first order that the store still has.
       headers:
+        Cache-Control: {$ref: "#/components/headers/NoStore"}
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
       content:
@@ -1558,6 +1561,7 @@ components:
       description: |
         The range reaches into archived orders. `first_day` is the earliest `from` that does not.
       headers:
+        Cache-Control: {$ref: "#/components/headers/NoStore"}
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
       content:
@@ -1721,7 +1725,7 @@ components:
           description: Only for `add-pool` and `set` of a pool.
           $ref: "#/components/schemas/Pace"
         if_version:
-          description: The `own_version` that was counted. Required for `count`, and only allowed there.
+          description: The `own_version` that was counted. Only for `count`, which needs it unless the change before it adds the same name.
           type: integer
           minimum: 0
         reason:

@@ -49,7 +49,7 @@ final class ProductChangesBody {
     BodyFields body = parsed.fields("user", "changes");
     JsonNode items = body.list("changes", MAX_CHANGES);
     List<ProductChanges.Change> changes = new ArrayList<>();
-    items.forEach(item -> changes.add(change(item)));
+    items.forEach(item -> changes.add(change(item, changes)));
     return new ProductChanges(
         id, client == null ? user(body.object().path("user")) : client, changes);
   }
@@ -65,7 +65,17 @@ final class ProductChangesBody {
     return user;
   }
 
-  private static ProductChanges.Change change(JsonNode node) {
+  /**
+   * Whether the last change adds this name. Nothing can be sold between two changes of a request,
+   * so a count then needs no version. That of a retired name could not even be read.
+   */
+  private static boolean hasJustAdded(List<ProductChanges.Change> earlier, String name) {
+    return !earlier.isEmpty()
+        && earlier.getLast().action().adds()
+        && earlier.getLast().name().equals(InputLimits.checkName(name));
+  }
+
+  private static ProductChanges.Change change(JsonNode node, List<ProductChanges.Change> earlier) {
     Action action = action(node.path("action"));
     String[] known =
         switch (action) {
@@ -121,7 +131,9 @@ final class ProductChangesBody {
         action.hasQuantity() ? change.number("quantity", least, ProductCsv.MAX_QUANTITY) : 0,
         change.has("restock") ? RestockPolicy.named(node.path("restock").textValue()) : null,
         change.has("limit") ? change.number("limit", 0, ProductCsv.MAX_QUANTITY) : null,
-        action == Action.COUNT ? change.number("if_version", 0, Long.MAX_VALUE) : null,
+        action == Action.COUNT && (change.has("if_version") || !hasJustAdded(earlier, name))
+            ? change.number("if_version", 0, Long.MAX_VALUE)
+            : null,
         change.optionalText("reason", InputLimits.MAX_REASON),
         terms);
   }

@@ -48,6 +48,25 @@ class ProductChangesBodyTest {
   }
 
   @Test
+  @DisplayName("Only a count of what the same request has added needs no version")
+  void countAfterAddNeedsNoVersion() {
+    String body =
+        """
+        {"user":"ada","changes":[
+          {"action":"%s","name":"Hall","quantity":1},{"action":"count","name":"%s","quantity":9}]}
+        """;
+
+    assertThat(parse(body.formatted("add-pool", "Hall")).changes().getLast())
+        .isEqualTo(new ProductChanges.Change(Action.COUNT, "Hall", 0, 9));
+    for (String other :
+        List.of(body.formatted("add-pool", "Tent"), body.formatted("restock", "Hall"))) {
+      assertThatExceptionOfType(ApiException.class)
+          .isThrownBy(() -> parse(other))
+          .withMessageContaining("if_version");
+    }
+  }
+
+  @Test
   @DisplayName("A client that has identified itself cannot change products in another name")
   void identifiedClientIsTheUser() {
     for (String user : List.of("", "\"user\":\"ada\",")) {

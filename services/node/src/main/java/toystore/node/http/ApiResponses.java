@@ -154,6 +154,10 @@ public final class ApiResponses {
   private static void sendBody(
       ServerRequest request, ServerResponse response, int status, byte[] body) {
     response.status(Status.create(status));
+    if (status == Status.GONE_410.code()) {
+      // Chromium would keep this answer for ever, but a retired name can return.
+      response.header(HeaderNames.CACHE_CONTROL, "no-store");
+    }
     closeIfCrowded(response);
     if (Method.HEAD.equals(request.prologue().method())) {
       response.contentLength(body.length);
