@@ -1,5 +1,6 @@
 // Shows the basket, and its reservation with the countdown.
 
+import {STATUS_NAMES} from './availability.js';
 import {basket, finish, isFixed, removeFromBasket, reserve, secondsLeft} from './checkout.js';
 import {announce, Button} from './controls.js';
 import {h, Panel} from './elements.js';
@@ -91,5 +92,5 @@ function shortage(name, wanted, left) {
     return 'not for sale';
   }
   return whyNone(name, left)?.toLowerCase()
-    ?? (left < wanted ? `only ${quantity(left)} left` : offerOf(name)?.state === 'upcoming' ? 'not open yet' : '');
+    ?? (left < wanted ? `only ${quantity(left)} left` : offerOf(name)?.state === 'upcoming' ? STATUS_NAMES.upcoming.toLowerCase() : '');
 }

@@ -12,6 +12,7 @@ import {strip} from './logs.js';
 import {OrderReplicas, OtherNodes} from './nodes.js';
 import {dataAt} from './purchase.js';
 import {headline, Summary} from './summary.js';
+import {ZONE_PHRASE} from './zone.js';
 
 const MAX_CHANGES = 200;
 
@@ -77,7 +78,7 @@ const KINDS = {
 };
 
 function Changes() {
-  return h(Panel, {title: 'What happened', id: 'changes'},
+  return h(Panel, {title: 'What happened', id: 'changes', note: `Times are in ${ZONE_PHRASE}.`},
     state.changes.length === 0 && h('p', {class: 'note'}, 'Nothing has changed since the front end began to watch.'),
     h('ol', {class: 'changes', tabIndex: 0, 'aria-labelledby': 'changes'}, state.changes.map((change) =>
       h('li', {key: `${change.time_ms} ${change.text}`, 'data-kind': change.kind},

@@ -1,11 +1,13 @@
 // How numbers, times and lists are written. Everything is in English, like the rest of the page.
 
 import {CURRENCY, inCurrency} from './currency.js';
+import {momentsAt, offsetName, wallClock, ZONE} from './zone.js';
 
 const grouped = new Intl.NumberFormat('en');
-const clock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium'});
-const shortClock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'short'});
-const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'short'});
+const clock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium', timeZone: ZONE});
+const shortClock = new Intl.DateTimeFormat('en-GB', {timeStyle: 'short', timeZone: ZONE});
+const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'short', timeZone: ZONE});
+const exactCalendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'medium', timeZone: ZONE});
 
 /** A quantity, such as 12,480. Order numbers and log indexes are names, so they have no commas. */
 export const quantity = (n) => grouped.format(n);
@@ -20,7 +22,7 @@ export const cost = (units, unitPrice) => units * Math.round(100 * unitPrice);
 
 export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
-/** The time of day in the time zone of the browser, such as 14:03:12. */
+/** The time of day, such as 14:03:12. */
 export const timeOfDay = (ms) => clock.format(ms);
 
 /** The time of day without its seconds, such as 14:03. */
@@ -33,8 +35,14 @@ export function countdown(seconds) {
   return `${days ? `${counted(days, 'day')} ` : ''}${days || hours ? `${hours}:${two(minutes)}` : minutes}:${two(seconds % 60)}`;
 }
 
-/** A moment in the time zone of the browser, such as 24 Dec 2026, 14:03. */
-export const dateAndTime = (ms) => calendar.format(ms);
+/** Tells apart the two moments at which clocks that go back show the same time. */
+const whichOne = (ms) => (momentsAt(wallClock(ms)).length > 1 ? ` ${offsetName(ms)}` : '');
+
+/** A moment, such as 24 Dec 2026, 14:03. */
+export const dateAndTime = (ms) => calendar.format(ms) + whichOne(ms);
+
+/** An opening or a close, with its seconds if it has any. */
+export const saleTime = (ms) => (ms % 60_000 < 1000 ? calendar : exactCalendar).format(ms) + whichOne(ms);
 
 /** A length of time in milliseconds, with the precision that matters for its size. */
 export function duration(ms) {

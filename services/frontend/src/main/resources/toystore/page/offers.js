@@ -1,5 +1,6 @@
 // What the stream does not tell of a product: its totals, its sale times and its pools.
 
+import {availability} from './availability.js';
 import {dataAt} from './purchase.js';
 
 const PAGE = 1000;
@@ -9,19 +10,9 @@ const SHORT_PAGE = 100;
 const MAX_SINGLE_POOLS = 3;
 
 /**
- * @typedef {{name: string, quantity: number, reserved: number, sold: number, state?: string, opens_at?: string, closes_at?: string}} Stocked
- * @typedef {Stocked & {queue: boolean, waiting: number}} Pool
- * @typedef {Stocked & {own_quantity?: number, uses?: {name: string, quantity: number}[]}} FullProduct
- * @typedef {object} Offer
- * @property {string} state upcoming, open or closed, as the store has decided
- * @property {boolean} plain whether it has neither pools nor times
- * @property {number} opensMs when the last of the product and its pools opens; -Infinity if none has a time
- * @property {number} closesMs when the first of them closes; Infinity if none has a time
- * @property {number} left
- * @property {number} total the units that are left, reserved or sold
- * @property {boolean} allReserved whether none is left, but the end of reservations would change that
- * @property {{pool: Pool, each: number}[]} uses
- * @property {Pool} [queue] its pool that has a queue
+ * @typedef {import('./availability.js').Pool} Pool
+ * @typedef {import('./availability.js').Stock} FullProduct
+ * @typedef {import('./availability.js').Availability} Offer
  */
 
 /** @type {Map<string, Offer>} */
@@ -41,7 +32,7 @@ export async function readOffers(names, wanted) {
   const products = await readProducts(names, wanted);
   const pools = products && await readPools([...new Set(products.flatMap(({uses = []}) => uses.map(({name}) => name)))]);
   if (products && pools) {
-    offers = new Map(products.map((product) => [product.name, offer(product, pools)]));
+    offers = new Map(products.map((product) => [product.name, availability(product, pools)]));
   }
   return Boolean(pools);
 }
@@ -93,31 +84,3 @@ async function readPools(names) {
 
 /** @param {string | undefined} name */
 const after = (name) => (name ? `&after=${encodeURIComponent(name)}` : '');
-
-/**
- * @param {FullProduct} product
- * @param {Map<string, Pool>} pools
- * @return {Offer}
- */
-function offer(product, pools) {
-  const uses = (product.uses ?? []).flatMap(({name, quantity: each}) => {
-    const pool = pools.get(name);
-    return pool ? [{pool, each}] : [];
-  });
-  const stocks = [{pool: {...product, quantity: product.own_quantity ?? product.quantity}, each: 1}, ...uses];
-  /** @param {(stock: Stocked) => number} units */
-  const least = (units) => Math.min(...stocks.map(({pool, each}) => Math.floor(units(pool) / each)));
-  /** @param {'opens_at' | 'closes_at'} field */
-  const times = (field) => stocks.map(({pool}) => Date.parse(pool[field] ?? '')).filter(Number.isFinite);
-  return {
-    state: product.state ?? 'open',
-    plain: uses.length === 0 && !product.opens_at && !product.closes_at,
-    opensMs: Math.max(...times('opens_at')),
-    closesMs: Math.min(...times('closes_at')),
-    left: product.quantity,
-    total: least(({quantity, reserved, sold}) => quantity + reserved + sold),
-    allReserved: product.quantity === 0 && least(({quantity, reserved}) => quantity + reserved) > 0,
-    uses,
-    queue: uses.find(({pool}) => pool.queue)?.pool,
-  };
-}

@@ -6,6 +6,7 @@ import {keepReceipt, receipts} from './customer.js';
 import {h, Panel} from './elements.js';
 import {counted, dateAndTime, duration, price, quantity, sentence} from './format.js';
 import {dataAt, problem} from './purchase.js';
+import {orderNumberIn} from './search.js';
 
 const READ_MS = 10_000;
 /** The most orders in one request for cancelled units. */
@@ -85,7 +86,7 @@ function Pending({name, quantity: wanted, attempts, reason}) {
 export function OrderSearch() {
   return h(Panel, {title: 'Find an order', id: 'search'},
     h('form', {class: 'search', onSubmit: search},
-      h('input', {type: 'text', inputMode: 'numeric', name: 'number', required: true, pattern: ' *[0-9]+ *', title: 'the number of an order, such as 12', 'aria-label': 'Order number', placeholder: 'Order number'}),
+      h('input', {type: 'text', inputMode: 'numeric', name: 'number', required: true, 'aria-label': 'Order number', placeholder: 'Order number'}),
       h('button', {type: 'submit'}, 'Find')),
     h('p', {role: 'status', class: found.error ? 'problem' : ''}, found.text));
 }
@@ -93,7 +94,12 @@ export function OrderSearch() {
 /** @param {SubmitEvent & {target: HTMLFormElement}} event */
 async function search(event) {
   event.preventDefault();
-  const number = String(new FormData(event.target).get('number')).trim();
+  const number = orderNumberIn(String(new FormData(event.target).get('number')));
+  if (!number) {
+    found = {error: true, text: 'Please type the number of an order, such as 12.'};
+    changed();
+    return;
+  }
   const looking = {text: `Looking for order ${number}…`};
   found = looking;
   changed();

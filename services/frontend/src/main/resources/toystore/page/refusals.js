@@ -1,6 +1,6 @@
 // Says in a buyer's words why the store has refused.
 
-import {dateAndTime, price, quantity} from './format.js';
+import {price, quantity, saleTime} from './format.js';
 
 /**
  * @typedef {{name: string, wanted: number, available: number}} Shortage
@@ -43,7 +43,7 @@ export function explain({reason = '', cause, total, opens_at: opensAt, lines, me
     return `the reservation has expired and cannot be renewed: ${CAUSES[cause] ?? message}`;
   }
   if (opensAt) {
-    return `${REASONS.not_open}. It opens on ${dateAndTime(Date.parse(opensAt))}`;
+    return `${REASONS.not_open}. It opens on ${saleTime(Date.parse(opensAt))}`;
   }
   return reason === 'price_changed' ? `the price has changed, so nothing was bought. The total is now ${price(total)}` : REASONS[reason] ?? message;
 }

@@ -1,7 +1,7 @@
 // Shows the times and the queue of a product's sale.
 
 import {h} from './elements.js';
-import {countdown, counted, dateAndTime} from './format.js';
+import {countdown, counted, saleTime} from './format.js';
 import {queueOf} from './queue.js';
 import {storeNow} from './requests.js';
 
@@ -18,7 +18,7 @@ export function Opening({offer: {opensMs}}) {
     return 'Not open yet.';
   }
   return seconds <= 0 ? 'Opening now…'
-    : ['Opens in ', h('b', {class: 'number opening'}, countdown(seconds)), `, on ${dateAndTime(opensMs)}.`];
+    : ['Opens in ', h('b', {class: 'number opening'}, countdown(seconds)), `, on ${saleTime(opensMs)}.`];
 }
 
 /** @param {{name: string, offer: Offer}} props */
@@ -27,7 +27,7 @@ export function Sale({name, offer}) {
   const notes = [
     queue?.state === 'upcoming' && 'All who join before then get their places by a draw.',
     queue?.waiting && `${counted(queue.waiting, 'person is', 'people are')} waiting.`,
-    offer.state === 'open' && offer.closesMs < Infinity && `Closes on ${dateAndTime(offer.closesMs)}.`,
+    offer.state === 'open' && offer.closesMs < Infinity && `Closes on ${saleTime(offer.closesMs)}.`,
   ].filter(Boolean);
   return h('p', {class: 'sale'}, offer.state === 'upcoming' && [h(Opening, {offer}), ' '], notes.join(' '));
 }

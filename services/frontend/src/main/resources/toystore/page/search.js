@@ -1,4 +1,4 @@
-// Finds products by name, however people type it.
+// Decides for all pages what a search finds. Lists that the store searches follow the same rules, in RowFilter.java.
 
 /**
  * Letters and signs that Unicode does not split into a plain letter and an accent.
@@ -11,12 +11,16 @@ const PLAIN = {ß: 'ss', æ: 'ae', œ: 'oe', þ: 'th', ø: 'o', ł: 'l', đ: 'd'
 const plain = (text) => text.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '').replace(/[^ -~]/gu, (sign) => PLAIN[sign] ?? sign);
 
 /**
- * @template {{name: string}} Product
- * @param {Product[]} products
  * @param {string} typed
- * @return {Product[]} those whose names contain all words, apart from accents and letter case
+ * @return {(text: string) => boolean} whether a text contains all words, apart from accents and letter case
  */
-export function matching(products, typed) {
+export function matcher(typed) {
   const words = plain(typed).match(/\S+/g);
-  return words ? products.filter(({name}) => words.every((word) => plain(name).includes(word))) : products;
+  return (text) => !words || words.every((word) => plain(text).includes(word));
 }
+
+/**
+ * @param {string} typed such as 12 or #12
+ * @return {string | undefined} the digits, if it can be the number of an order
+ */
+export const orderNumberIn = (typed) => typed.trim().match(/^#?0*(\d{1,15})$/)?.[1];

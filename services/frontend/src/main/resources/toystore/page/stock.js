@@ -1,5 +1,6 @@
 // The stock of a product: the units that are left, out of all that it has had.
 
+import {STATUS_NAMES} from './availability.js';
 import {h} from './elements.js';
 import {quantity} from './format.js';
 import {offerOf} from './offers.js';
@@ -12,10 +13,10 @@ import {offerOf} from './offers.js';
 export function whyNone(name, left) {
   const offer = offerOf(name);
   if (offer?.state === 'closed') {
-    return 'Sale closed';
+    return STATUS_NAMES[offer.status];
   }
   // The stream is ahead of the offer, which alone tells reserved units from sold ones.
-  return left > 0 ? undefined : offer?.left !== 0 ? 'None left' : offer.allReserved ? 'All reserved' : 'Sold out';
+  return left > 0 ? undefined : offer?.left !== 0 ? 'None left' : STATUS_NAMES[offer.status];
 }
 
 /** @param {{name: string, left: number}} props */

@@ -8,6 +8,7 @@ import {customer, keepNewReceipt} from './customer.js';
 import {PageHead, Panel} from './elements.js';
 import {listen} from './events.js';
 import {cost, counted, price, quantity, sentence} from './format.js';
+import {isValid, wholeNumber} from './numbers.js';
 import {offerOf} from './offers.js';
 import {OrderSearch, Receipts, updateReceipts, watchOrders} from './orders.js';
 import {headline, tellOfQueue} from './place.js';
@@ -16,8 +17,9 @@ import {buy, newKey, pendingPurchases} from './purchase.js';
 import {mustWait, queueOf} from './queue.js';
 import {doubtOffers, rowsChanged, stockChanged, watchOffers} from './refresh.js';
 import {Sale} from './sale.js';
-import {matching} from './search.js';
+import {matcher} from './search.js';
 import {Stock} from './stock.js';
+import {ZONE_PHRASE} from './zone.js';
 
 const MAX_ROWS = 100;
 const FILTER_FROM = 15;
@@ -45,7 +47,7 @@ function show() {
   tellOfQueue();
 }
 
-const matches = () => (state.matches ??= matching([...state.products.values()], state.filter).map(({name}) => name));
+const matches = () => (state.matches ??= [...state.products.keys()].filter(matcher(state.filter)));
 
 function setFilter(filter) {
   Object.assign(state, {filter, matches: null});
@@ -96,7 +98,8 @@ function Products() {
       : `${counted(products.length, 'product matches', 'products match')}.`))),
   h('ul', {class: 'products'}, products.slice(0, MAX_ROWS).map((name) => h(Product, {key: name, product: state.products.get(name)}))),
   products.length > MAX_ROWS && h('p', {class: 'note'},
-    `${counted(products.length - MAX_ROWS, 'more product')}. Type a part of the name above.`));
+    `${counted(products.length - MAX_ROWS, 'more product')}. Type a part of the name above.`),
+  h('p', {class: 'note zone'}, `Times are in ${ZONE_PHRASE}.`));
 }
 
 function Product({product}) {
@@ -109,14 +112,14 @@ function Product({product}) {
   const soldOut = product.quantity === 0;
   const queued = Boolean(mustWait([{name, quantity: 1}], () => product.quantity));
   const priceId = `price-${encodeURIComponent(name)}`;
-  const withQuantity = (act) => ({form}) => form.reportValidity() && act(product, form.elements.quantity.valueAsNumber);
+  const withQuantity = (act) => ({form}) => isValid(form) && act(product, Number(form.elements.quantity.value));
   return h('li', {'data-product': name},
     h('h3', {}, name),
     h('p', {class: 'price number', id: priceId}, price(product.price)),
     h(Stock, {name, left: product.quantity}),
     offer && !offer.plain && h(Sale, {name, offer}),
     h('form', {},
-      h('input', {type: 'number', name: 'quantity', min: 1, max: 1000000, step: 1, defaultValue: 1, required: true, 'aria-label': `Quantity of ${name}`}),
+      h('input', {name: 'quantity', ...wholeNumber(1, 1_000_000), defaultValue: 1, required: true, 'aria-label': `Quantity of ${name}`}),
       // Enter in the field presses the submit button, which therefore must not buy.
       h(Button, {
         type: 'submit', disabled: closed || (soldOut && !queued), onPress: withQuantity(add),

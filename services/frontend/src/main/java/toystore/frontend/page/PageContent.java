@@ -31,6 +31,7 @@ final class PageContent {
       List.of(
           "actions.js",
           "address.js",
+          "availability.js",
           "basket.js",
           "charts.js",
           "checkout.js",
@@ -46,6 +47,7 @@ final class PageContent {
           "icon.svg",
           "logs.js",
           "nodes.js",
+          "numbers.js",
           "offers.js",
           "office/api.js",
           "office/changes.js",
@@ -54,9 +56,11 @@ final class PageContent {
           "office/dates.js",
           "office/door.js",
           "office/edit.js",
+          "office/effects.js",
           "office/find.js",
           "office/guests.js",
           "office/item.js",
+          "office/items.js",
           "office/live.js",
           "office/money.js",
           "office/office.css",
@@ -68,6 +72,9 @@ final class PageContent {
           "office/question.js",
           "office/refund.js",
           "office/report.js",
+          "office/review.js",
+          "office/save.js",
+          "office/settings.js",
           "office/stock.js",
           "office/takings.js",
           "office/view.js",
@@ -90,7 +97,8 @@ final class PageContent {
           "store.css",
           "store.js",
           "stream.js",
-          "summary.js");
+          "summary.js",
+          "zone.js");
 
   /**
    * The HTML documents may load scripts, styles and data from their own origin only. Pico CSS

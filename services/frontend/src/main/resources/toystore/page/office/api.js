@@ -6,11 +6,10 @@ import {ask} from '../requests.js';
  * Money is a text such as "39.50" in all of these.
  *
  * @typedef {{name?: string, role: string}} Access
- * @typedef {{name: string, quantity: number}} Use
- * @typedef {{name: string, quantity: number, reserved: number, sold: number, limit: number, state?: string,
- *     opens_at?: string, closes_at?: string}} Stock
- * @typedef {Stock & {price: string, restock: string, own_quantity?: number, uses?: Use[]}} Product
- * @typedef {Stock & {queue: boolean, pace: number, waiting: number}} Pool
+ * @typedef {import('../availability.js').Use} Use
+ * @typedef {import('../availability.js').Stock} Stock
+ * @typedef {import('../availability.js').Pool} Pool
+ * @typedef {Stock & {price: string}} Product
  * @typedef {{number: number, name: string, quantity: number, cancelled?: number, unit_price: string, placed_at: string,
  *     checkout?: string, customer?: string, reference?: string}} Order
  * @typedef {{name: string, quantity: number, unit_price: string, order_number?: number}} Line
@@ -62,7 +61,8 @@ export async function request(path, options = {}) {
   let response;
   let body;
   try {
-    response = await ask(path, options);
+    // A browser may still have a status 410 from an older front end, which let it keep that for ever.
+    response = await ask(path, {cache: 'no-cache', ...options});
     body = JSON.parse((await response.text()).replace(MONEY, '"$1":"$2"'));
   } catch {
     // A proxy's error is no JSON, but has a status.

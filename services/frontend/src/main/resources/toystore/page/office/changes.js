@@ -1,152 +1,100 @@
 // Turns the form of a product or pool into changes for the store. It sends only what the user has
 // changed, and stock only as a difference, so it undoes nothing that happened while the form was open.
 
-import {counted} from '../format.js';
-import {localTime, moment, now} from './dates.js';
-import {cents, decimal} from './money.js';
+import {differing, Mistake, nameIn, settingsIn, settingsOf, WORDS} from './settings.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
- * @typedef {import('./stock.js').Product & import('./api.js').Pool} Item
- * @typedef {{action: string, queue?: boolean, opens_at?: string, closes_at?: string, uses?: import('./api.js').Use[],
- *     [field: string]: unknown}} Change
+ * @typedef {import('./api.js').Use} Use
+ * @typedef {import('./settings.js').Settings} Settings
+ * @typedef {object} Plan
+ * @property {object[]} changes empty if the user has changed nothing
+ * @property {Settings} settings those after the changes
+ * @property {number} units how many are added
+ * @property {string[]} notes what the user must know of the name's past, or of a colleague's changes
  */
-
-export class Mistake extends Error {
-  /**
-   * @param {string} field
-   * @param {string} message
-   */
-  constructor(field, message) {
-    super(message);
-    this.field = field;
-  }
-}
 
 /**
- * @param {Partial<Item>} item
- * @return {Values} what the form has at first
+ * @param {Settings} settings
+ * @param {(keyof Settings)[]} fields
  */
-export function valuesOf({price = '', limit, pace, queue, restock, opens_at: opensAt, closes_at: closesAt, uses = []}) {
-  return {
-    price,
-    limit: limit ? String(limit) : '',
-    pace: pace ? String(pace) : '',
-    queue: queue ? 'on' : '',
-    refills: restock === 'auto' ? 'on' : '',
-    opens_at: opensAt ? localTime(Date.parse(opensAt)) : '',
-    closes_at: closesAt ? localTime(Date.parse(closesAt)) : '',
-    ...Object.fromEntries(uses.flatMap(({name, quantity}, i) => [[`pool-${i}`, name], [`takes-${i}`, String(quantity)]])),
-  };
+function pick(settings, fields) {
+  if (settings.opens_at !== 'none' && settings.closes_at <= settings.opens_at) {
+    throw new Mistake('closes_at', `The sale must close after it opens, on ${WORDS.opens_at[1](settings)}.`);
+  }
+  return Object.fromEntries(fields.filter((field) => field !== 'price').map((field) => [field, settings[field]]));
 }
-
-/**
- * @param {Values} values
- * @param {string} field
- */
-function timeIn(values, field) {
-  const text = values[field];
-  if (text && text < '1971') {
-    throw new Mistake(field, 'Please check the year.');
-  }
-  if (text && localTime(new Date(text).getTime()) !== text) {
-    throw new Mistake(field, 'This time does not exist in your time zone, because the clocks go forward. Please choose another.');
-  }
-  return text ? new Date(text).toISOString() : 'none';
-}
-
-/** @param {Values} values */
-const usesIn = (values) => Object.keys(values).filter((field) => field.startsWith('pool-') && values[field].trim())
-  .map((field) => ({name: values[field].trim(), quantity: Number(values[field.replace('pool', 'takes')])}));
-
-/**
- * @param {Values} before
- * @param {Values} values
- * @return {Record<string, unknown>} the rules that differ
- */
-function rulesIn(before, values) {
-  /** @param {string} field */
-  const differs = (field) => (values[field] ?? '') !== before[field];
-  const uses = usesIn(values);
-  const twice = Object.keys(values).findLast((field) => field.startsWith('pool-') && uses.filter(({name}) => name === values[field].trim()).length > 1);
-  if (twice) {
-    throw new Mistake(twice, 'This pool is already named above.');
-  }
-  if (uses.length > 0 && values.refills && differs('refills')) {
-    throw new Mistake('refills', 'A product that takes places from a pool cannot refill itself.');
-  }
-  if (values.opens_at && values.closes_at && values.closes_at <= values.opens_at && (differs('opens_at') || differs('closes_at'))) {
-    throw new Mistake('closes_at', 'The sale must close after it opens.');
-  }
-  return {
-    ...differs('limit') && {limit: Number(values.limit)},
-    ...differs('pace') && {pace: Number(values.pace)},
-    ...differs('queue') && {queue: Boolean(values.queue)},
-    ...differs('refills') && {restock: values.refills ? 'auto' : 'never'},
-    ...differs('opens_at') && {opens_at: timeIn(values, 'opens_at')},
-    ...differs('closes_at') && {closes_at: timeIn(values, 'closes_at')},
-    ...JSON.stringify(uses) !== JSON.stringify(usesIn(before)) && {uses},
-  };
-}
-
-/** @param {Values} values a price has at most ten digits, which a number in JSON keeps */
-const priceIn = (values) => Number(decimal(cents(values.price)));
 
 /**
  * @param {import('./item.js').Kind} kind
  * @param {Values} values
- * @return {Change[]}
+ * @param {boolean} retired whether the name was used before. Its old settings and stock would return unless they are replaced
+ * @return {Plan}
  * @throws {Mistake}
  */
-export const addition = (kind, values) => [{
-  name: values.name.trim(),
-  quantity: Number(values.quantity),
-  ...kind === 'pool' ? {action: 'add-pool'} : {action: 'add', price: priceIn(values), restock: 'never'},
-  ...rulesIn(valuesOf({}), values),
-}];
-
-/**
- * @param {string} name
- * @param {Values} before
- * @param {Values} values
- * @return {Change[]} empty if the user has changed nothing
- * @throws {Mistake}
- */
-export function differences(name, before, values) {
-  const rules = rulesIn(before, values);
-  const quantity = Number(values.units) * (values.direction === 'remove' ? -1 : 1);
-  return [
-    ...values.price && cents(values.price) !== cents(before.price) ? [{action: 'price', name, price: priceIn(values)}] : [],
-    ...quantity ? [{action: 'adjust', name, quantity, reason: values.reason.trim() || undefined}] : [],
-    ...Object.keys(rules).length ? [{action: 'set', name, ...rules}] : [],
-  ];
+export function addition(kind, values, retired) {
+  const blank = settingsOf({});
+  const settings = settingsIn(values, blank);
+  const [name, quantity] = [nameIn(values.name), Number(values.quantity)];
+  /** @type {(keyof Settings)[]} */
+  const all = kind === 'pool' ? ['limit', 'opens_at', 'closes_at', 'queue', 'pace'] : ['limit', 'opens_at', 'closes_at', 'uses'];
+  const add = {
+    // A price has at most ten digits, which a number in JSON keeps.
+    ...kind === 'pool' ? {action: 'add-pool'} : {action: 'add', price: Number(settings.price), restock: settings.restock},
+    name, quantity: retired ? 0 : quantity, ...pick(settings, retired ? all : differing(blank, settings)),
+  };
+  return {
+    settings, units: quantity, changes: retired ? [add, {action: 'count', name, quantity}] : [add],
+    notes: retired ? [
+      `A retired ${kind} has the name “${name}”. It returns with the settings and the free ${kind === 'pool' ? 'places' : 'units'} of this form.`,
+      'Its earlier sales come on top. They count as sold, in the door list, and towards each customer’s limit. For a new event, choose a new name.',
+    ] : [],
+  };
 }
 
 /**
- * @param {string | undefined} time
- * @return {boolean} false for "none"
+ * The store replaces a product's pools as a whole, so the user's changes are applied to the present list.
+ *
+ * @param {Use[]} first
+ * @param {Use[]} typed
+ * @param {Use[]} present
+ * @return {Use[]}
  */
-const hasPassed = (time) => Date.parse(time ?? '') <= now();
+function merged(first, typed, present) {
+  const [before, wanted, uses] = [first, typed, present].map((list) => new Map(list.map(({name, quantity}) => [name, quantity])));
+  for (const name of [...before.keys(), ...wanted.keys()].filter((pool) => before.get(pool) !== wanted.get(pool))) {
+    uses.set(name, wanted.get(name) ?? 0);
+  }
+  return [...uses].filter(([, quantity]) => quantity > 0).map(([name, quantity]) => ({name, quantity}));
+}
 
 /**
- * What changes do at once to a sale and its queue. A mistyped year is enough for that.
- *
- * @param {Item} item
- * @param {Change[]} changes
- * @return {string[]}
+ * @param {Settings} first what the form had at first
+ * @param {Values} values
+ * @param {import('./settings.js').Item} item as it is now
+ * @return {Plan}
+ * @throws {Mistake}
  */
-export function lastingEffects(item, changes) {
-  const {queue, uses, opens_at: opensAt = item.opens_at, closes_at: closesAt = item.closes_at} = changes.find(({action}) => action === 'set') ?? {};
-  const {pools = []} = item;
-  const staying = pools.filter((pool) => !uses || uses.some(({name}) => name === pool.name));
-  const closes = item.state !== 'closed' && hasPassed(closesAt);
-  const opens = item.state !== 'open' && !hasPassed(closesAt) && (!opensAt || opensAt === 'none' || hasPassed(opensAt))
-    && staying.every(({state}) => state === 'open') && changes.some(({action}) => action === 'set');
-  const waitsIn = pools.find((pool) => pool.queue);
-  return [
-    ...opens ? [`The sale opens now${uses && uses.length > staying.length ? ', if its new pools are open' : ''}.`] : [],
-    ...closes ? [`The sale closes now, because ${moment(String(closesAt))} has passed.`] : [],
-    ...item.queue && (closes || queue === false) ? [`The queue ends, with ${counted(item.waiting, 'checkout')} in it. Nobody gets a place in it back.`] : [],
-    ...waitsIn && (closes || !staying.includes(waitsIn)) ? [`Each checkout with this product loses its place in the queue of “${waitsIn.name}”.`] : [],
-  ];
+export function differences(first, values, item) {
+  const {name} = item;
+  const [typed, present] = [settingsIn(values, first), settingsOf(item)];
+  const edited = differing(first, typed);
+  const settings = {...present, ...Object.fromEntries(edited.map((field) => [field, typed[field]])), uses: merged(first.uses, typed.uses, present.uses)};
+  const rules = pick(settings, edited);
+  const units = Number(values.units) * (values.direction === 'remove' ? -1 : 1);
+  const reason = values.reason.trim() || undefined;
+  if (!units && (reason || values.direction === 'remove')) {
+    throw new Mistake('units', reason ? 'A reason is kept only with a number of units. Please type one, or remove the reason.' : 'Please type how many units to remove.');
+  }
+  const contested = differing(first, present).filter((field) => edited.includes(field) && differing(present, settings).includes(field));
+  return {
+    settings, units,
+    changes: [
+      ...edited.includes('price') ? [{action: 'price', name, price: Number(settings.price)}] : [],
+      ...units ? [{action: 'adjust', name, quantity: units, reason}] : [],
+      ...Object.keys(rules).length ? [{action: 'set', name, ...rules}] : [],
+    ],
+    notes: contested.map((field) => WORDS[field]).map(([label, say]) =>
+      `Since you opened this form, somebody has changed the ${label} to ${say(present)}. You now change that to ${say(settings)}.`),
+  };
 }

@@ -1,25 +1,37 @@
-// Days and times in the time zone of the browser.
+// The days and times of the box office.
 
 import {dateAndTime} from '../format.js';
 import {storeNow} from '../requests.js';
-
-export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+import {wallClock, ZONE, ZONE_PHRASE} from '../zone.js';
 
 export const DAY_MS = 86_400_000;
 
 const calendar = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
+
+let zoneOfDays = ZONE;
+
+/** The zone in whose days the store adds up. */
+export const dayZone = () => zoneOfDays;
+
+/** For a zone that the store refuses, such as one that is newer than its Java. */
+export function countDaysInUtc() {
+  zoneOfDays = 'UTC';
+}
+
+/** The end of a sentence such as "Days are in …". */
+export const dayZonePhrase = () => (zoneOfDays === ZONE ? ZONE_PHRASE : `UTC, because the store does not know your time zone, ${ZONE}`);
 
 /** @return {number} milliseconds since 1970 by the store's clock, because that of the browser may be wrong */
 export const now = () => (Number.isFinite(storeNow()) ? storeNow() : Date.now());
 
 /**
  * @param {number} ms
- * @return {string} such as 2027-01-08T10:00, as a field for a date and time has it
+ * @return {string} such as 2027-01-08T10:00
  */
-export const localTime = (ms) => new Date(ms - 60_000 * new Date(ms).getTimezoneOffset()).toISOString().slice(0, 16);
+export const localTime = (ms) => wallClock(ms).slice(0, 16);
 
 /** @return {string} such as 2027-01-08 */
-export const today = () => localTime(now()).slice(0, 10);
+export const today = () => wallClock(now(), zoneOfDays).slice(0, 10);
 
 /**
  * @param {string} day

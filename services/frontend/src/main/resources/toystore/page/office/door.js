@@ -3,6 +3,7 @@
 import {Button} from '../controls.js';
 import {h} from '../elements.js';
 import {counted, dateAndTime, quantity} from '../format.js';
+import {matcher, orderNumberIn} from '../search.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {localTime} from './dates.js';
 import {isWhole, readGuests} from './guests.js';
@@ -48,9 +49,10 @@ const save = (name, {guests, gap, timeMs}, form) => saveCsv(`door list ${name} $
 /** @param {{list: GuestList}} props */
 function Guests({list: {guests, units, timeMs, gap}}) {
   const filter = kept('filter', () => ({typed: '', search: ''}));
-  const search = filter.search.toLowerCase();
+  const {search} = filter;
+  const [matches, order] = [matcher(search), orderNumberIn(search)];
   const found = !search || isPrinting() ? guests : kept(`found ${timeMs} ${search}`, () => guests.filter(({customer, reference, number, name}) =>
-    [customer, reference, String(number), name].some((text) => text?.toLowerCase().includes(search))));
+    String(number) === order || matches([customer, reference, number, name].join(' '))));
   const [rows, pager] = paged('the door list', found, PAGE);
   return h('section', {class: 'card door', 'aria-label': 'Guests'},
     h('div', {class: 'panel-head'},

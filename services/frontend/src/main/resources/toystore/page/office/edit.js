@@ -1,22 +1,24 @@
 // The form that adds or changes a product or pool.
 
-import {announce} from '../controls.js';
 import {CURRENCY} from '../currency.js';
 import {h} from '../elements.js';
-import {quantity} from '../format.js';
-import {addition, differences, lastingEffects, Mistake, valuesOf} from './changes.js';
-import {ZONE} from './dates.js';
-import {liveItem, whyMissing} from './item.js';
-import {liveAt, ONCE} from './live.js';
-import {actionLink, Choice, empty, Field, loaded, Submit, Title, userText} from './parts.js';
-import {Question} from './question.js';
+import {listed, quantity} from '../format.js';
+import {wholeNumber} from '../numbers.js';
+import {momentsAt, offsetName, ZONE_PHRASE} from '../zone.js';
+import {whyMissing} from './item.js';
+import {readItem} from './items.js';
+import {live, liveAt, ONCE} from './live.js';
+import {actionLink, Choice, empty, Field, loaded, REASON, Submit, Title, userText} from './parts.js';
+import {saving} from './save.js';
+import {differing, settingsOf, valuesOf, WORDS} from './settings.js';
 import {kept, linkTo, show, showAndFocus} from './view.js';
-import {isWriting, write} from './writes.js';
+import {isWriting} from './writes.js';
 
 const MAX_POOLS = 8;
 const SUGGESTED_POOLS = 100;
-const UNITS = {type: 'number', inputMode: 'numeric', min: 0, max: 1_000_000_000};
-const TIME = {type: 'datetime-local', max: '9999-12-30T00:00'};
+const MAX_UNITS = 1_000_000_000;
+const MAX_EACH = 1_000_000;
+const MAX_PACE = 1_000_000;
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -35,56 +37,62 @@ function poolFields(first) {
     h('datalist', {id: 'pools'}, pools.map(({name}) => h('option', {value: name}))),
     Array.from({length: rows.count}, (_, i) => [
       h(Field, {label: `Pool ${i + 1}`, name: `pool-${i}`, list: 'pools', defaultValue: first[`pool-${i}`]}),
-      h(Field, {label: `Places taken from pool ${i + 1}`, name: `takes-${i}`, ...UNITS, min: 1, required: true, defaultValue: first[`takes-${i}`] ?? '1'}),
+      h(Field, {label: `Places taken from pool ${i + 1}`, name: `takes-${i}`, ...wholeNumber(1, MAX_EACH), required: true, defaultValue: first[`takes-${i}`] ?? '1'}),
     ]),
     rows.count < MAX_POOLS && h('button', {type: 'button', class: 'quiet', onClick: () => showAndFocus(`#pool-${rows.count++}`)}, 'One more pool'));
 }
 
 /**
- * @param {Props} props
- * @param {import('./changes.js').Item | undefined} item as it is now, or undefined for a new one
+ * A field for a time, and a choice if the clocks show that time twice.
+ *
+ * @param {{label: string, name: string, hint?: string, first: Values, typed: Values}} props
  */
-function form({kind, user}, item) {
-  const first = kept('first values', () => valuesOf(item ?? {}));
+function TimeField({label, name, hint, first, typed}) {
+  const moments = momentsAt(typed[name]);
+  const options = moments.map((ms, i) => [String(ms), `${i ? 'After' : 'Before'} they go back (${offsetName(ms)})`]);
+  return h('div', {class: 'time'},
+    h(Field, {label, name, hint, type: 'datetime-local', max: '9999-12-30T00:00', step: /:.*:/.test(first[name]) ? 1 : undefined, defaultValue: first[name]}),
+    moments.length > 1 && h(Field, {
+      key: typed[name], label: 'The clocks show this time twice', name: `${name}-which`, options: [['', 'Please choose'], ...options], defaultValue: first[`${name}-which`],
+    }));
+}
+
+/**
+ * The fields keep what the user has seen and typed. So this says what others have changed.
+ *
+ * @param {import('./settings.js').Settings} first
+ * @param {import('./settings.js').Settings} present
+ */
+function news(first, present) {
+  const changes = differing(first, present).map((field) => `the ${WORDS[field][0]} to ${WORDS[field][1](present)}`);
+  return h('div', {role: 'status', class: changes.length ? 'caution' : 'hidden'},
+    changes.length > 0 && `Since you opened this form, somebody has changed ${listed(changes)}. That stays, unless you change it too.`);
+}
+
+/**
+ * @param {Props} props
+ * @param {import('./settings.js').Item | undefined} item as it is now, or undefined for a new one
+ */
+function form(props, item) {
+  const {kind} = props;
   const isProduct = kind === 'product';
-  const state = kept('question', () => /** @type {{asked?: {effects: string[], onYes: () => void}}} */ ({}));
-  /** @param {typeof state.asked} asked */
-  const ask = (asked) => {
-    state.asked = asked;
+  const present = settingsOf(item ?? {});
+  const settings = kept('first settings', () => present);
+  const first = valuesOf(settings);
+  const typed = kept('typed', () => ({...first}));
+  const {save, busy, problem, question} = saving(props, item?.name, settings);
+  /** @type {(values: Values, element: HTMLFormElement) => void} */
+  const submit = (values, element) => {
+    Object.assign(typed, values);
+    save(values, element);
+  };
+  /** @param {{target: HTMLInputElement}} event */
+  const onInput = ({target}) => {
+    typed[target.name] = target.value;
     show();
   };
 
-  /** @type {(values: Values, element: HTMLFormElement) => void} */
-  const save = (values, element) => {
-    const name = item?.name ?? values.name.trim();
-    try {
-      const changes = item ? differences(name, first, values) : addition(kind, values);
-      if (changes.length === 0) {
-        announce('You have changed nothing yet.', true);
-        return;
-      }
-      const send = () => write({
-        path: '/product-changes', body: {user: user.name ?? 'box office', changes}, then: linkTo(kind, {name}),
-        what: item ? `the change of “${name}”` : `the new ${kind} “${name}”`, done: item ? 'Your changes are saved.' : `The ${kind} is added.`,
-      }, user);
-      const effects = item ? lastingEffects(item, changes) : [];
-      if (effects.length > 0) {
-        ask({effects, onYes: send});
-      } else {
-        send();
-      }
-    } catch (error) {
-      if (!(error instanceof Mistake)) {
-        throw error;
-      }
-      const field = /** @type {HTMLInputElement} */ (element.querySelector(`[name=${error.field}]`));
-      field.setCustomValidity(error.message);
-      field.reportValidity();
-      element.addEventListener('input', () => field.setCustomValidity(''), {once: true});
-    }
-  };
-
-  return [h('form', {class: 'card form'},
+  return [h('form', {class: 'card form', onInput},
     (!item || isProduct) && group(isProduct ? 'Product' : 'Pool', '',
       !item && h(Field, {label: 'Name', name: 'name', required: true, pattern: '(?=.*\\S).{1,64}', title: '1 to 64 characters', hint: 'It cannot be changed later.'}),
       isProduct && h(Field, {
@@ -94,21 +102,23 @@ function form({kind, user}, item) {
     group('Stock', item ? `${item.uses?.length ? 'Apart from its pools, it' : 'It'} has ${quantity(item.own_quantity ?? item.quantity)} free. Sales go on while you type, and no change takes sold or reserved units.` : '',
       item ? [
         h(Field, {label: 'Add or remove', name: 'direction', options: [['add', 'Add units'], ['remove', 'Remove units']]}),
-        h(Field, {label: 'Number of units', name: 'units', ...UNITS}),
-        h(Field, {label: 'Reason (optional)', name: 'reason', maxLength: 500}),
-      ] : h(Field, {label: isProduct ? 'Units for sale' : 'Places', name: 'quantity', ...UNITS, required: true}),
-      h(Field, {label: 'Limit for each customer', name: 'limit', ...UNITS, min: 1, defaultValue: first.limit, hint: 'Leave it empty for no limit.'}),
+        h(Field, {label: 'Number of units', name: 'units', ...wholeNumber(0, MAX_UNITS)}),
+        h(Field, REASON),
+      ] : h(Field, {label: isProduct ? 'Units for sale' : 'Places', name: 'quantity', ...wholeNumber(0, MAX_UNITS), required: true}),
+      h(Field, {label: 'Limit for each customer', name: 'limit', ...wholeNumber(1, MAX_UNITS), defaultValue: first.limit, hint: 'Leave it empty for no limit.'}),
       isProduct && h(Choice, {label: 'Refill when sold out', hint: 'Not for tickets: the store would never sell out.', name: 'refills', defaultChecked: Boolean(first.refills)})),
-    group('Sale times', `In your time zone, ${ZONE}. Leave a time empty for none.`,
-      h(Field, {label: 'Opens', name: 'opens_at', ...TIME, defaultValue: first.opens_at}),
-      h(Field, {label: 'Closes', name: 'closes_at', ...TIME, defaultValue: first.closes_at, hint: isProduct ? undefined : 'The close also ends the queue.'})),
+    group('Sale times', `In ${ZONE_PHRASE}. Leave a time empty for none.`,
+      h(TimeField, {label: 'Opens', name: 'opens_at', first, typed}),
+      h(TimeField, {label: 'Closes', name: 'closes_at', first, typed, hint: isProduct ? undefined : 'The close also ends the queue.'})),
     isProduct ? poolFields(first) : group('Queue', '',
       h(Choice, {label: 'Buyers can wait in a queue', hint: 'Before the opening, and when no place is free. Switching it off sends away all who wait.', name: 'queue', defaultChecked: Boolean(first.queue)}),
-      h(Field, {label: 'Most turns in a minute', name: 'pace', ...UNITS, min: 1, max: 1_000_000, defaultValue: first.pace, hint: 'Leave it empty for no limit.'})),
+      h(Field, {label: 'Most turns in a minute', name: 'pace', ...wholeNumber(1, MAX_PACE), defaultValue: first.pace, hint: 'Leave it empty for no limit.'})),
     h('div', {class: 'actions'},
-      h(Submit, {onValues: save, disabled: isWriting()}, item ? 'Save changes' : `Add the ${kind}`),
-      actionLink(item ? linkTo(kind, {name: item.name}) : linkTo(''), 'Cancel'))),
-  state.asked && h(Question, {title: 'Change the sale now?', yes: 'Change it now', ...state.asked, onClose: () => ask(undefined)})];
+      h(Submit, {onValues: submit, disabled: busy}, item ? 'Save changes' : `Add the ${kind}`),
+      actionLink(item ? linkTo(kind, {name: item.name}) : linkTo(''), 'Cancel')),
+    problem,
+    news(settings, isWriting() ? settings : present)),
+  question];
 }
 
 const NOT_ALLOWED = 'To add or change products and pools, you need a sign-in with the role “operate”.';
@@ -121,6 +131,6 @@ export function Change(props) {
   const {kind, query: {name = ''}, mayChange} = props;
   return [
     h(Title, {title: ['Change ', userText(name)]}),
-    mayChange ? loaded(liveItem(kind, name), (item) => form(props, item), whyMissing(kind)) : empty(NOT_ALLOWED),
+    mayChange ? loaded(live(`form ${kind} ${name}`, () => readItem(kind, name)), (item) => form(props, item), whyMissing(kind)) : empty(NOT_ALLOWED),
   ];
 }

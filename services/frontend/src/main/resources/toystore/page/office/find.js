@@ -2,6 +2,7 @@
 
 import {h} from '../elements.js';
 import {countdown, counted, quantity} from '../format.js';
+import {orderNumberIn} from '../search.js';
 import {ignoring, read, readOrders, readPage, unitsLeft} from './api.js';
 import {moment} from './dates.js';
 import {live} from './live.js';
@@ -115,8 +116,9 @@ function byNumber(number) {
 /** @param {string} typed */
 function results(typed) {
   const text = typed.trim();
+  const number = orderNumberIn(text);
   const searches = [
-    .../^#?\d{1,15}$/.test(text) ? [byNumber(text.replace('#', ''))] : [],
+    ...number ? [byNumber(number)] : [],
     ...CHECKOUT_ID.test(text) ? [byId(text.toLowerCase())] : [],
     // Blanks at the ends usually come from copying, but they can be a part of the text.
     ...[...new Set([text, typed])].filter((exact) => [...exact].length <= LONGEST_TEXT).flatMap((exact) => [byField('customer', exact), byField('reference', exact)]),

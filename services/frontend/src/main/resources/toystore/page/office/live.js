@@ -10,6 +10,8 @@ const TICK_MS = 500;
 const SHORTEST_PAUSE_MS = 2000;
 const LONGEST_PAUSE_MS = 8000;
 const RETRY_MS = 3000;
+/** Data whose next reading is overdue by this time are no longer called live. */
+const LATE_MS = 4000;
 
 /**
  * @template T
@@ -26,6 +28,7 @@ const RETRY_MS = 3000;
 /** @type {Map<string, Entry>} */
 const entries = new Map();
 let drawing = 0;
+let lagging = false;
 
 /** @param {number} tookMs */
 export const usualPause = (tookMs) => jittered(Math.min(Math.max(SHORTEST_PAUSE_MS, 5 * tookMs), LONGEST_PAUSE_MS));
@@ -44,7 +47,7 @@ export const ONCE = {pause: () => Infinity};
  */
 export function live(key, load, habits = {}) {
   /** @type {Entry} */
-  const entry = entries.get(key) ?? {load, drawing, dueMs: 0, ...habits};
+  const entry = entries.get(key) ?? {load, drawing, dueMs: performance.now(), ...habits};
   entry.drawing = drawing;
   entries.set(key, entry);
   return entry;
@@ -66,10 +69,13 @@ export function beginDrawing() {
 /** Whether the store has left the last read of any shown data unanswered. */
 export const isOffline = () => [...entries.values()].some((entry) => entry.failure?.passing && entry.drawing >= drawing - 1);
 
+/** Whether any shown data are old, because the store is slow or has asked for a rest. */
+export const isLagging = () => lagging;
+
 /** Reads everything anew, because a write has changed something. */
 export function refresh() {
   for (const entry of entries.values()) {
-    Object.assign(entry, {dueMs: 0, again: entry.busy});
+    Object.assign(entry, {dueMs: Math.min(entry.dueMs, performance.now()), again: entry.busy});
   }
   readDue();
 }
@@ -83,6 +89,11 @@ function readDue() {
     } else if (!entry.busy && entry.dueMs <= performance.now() && !document.hidden && !isSignedOut() && restMs() === 0) {
       update(entry);
     }
+  }
+  const late = [...entries.values()].some((entry) => entry.drawing === drawing && entry.data !== undefined && performance.now() - entry.dueMs > LATE_MS);
+  if (late !== lagging) {
+    lagging = late;
+    show();
   }
 }
 
@@ -99,7 +110,7 @@ async function update(entry) {
     Object.assign(entry, {failure, data: failure.passing ? entry.data : undefined});
     pauseMs = failure.passing ? jittered(RETRY_MS + performance.now() - begunMs) : LONGEST_PAUSE_MS;
   }
-  Object.assign(entry, {busy: false, dueMs: entry.again ? 0 : performance.now() + pauseMs});
+  Object.assign(entry, {busy: false, dueMs: performance.now() + (entry.again ? 0 : pauseMs)});
   if (pauseMs < TICK_MS) {
     setTimeout(readDue, pauseMs + 1);
   }

@@ -6,7 +6,7 @@ import {Door} from './door.js';
 import {Add, Change} from './edit.js';
 import {Find} from './find.js';
 import {Item} from './item.js';
-import {beginDrawing, isOffline, liveAt} from './live.js';
+import {beginDrawing, isLagging, isOffline, liveAt} from './live.js';
 import {OrderView} from './order.js';
 import {Overview} from './overview.js';
 import {empty, loaded, Title, userText} from './parts.js';
@@ -51,8 +51,9 @@ function Page() {
   const access = liveAt('/access', {}, {pause: () => ACCESS_PAUSE_MS});
   /** @type {import('./api.js').Access | undefined} */
   const user = access.data;
+  const lost = isSignedOut() || isOffline();
   return [
-    h(PageHead, {current: '/office', office: true, connected: isSignedOut() || isOffline() ? false : user ? true : null, signedOut: isSignedOut()}),
+    h(PageHead, {current: '/office', office: true, connected: lost || isLagging() ? false : user ? true : null, polled: !lost && isLagging(), signedOut: isSignedOut()}),
     h('div', {class: 'tabs'},
       h('nav', {'aria-label': 'Box office'}, TABS.map(([name, title]) => h('a', {href: linkTo(name), 'aria-current': name === tab ? 'true' : undefined}, title))),
       user?.name && h('p', {class: 'note'}, 'Signed in as ', userText(user.name))),

@@ -2,11 +2,12 @@
 
 import {h} from '../elements.js';
 import {counted, quantity, timeOfDay} from '../format.js';
+import {ZONE, ZONE_PHRASE} from '../zone.js';
 import {SalesChart} from './chart.js';
-import {dayName, now, today, ZONE} from './dates.js';
+import {dayName, dayZone, dayZonePhrase, now, today} from './dates.js';
 import {money} from './money.js';
 import {actionLink, loaded, searchField, tiles, Title} from './parts.js';
-import {poolTable, productTable} from './stock.js';
+import {liveLists, poolTable, productTable} from './stock.js';
 import {liveTakings, NOTHING} from './takings.js';
 import {linkTo} from './view.js';
 
@@ -36,15 +37,18 @@ function Takings() {
 /** @param {import('./office.js').ViewProps} props */
 export function Overview({mayChange}) {
   const {search} = filter;
+  const lists = liveLists({search});
   return [
-    h(Title, {title: 'Overview', note: `Days and times are in your time zone, ${ZONE}.`},
+    h(Title, {title: 'Overview', note: dayZone() === ZONE ? `Days and times are in ${ZONE_PHRASE}.` : `Days are in ${dayZonePhrase()}. Times are in your zone.`},
       mayChange && [actionLink(linkTo('add-product'), 'Add a product'), actionLink(linkTo('add-pool'), 'Add a pool')]),
     h(Takings),
     h(SalesChart),
     h('section', {class: 'card', 'aria-labelledby': 'stock'},
       h('div', {class: 'panel-head'}, h('h2', {id: 'stock'}, 'Pools and products'), searchField('Find a product or pool', filter)),
-      poolTable(search, search ? `No pool matches “${search}”.` : 'There are no pools. A pool holds places that several products share, such as those of a hall.'),
-      productTable({search}, search ? `No product matches “${search}”.` : 'Nothing is for sale yet.'),
+      loaded(lists, () => [
+        poolTable(lists, search ? `No pool matches “${search}”.` : 'There are no pools. A pool holds places that several products share, such as those of a hall.'),
+        productTable(lists, search ? `No product matches “${search}”.` : 'Nothing is for sale yet.'),
+      ]),
       !mayChange && h('p', {class: 'note'}, 'To add products, or to change prices, stock and times, you need a sign-in with the role “operate”.')),
   ];
 }

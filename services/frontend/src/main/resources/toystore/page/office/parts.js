@@ -3,6 +3,7 @@
 import {Button} from '../controls.js';
 import {h} from '../elements.js';
 import {quantity, sentence, timeOfDay} from '../format.js';
+import {isValid} from '../numbers.js';
 import {isPrinting, kept, linkTo, MAX_PRINTED, show} from './view.js';
 
 const TYPING_MS = 250;
@@ -148,9 +149,12 @@ export function Field({label, name, hint, options, ...input}) {
     hint && h('p', {class: 'note', id: `${name}-hint`}, hint));
 }
 
+/** The field for a reason. With `maxLength`, a browser would cut a pasted text without a word. */
+export const REASON = {label: 'Reason (optional)', name: 'reason', pattern: '.{0,500}', title: 'At most 500 characters'};
+
 /** @param {{label: string, hint?: string}} props the others are those of the checkbox or radio button */
 export const Choice = ({label, hint, ...input}) => h('label', {class: 'choice'},
-  h('input', {type: 'checkbox', ...input}), h('span', {}, label, hint && h('span', {class: 'note'}, hint)));
+  h('input', {type: 'checkbox', autocomplete: 'off', ...input}), h('span', {}, label, hint && h('span', {class: 'note'}, hint)));
 
 /** @typedef {Record<string, string>} Values */
 
@@ -158,7 +162,7 @@ export const Choice = ({label, hint, ...input}) => h('label', {class: 'choice'},
 export const Submit = ({onValues, ...button}) => h(Button, {
   ...button, type: 'submit',
   onPress: (/** @type {{form: HTMLFormElement}} */ {form}) =>
-    form.reportValidity() && onValues(/** @type {Values} */ (Object.fromEntries(new FormData(form))), form),
+    isValid(form) && onValues(/** @type {Values} */ (Object.fromEntries(new FormData(form))), form),
 });
 
 /**

@@ -2,9 +2,10 @@
 
 import {h} from '../elements.js';
 import {counted, quantity} from '../format.js';
+import {wholeNumber} from '../numbers.js';
 import {unitsLeft} from './api.js';
 import {worth} from './money.js';
-import {Choice, empty, Field, Submit, userText} from './parts.js';
+import {Choice, empty, Field, REASON, Submit, userText} from './parts.js';
 import {Question} from './question.js';
 import {kept, show} from './view.js';
 import {isWriting, write} from './writes.js';
@@ -57,11 +58,11 @@ export function Refund({order, user}) {
   return h('section', {class: 'card refund', tabIndex: -1, 'aria-labelledby': 'refund'},
     h('h2', {id: 'refund'}, 'Refund'),
     left === 0 ? empty('All units of this order are refunded.') : h('form', {class: 'form'},
-      h(Field, {label: 'Units to refund', name: 'units', type: 'number', inputMode: 'numeric', required: true, min: 1, max: left, defaultValue: '1', hint: `At most ${quantity(left)}`}),
+      h(Field, {label: 'Units to refund', name: 'units', ...wholeNumber(1, left), required: true, defaultValue: '1', hint: `At most ${quantity(left)}`}),
       h('fieldset', {}, h('legend', {}, 'Where do the units go?'),
         h(Choice, {type: 'radio', name: 'restock', value: 'yes', label: 'Back on sale', defaultChecked: true}),
         h(Choice, {type: 'radio', name: 'restock', value: 'no', label: 'Nowhere: nobody can buy them again'})),
-      h(Field, {label: 'Reason (optional)', name: 'reason', maxLength: 500, hint: 'It is kept for ever, so enter no personal details.'}),
+      h(Field, {...REASON, hint: 'It is kept for ever, so enter no personal details.'}),
       h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: isWriting()}, 'Review the refund'))),
     state.asked && h(Confirmation, {order, user, ...state.asked, close: () => ask(undefined)}));
 }

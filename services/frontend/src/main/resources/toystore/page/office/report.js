@@ -4,7 +4,7 @@ import {CURRENCY} from '../currency.js';
 import {h} from '../elements.js';
 import {dateAndTime, quantity} from '../format.js';
 import {csvButtons, saveCsv} from './csv.js';
-import {dayName, today, ZONE} from './dates.js';
+import {dayName, dayZone, dayZonePhrase, today} from './dates.js';
 import {live, ONCE} from './live.js';
 import {cents, money} from './money.js';
 import {empty, Field, loaded, nameLink, paged, Submit, table, tiles, Title} from './parts.js';
@@ -44,7 +44,7 @@ export function Report({query: {by = 'product', from, to}}) {
   const firstDay = firstDayIn(report.failure);
 
   /** @param {import('./csv.js').Form} form */
-  const save = (form) => report.data && saveCsv(`sales by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()} ${ZONE}${CURRENCY ? ` ${CURRENCY}` : ''}`, [
+  const save = (form) => report.data && saveCsv(`sales by ${by} ${from ? `from ${from} ` : ''}to ${to ?? today()} ${dayZone()}${CURRENCY ? ` ${CURRENCY}` : ''}`, [
     [...byDay ? ['day'] : [], 'name', 'sold', 'cancelled', 'revenue', 'refunded', 'net'],
     ...report.data.rows.map((row) => [...byDay ? [row.day] : [], row.name, row.sold, row.cancelled, ...[row.revenue, row.refunded, row.net].map(cents)]),
   ], form);
@@ -56,7 +56,7 @@ export function Report({query: {by = 'product', from, to}}) {
   };
 
   return [
-    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in your time zone, ${ZONE}.`}),
+    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in ${dayZonePhrase()}.`}),
     h('form', {class: 'inline'},
       h(Field, {label: 'Rows', name: 'by', options: [['product', 'By product'], ['day', 'By day']], defaultValue: by}),
       h(Field, {label: 'First day', name: 'from', ...DAY, defaultValue: from}),

@@ -1,111 +1,96 @@
 // Tables of products and pools with their live figures. The store searches and pages them.
 
+import {availability, sizeOf, STATUS_NAMES} from '../availability.js';
 import {h} from '../elements.js';
-import {quantity} from '../format.js';
-import {ignoring, queryOf, read} from './api.js';
-import {dayName, moment} from './dates.js';
+import {quantity, saleTime} from '../format.js';
+import {queryOf} from './api.js';
+import {dayName} from './dates.js';
+import {readLists} from './items.js';
 import {live} from './live.js';
 import {money} from './money.js';
-import {badge, empty, loaded, nameLink, storePager, table} from './parts.js';
+import {badge, empty, nameLink, storePager, table} from './parts.js';
 import {liveNet} from './takings.js';
 import {kept} from './view.js';
 
-const PAGE = 20;
+const COLOURS = {closed: 'off', impossible: 'late', reserved: 'late', gone: 'late', upcoming: 'soon', open: 'good'};
 
 /**
- * @typedef {import('./api.js').Stock} Stock
- * @typedef {import('./api.js').Pool} Pool
- * @typedef {import('./api.js').Product & {pools: Pool[]}} Product with the pools that it uses
+ * @typedef {import('../availability.js').Availability} Availability
+ * @typedef {import('./settings.js').Item} Item
+ * @typedef {Item & {now: Availability}} Row
+ * @typedef {import('./items.js').Lists} Lists
+ * @typedef {import('./live.js').Live<Lists> & {pager: (list: 'products' | 'pools') => unknown}} LiveLists
  */
 
-/** @param {Stock} stock */
-export function stateOf({state, quantity: free, reserved, opens_at: opensAt}) {
-  if (state === 'closed') {
-    return badge('off', 'Closed');
-  }
-  if (state === 'upcoming') {
-    return badge('soon', opensAt ? `Opens ${moment(opensAt)}` : 'Not open yet');
-  }
-  return free > 0 ? badge('good', 'On sale') : badge('late', reserved > 0 ? 'All reserved' : 'Sold out');
-}
+/** @param {Availability} now */
+export const stateOf = ({status, opensMs}) =>
+  badge(COLOURS[status], status === 'upcoming' && opensMs > -Infinity ? `Opens ${saleTime(opensMs)}` : STATUS_NAMES[status]);
 
-/** @param {Stock} stock */
-export function gauge({sold, reserved, quantity: free}) {
+/** @type {(item: Item, now: Availability) => unknown} */
+export function gauge({sold, reserved}, {left}) {
   /** @param {number} units */
-  const share = (units) => ({width: `${100 * units / (sold + reserved + free || 1)}%`});
+  const share = (units) => ({width: `${100 * units / (sold + reserved + left || 1)}%`});
   return h('div', {class: 'gauge', 'aria-hidden': 'true'}, h('div', {class: 'sold', style: share(sold)}), h('div', {class: 'reserved', style: share(reserved)}));
 }
 
-/**
- * @param {import('./api.js').Product[]} products
- * @return {Promise<Product[]>}
- */
-export async function withPools(products) {
-  const pools = new Map();
-  for (const name of new Set(products.flatMap(({uses = []}) => uses.map((use) => use.name)))) {
-    pools.set(name, await read(`/pools/${encodeURIComponent(name)}`).catch(ignoring(404, 410)));
-  }
-  return products.map((product) => ({...product, pools: (product.uses ?? []).flatMap(({name}) => pools.get(name) ?? [])}));
-}
+/** @param {Availability} now */
+export const waitingIn = ({queue}) => (queue ? quantity(queue.waiting) : '–');
 
-/**
- * @param {Product} product
- * @return {Pool | undefined} the pool in whose queue its buyers wait
- */
-export const queueOf = ({pools}) => pools.find(({queue}) => queue);
-
-/** @param {Pool | undefined} pool */
-export const waitingIn = (pool) => (pool?.queue ? quantity(pool.waiting) : '–');
-
-/** @type {import('./parts.js').Column<Stock>[]} */
+/** @type {import('./parts.js').Column<Row>[]} */
 const FIGURES = [
-  {title: 'Status', cell: (stock) => [stateOf(stock), gauge(stock)]},
-  {title: 'Sold', number: true, cell: (stock) => quantity(stock.sold)},
-  {title: 'Reserved', number: true, cell: (stock) => quantity(stock.reserved)},
-  {title: 'Free', number: true, cell: (stock) => quantity(stock.quantity)},
+  {title: 'Status', cell: (row) => [stateOf(row.now), gauge(row, row.now)]},
+  {title: 'Sold', number: true, cell: ({sold}) => quantity(sold)},
+  {title: 'Reserved', number: true, cell: ({reserved}) => quantity(reserved)},
+  {title: 'Free', number: true, cell: ({now}) => quantity(now.left)},
+  {title: 'Waiting', number: true, cell: ({now}) => waitingIn(now)},
 ];
 
 /**
- * @param {'products' | 'pools'} list
- * @param {import('./api.js').Query} filter
- * @param {(rows: any[]) => unknown} present
- * @param {string} none
+ * @param {{search?: string, pool?: string}} filter
+ * @return {LiveLists}
  */
-function listing(list, filter, present, none) {
-  const cursors = kept(list + queryOf(filter), () => /** @type {string[]} */ ([]));
-  // One more row shows whether a page follows.
-  const query = {...filter, after: cursors.at(-1), limit: PAGE + 1, view: list === 'products' ? 'full' : undefined};
-  const page = live(list + queryOf(query), async () => {
-    const all = await read(`/${list}`, query);
-    const rows = all.slice(0, PAGE);
-    return {rows: list === 'products' ? await withPools(rows) : rows, next: all.length > PAGE ? rows.at(-1).name : undefined};
-  });
-  return [h('div', {class: list}, loaded(page, ({rows}) => (rows.length ? present(rows) : empty(none)))), storePager(list, cursors, page.data?.next)];
+export function liveLists(filter) {
+  const key = `lists${queryOf(filter)}`;
+  const place = kept(key, () => /** @type {{products: string[], pools: string[], shown?: import('./live.js').Live<Lists>}} */ ({products: [], pools: []}));
+  const after = {products: place.products.at(-1), pools: place.pools.at(-1)};
+  const lists = live(`${key} ${queryOf(after)}`, () => readLists(filter, after));
+  // Both lists stay while one of them turns its page.
+  place.shown = lists.data || lists.failure ? lists : place.shown;
+  return {...place.shown, pager: (list) => storePager(list, place[list], lists.data?.[list].next)};
 }
 
 /**
- * @param {string} search
- * @param {string} none what to say if there are no pools
+ * @param {'products' | 'pools'} list
+ * @param {LiveLists} lists
+ * @param {string} none
+ * @param {(rows: Row[]) => unknown} present
  */
-export const poolTable = (search, none) => listing('pools', {search}, (/** @type {Pool[]} */ pools) => table('Pools', [
-  {title: 'Pool', cell: ({name}) => nameLink('pool', name)},
-  ...FIGURES,
-  {title: 'Waiting', number: true, cell: waitingIn},
-  {title: 'Limit', number: true, cell: ({limit}) => (limit ? quantity(limit) : '–')},
-  {title: 'All places', number: true, cell: (pool) => quantity(pool.sold + pool.reserved + pool.quantity)},
-], pools, ({name}) => name), none);
+function listing(list, {data, pager}, none, present) {
+  const rows = data?.[list].rows.map((item) => ({...item, now: availability(item, data.used)})) ?? [];
+  return [h('div', {class: list}, rows.length ? present(rows) : empty(none)), pager(list)];
+}
 
 /**
- * @param {{search?: string, pool?: string}} filter
+ * @param {LiveLists} lists
+ * @param {string} none what to say if there are no pools
+ */
+export const poolTable = (lists, none) => listing('pools', lists, none, (pools) => table('Pools', [
+  {title: 'Pool', cell: ({name}) => nameLink('pool', name)},
+  ...FIGURES,
+  {title: 'Limit', number: true, cell: ({limit}) => (limit ? quantity(limit) : '–')},
+  {title: 'All places', number: true, cell: (pool) => quantity(sizeOf(pool))},
+], pools, ({name}) => name));
+
+/**
+ * @param {LiveLists} lists
  * @param {string} none what to say if there are no products
  */
-export const productTable = (filter, none) => listing('products', filter, (/** @type {Product[]} */ products) => {
+export const productTable = (lists, none) => listing('products', lists, none, (products) => {
   const net = liveNet(products.map(({name}) => name));
   return table('Products', [
     {title: 'Product', cell: ({name}) => nameLink('product', name)},
     ...FIGURES,
-    {title: 'Waiting', number: true, cell: (/** @type {Product} */ product) => waitingIn(queueOf(product))},
-    {title: 'Price', number: true, cell: (/** @type {Product} */ {price}) => money(price)},
+    {title: 'Price', number: true, cell: ({price}) => money(String(price))},
     {title: net.from ? `Net since ${dayName(net.from)}` : 'Net revenue', number: true, cell: ({name}) => net.of(name)},
   ], products, ({name}) => name);
-}, none);
+});

@@ -1,7 +1,7 @@
 // The sums of the sales report, for the figures that stay on the screen.
 
 import {Failure, queryOf, read} from './api.js';
-import {daysAfter, ZONE} from './dates.js';
+import {countDaysInUtc, daysAfter, dayZone} from './dates.js';
 import {live} from './live.js';
 import {cents, money} from './money.js';
 
@@ -39,6 +39,24 @@ export const plus = (sum, row) => ({
 export const firstDayIn = (error) => (error instanceof Failure && error.status === 410 ? error.details.first_day : undefined);
 
 /**
+ * @param {string} path
+ * @param {import('./api.js').Query} query
+ * @return {Promise<import('./api.js').Row[]>}
+ */
+async function readInZone(path, query) {
+  const zone = dayZone();
+  try {
+    return await read(path, {...query, zone});
+  } catch (error) {
+    if (zone !== 'UTC' && error instanceof Failure && error.status === 400 && error.details.requested === zone) {
+      countDaysInUtc();
+      return readInZone(path, query);
+    }
+    throw error;
+  }
+}
+
+/**
  * Reads a report. The store answers one with very many rows in parts.
  *
  * @param {{by: string, from?: string, to?: string}} query
@@ -46,7 +64,7 @@ export const firstDayIn = (error) => (error instanceof Failure && error.status =
  */
 export async function readReport(query) {
   try {
-    return await read('/reports/sales', {...query, zone: ZONE});
+    return await readInZone('/reports/sales', query);
   } catch (error) {
     const last = error instanceof Failure && error.details.last_day;
     if (!last || last === query.to) {
@@ -64,7 +82,7 @@ async function readTakings(from) {
   /** @type {import('./api.js').Row[]} */
   let rows;
   try {
-    rows = await read('/reports/days', {from, zone: ZONE});
+    rows = await readInZone('/reports/days', {from});
   } catch (error) {
     const first = firstDayIn(error);
     if (first && first !== from) {
@@ -84,13 +102,12 @@ export const liveTakings = () => live('takings', (/** @type {Takings | undefined
  * @return {Promise<Map<string, bigint>>}
  */
 async function readNet(names, from) {
-  const query = {by: 'product', from, zone: ZONE, product: names};
+  const query = {by: 'product', from, product: names};
   if (names.length > 1 && queryOf(query).length > LONGEST_QUERY) {
     const half = names.length >> 1;
     return new Map([...await readNet(names.slice(0, half), from), ...await readNet(names.slice(half), from)]);
   }
-  /** @type {import('./api.js').Row[]} */
-  const rows = await read('/reports/sales', query);
+  const rows = await readInZone('/reports/sales', query);
   return new Map(rows.map((row) => [row.name, cents(row.net)]));
 }
 

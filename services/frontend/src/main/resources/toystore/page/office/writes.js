@@ -45,6 +45,11 @@ addEventListener('click', (click) => {
   }
 }, true);
 
+/** Makes the page ignore the second half of a double click. */
+export function ignoreSecondClick() {
+  clickedMs = performance.now();
+}
+
 export const isWriting = () => pending !== null;
 
 /** @param {Write | null} write */
@@ -59,7 +64,7 @@ function keep(write) {
  * @return {Promise<boolean>} whether the change is made
  */
 export async function write(change, user) {
-  clickedMs = performance.now();
+  ignoreSecondClick();
   return !pending && send({...change, key: newKey(), by: user.name, from: location.hash, sinceMs: Date.now()}, false);
 }
 

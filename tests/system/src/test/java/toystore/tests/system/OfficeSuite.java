@@ -250,6 +250,16 @@ abstract class OfficeSuite {
     return page.locator(".tiles dt:text-is('" + label + "') + dd");
   }
 
+  private static String mistake(Page page, String field) {
+    return (String) page.locator("#" + field + ":invalid").evaluate("e => e.validationMessage");
+  }
+
+  /** Each change is JSON with single quotes, and without its braces. */
+  private void change(String... changes) throws IOException {
+    String body = "{'changes':[{" + String.join("},{", changes) + "}]}";
+    post("/product-changes", Json.tree(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+  }
+
   private static String csv(Page page) throws IOException {
     return csv(page, "Save as CSV");
   }
@@ -431,7 +441,11 @@ abstract class OfficeSuite {
   void editsSendOnlyDifferences() throws IOException {
     Page page = open(manager, "add-pool");
     page.getByLabel("Name").fill("Balcony");
+    page.getByLabel("Places").fill("1.000");
+    button(page, "Add the pool").click();
+    assertThat(mistake(page, "quantity")).contains("digits only");
     page.getByLabel("Places").fill("80");
+    page.keyboard().press("ArrowUp");
     button(page, "Add the pool").dblclick();
     assertThat(page.locator(".outcome")).hasText("The pool is added.");
     assertThat(tile(page, "Free")).hasText("80");
@@ -444,8 +458,7 @@ abstract class OfficeSuite {
     page.locator("#takes-0").fill("2");
     page.getByLabel("Closes").fill("2099-03-29T02:30");
     button(page, "Add the product").click();
-    assertThat((String) page.locator("#closes_at:invalid").evaluate("e => e.validationMessage"))
-        .contains("does not exist");
+    assertThat(mistake(page, "closes_at")).contains("does not exist");
     page.getByLabel("Closes").fill("2099-07-01T20:00");
     button(page, "Add the product").click();
     link(page, "Change").click();
@@ -456,6 +469,7 @@ abstract class OfficeSuite {
         "/product-changes",
         Map.of("changes", List.of(Map.of("action", "price", "name", "Box", "price", 21))));
     assertThat(page.locator("form")).containsText("15 free");
+    assertThat(page.locator("form")).containsText("changed the price to \u20ac21.00");
     page.getByLabel("Add or remove").selectOption("remove");
     page.getByLabel("Number of units").fill("16");
     page.getByLabel("Limit for each customer").fill("6");
@@ -533,7 +547,7 @@ abstract class OfficeSuite {
         .containsText(new String[] {"The sale closes now", "The queue ends, with 1 checkout"});
     assertThat(get("/pools/Tent").get("waiting").asInt()).isOne();
     button(page, "Change it now").dblclick();
-    assertThat(page.locator(".facts")).containsText("Closed");
+    assertThat(page.locator(".facts")).containsText("Sale closed");
 
     link(page, "Change").click();
     page.getByLabel("Closes").fill("");
@@ -544,6 +558,71 @@ abstract class OfficeSuite {
 
     go(page, "door?pool=Tant");
     assertThat(page.locator(".caution")).hasText("There is no pool with this name.");
+  }
+
+  @Test
+  @DisplayName(
+      "A form keeps a colleague's pool, warns if nobody can buy, and replaces a retired name's rules")
+  void formsSaveWhatWasSeen() throws IOException {
+    change(
+        "'action':'add-pool','name':'Barn','quantity':30,'opens_at':'2099-03-01T09:00:00Z'",
+        "'action':'add-pool','name':'Yard','quantity':12,'limit':2,'queue':true,'pace':5",
+        "'action':'add','name':'Pass','price':1,'quantity':7,'opens_at':'2020-02-01T09:00:00Z',"
+            + "'uses':[{'name':'Barn','quantity':1}]");
+    Page page = open(manager, "product?name=Pass");
+    Locator effects = page.getByRole(AriaRole.DIALOG).locator("li");
+    assertThat(page.locator(".badge")).hasText("Opens 1 Mar 2099, 10:00");
+    link(page, "Change").click();
+    page.locator("#takes-0").fill("31");
+    button(page, "Save changes").click();
+    assertThat(effects).containsText(new String[] {"which has 30 places in all"});
+    change(
+        "'action':'set','name':'Pass','uses':[{'name':'Barn','quantity':1},{'name':'Yard','quantity':1}]");
+    button(page, "Change it now").click();
+    assertThat(effects).containsText(new String[] {"somebody has changed the pools", "30 places"});
+    button(page, "Change it now").click();
+    assertThat(page.locator(".facts")).containsText("31 of Barn, 1 of Yard");
+    assertThat(page.locator(".caution")).containsText("Nobody can buy");
+
+    go(page, "change-pool?name=Yard");
+    page.getByLabel("Closes").fill("2098-01-01T10:00");
+    button(page, "Save changes").click();
+    assertThat(effects).containsText(new String[] {"Nobody can buy \u201cPass\u201d"});
+
+    change("'action':'retire','name':'Pass'", "'action':'retire','name':'Yard'");
+    go(page, "add-pool");
+    page.getByLabel("Name").fill("Yard");
+    page.getByLabel("Places").fill("50");
+    page.getByLabel("Closes").fill("2037-10-25T02:30");
+    button(page, "Add the pool").click();
+    assertThat(mistake(page, "closes_at-which")).contains("twice");
+    page.getByLabel("The clocks show this time twice").selectOption("2140047000000");
+    button(page, "Add the pool").click();
+    button(page, "Add it now").click();
+    assertThat(page.locator(".facts")).containsText("25 Oct 2037, 02:30 UTC+01:00");
+    assertThat(BoxOffice.fields(get("/pools/Yard"), "quantity limit queue pace closes_at"))
+        .isEqualTo("50 0 false 0 2037-10-25T01:30:00Z");
+  }
+
+  @Test
+  @DisplayName(
+      "In a zone that the store refuses, days are in UTC; and figures that lag are not called live")
+  void pageNamesItsZoneAndItsLag() throws IOException {
+    buy("customer-26", 1, "Reduced");
+    // Browsers know offsets as zones, and the store refuses them.
+    Page page = browser.signIn(store + "/office", clerk, "GMT+05:17");
+    assertThat(tile(page, "Net revenue")).hasText(reported("net"));
+    assertThat(page.locator(".title")).containsText("Days are in UTC, because the store");
+
+    page.evaluate(
+        """
+        () => {
+          const uptime = performance.now.bind(performance);
+          window.fetch = () => new Promise(() => {});
+          performance.now = () => uptime() + 60_000;
+        }
+        """);
+    assertThat(page.locator(".connection")).hasText("Not live");
   }
 
   @Test
@@ -581,6 +660,8 @@ abstract class OfficeSuite {
 
     go(page, "door?pool=Stalls");
     assertThat(page.locator("tbody tr")).hasCount(50);
+    page.getByLabel("Find in this list").fill("ZOE cart");
+    assertThat(page.locator("tbody tr")).hasCount(1);
     page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
     page.evaluate("dispatchEvent(new Event('beforeprint'))");
     assertThat(row(page, "customer-21")).hasCount(SEATS);

@@ -904,10 +904,14 @@ class WebPagesTest {
   @DisplayName("The page says in words why a purchase was refused or an order was not found")
   void pageSaysWhatWentWrong() {
     Page page = open("/");
+    quantity(page, "Lego").fill("1.000");
+    button(page, "Add Lego").click();
+    assertThat((String) quantity(page, "Lego").evaluate("e => e.validationMessage"))
+        .contains("digits only");
     buy(page, "Lego", 1000);
     assertThat(product(page, "Lego")).containsText("Not enough stock: 100 of 'Lego' left");
 
-    page.getByLabel("Order number").fill("123456");
+    page.getByLabel("Order number").fill("#123456");
     button(page, "Find").click();
     assertThat(page.getByText("There is no order 123456.")).isVisible();
   }

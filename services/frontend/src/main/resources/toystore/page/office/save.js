@@ -1,0 +1,76 @@
+// Saves the form of a product or pool, after a question if the user must know something first.
+
+import {announce} from '../controls.js';
+import {h} from '../elements.js';
+import {sentence} from '../format.js';
+import {Failure} from './api.js';
+import {Question} from './question.js';
+import {reviewAddition, reviewChange} from './review.js';
+import {Mistake} from './settings.js';
+import {kept, linkTo, show} from './view.js';
+import {ignoreSecondClick, isWriting, write} from './writes.js';
+
+/**
+ * @typedef {import('./parts.js').Values} Values
+ * @typedef {{checking?: boolean, problem?: string, asked?: {effects: string[], onYes: () => void}}} State
+ */
+
+/** @param {string} effect without the length of a queue, which changes all the time */
+const gist = (effect) => effect.replace(/with [\d,]+ checkouts?/, '');
+
+/**
+ * @param {import('./edit.js').Props} props
+ * @param {string | undefined} existing the name of what is changed, or undefined for a new one
+ * @param {import('./settings.js').Settings} first what the form had at first
+ * @return {{save: (values: Values, form: HTMLFormElement) => void, busy: boolean, problem: unknown, question: unknown}}
+ */
+export function saving({kind, user}, existing, first) {
+  const state = kept('saving', () => /** @type {State} */ ({}));
+  /** @param {State} news */
+  const set = (news) => {
+    Object.assign(state, news);
+    show();
+  };
+
+  /** @type {(values: Values, form: HTMLFormElement, agreed?: string[]) => Promise<void>} */
+  const save = async (values, form, agreed = []) => {
+    ignoreSecondClick();
+    set({checking: true, problem: undefined, asked: undefined});
+    try {
+      const {name, changes, effects} = await (existing ? reviewChange(kind, existing, first, values) : reviewAddition(kind, values));
+      if (!form.isConnected) {
+        return;
+      }
+      if (changes.length === 0) {
+        announce('You have changed nothing yet.', true);
+      } else if (effects.some((effect) => !agreed.includes(gist(effect)))) {
+        // The store can change again while the question is open, so the answer leads to a new review.
+        state.asked = {effects, onYes: () => save(values, form, effects.map(gist))};
+      } else {
+        write({
+          path: '/product-changes', body: {user: user.name ?? 'box office', changes}, then: linkTo(kind, {name}),
+          what: existing ? `the change of “${name}”` : `the new ${kind} “${name}”`, done: existing ? 'Your changes are saved.' : `The ${kind} is added.`,
+        }, user);
+      }
+    } catch (error) {
+      if (error instanceof Mistake) {
+        const field = /** @type {HTMLInputElement | null} */ (form.querySelector(`[name=${error.field}]`));
+        field?.setCustomValidity(error.message);
+        field?.reportValidity();
+      } else if (error instanceof Failure) {
+        state.problem = `Nothing is saved. ${error.passing ? 'The store is busy or does not answer. Please try again.' : sentence(error.message)}`;
+      } else {
+        throw error;
+      }
+    } finally {
+      set({checking: false});
+    }
+  };
+
+  const wording = existing ? {title: 'Change the sale now?', yes: 'Change it now'} : {title: `Add this ${kind}?`, yes: 'Add it now'};
+  return {
+    save, busy: Boolean(state.checking) || isWriting(),
+    problem: state.problem && h('p', {class: 'caution', role: 'alert'}, state.problem),
+    question: state.asked && h(Question, {...wording, ...state.asked, onClose: () => set({asked: undefined})}),
+  };
+}

@@ -1,0 +1,152 @@
+// The settings of a product or pool: as the store has them, as a form has them, and in words.
+
+import {listed, quantity, saleTime} from '../format.js';
+import {momentsAt, wallClock} from '../zone.js';
+import {cents, decimal, money} from './money.js';
+
+/**
+ * @typedef {import('./parts.js').Values} Values
+ * @typedef {import('./api.js').Use} Use
+ * @typedef {import('./api.js').Stock & Partial<import('./api.js').Product & import('./api.js').Pool>} Item
+ * @typedef {{price: string, limit: number, pace: number, queue: boolean, restock: string, opens_at: string,
+ *     closes_at: string, uses: Use[]}} Settings a time is in UTC, or "none"
+ */
+
+export class Mistake extends Error {
+  /**
+   * @param {string} field
+   * @param {string} message
+   */
+  constructor(field, message) {
+    super(message);
+    this.field = field;
+  }
+}
+
+/** @param {string | undefined} time */
+const utc = (time) => (time ? new Date(time).toISOString() : 'none');
+
+/** @param {string | undefined} text */
+const priceIn = (text) => (text ? decimal(cents(text)) : '');
+
+/**
+ * @param {Partial<Item>} item
+ * @return {Settings}
+ */
+export const settingsOf = ({price, limit = 0, pace = 0, queue = false, restock = 'never', opens_at: opens, closes_at: closes, uses = []}) =>
+  ({price: priceIn(price), limit, pace, queue, restock, opens_at: utc(opens), closes_at: utc(closes), uses});
+
+/**
+ * A time that the clocks show twice needs the second field.
+ *
+ * @param {string} field
+ * @param {string} time
+ */
+function timeValues(field, time) {
+  const ms = 1000 * Math.floor(Date.parse(time) / 1000);
+  return time === 'none' ? {[field]: ''} : {[field]: wallClock(ms).replace(/:00$/, ''), [`${field}-which`]: String(ms)};
+}
+
+/**
+ * @param {Settings} settings
+ * @return {Values} what the form has at first
+ */
+export const valuesOf = ({price, limit, pace, queue, restock, opens_at: opens, closes_at: closes, uses}) => ({
+  price,
+  limit: limit ? String(limit) : '',
+  pace: pace ? String(pace) : '',
+  queue: queue ? 'on' : '',
+  refills: restock === 'auto' ? 'on' : '',
+  ...timeValues('opens_at', opens),
+  ...timeValues('closes_at', closes),
+  ...Object.fromEntries(uses.flatMap((use, i) => [[`pool-${i}`, use.name], [`takes-${i}`, String(use.quantity)]])),
+});
+
+/**
+ * @param {Values} values
+ * @param {'opens_at' | 'closes_at'} field
+ * @param {Settings} first
+ */
+function timeIn(values, field, first) {
+  if (!values[field]) {
+    return 'none';
+  }
+  const moments = momentsAt(values[field]);
+  const ms = moments.length === 1 ? moments[0] : moments.find((one) => String(one) === values[`${field}-which`]);
+  if (ms === undefined) {
+    throw moments.length === 0
+      ? new Mistake(field, 'This time does not exist in your time zone, because the clocks go forward. Please choose another.')
+      : new Mistake(`${field}-which`, 'The clocks go back, so they show this time twice. Please choose one.');
+  }
+  // The field has no fractions of a second.
+  if (ms / 1000 === Math.floor(Date.parse(first[field]) / 1000)) {
+    return first[field];
+  }
+  if (values[field] < '1971') {
+    throw new Mistake(field, 'Please check the year.');
+  }
+  return new Date(ms).toISOString();
+}
+
+/** @param {string} text becomes a name as the store keeps it */
+export const nameIn = (text) => text.trim().normalize();
+
+/**
+ * @param {Values} values
+ * @param {Settings} first
+ */
+function usesIn(values, first) {
+  /** @type {Use[]} */
+  const uses = [];
+  for (let i = 0; `pool-${i}` in values; i++) {
+    const [name, each] = [nameIn(values[`pool-${i}`]), Number(values[`takes-${i}`])];
+    if (uses.some((use) => use.name === name)) {
+      throw new Mistake(`pool-${i}`, 'This pool is already named above.');
+    }
+    if (name) {
+      uses.push({name, quantity: each});
+    } else if (each !== 1 && i >= first.uses.length) {
+      throw new Mistake(`pool-${i}`, 'Please name the pool from which these places are taken.');
+    }
+  }
+  return uses;
+}
+
+/**
+ * @param {Values} values whose numbers the form has checked
+ * @param {Settings} first what the form had at first
+ * @return {Settings}
+ * @throws {Mistake}
+ */
+export function settingsIn(values, first) {
+  const uses = usesIn(values, first);
+  if (uses.length > 0 && values.refills) {
+    throw new Mistake('refills', 'A product that takes places from a pool cannot refill itself.');
+  }
+  return {
+    price: priceIn(values.price), limit: Number(values.limit ?? 0), pace: Number(values.pace ?? 0), queue: Boolean(values.queue),
+    restock: values.refills ? 'auto' : 'never', opens_at: timeIn(values, 'opens_at', first), closes_at: timeIn(values, 'closes_at', first), uses,
+  };
+}
+
+/** @param {string} time */
+const timeName = (time) => (time === 'none' ? time : saleTime(Date.parse(time)));
+
+/** @type {Record<keyof Settings, [string, (settings: Settings) => string]>} the name of each setting, and its value in words */
+export const WORDS = {
+  price: ['price', ({price}) => price && money(price)],
+  limit: ['limit', ({limit}) => (limit ? quantity(limit) : 'none')],
+  pace: ['turns in a minute', ({pace}) => (pace ? quantity(pace) : 'unlimited')],
+  queue: ['queue', ({queue}) => (queue ? 'on' : 'off')],
+  restock: ['refill', ({restock}) => (restock === 'auto' ? 'on' : 'off')],
+  opens_at: ['opening', (settings) => timeName(settings.opens_at)],
+  closes_at: ['close', (settings) => timeName(settings.closes_at)],
+  uses: ['pools', ({uses}) => listed(uses.map((use) => `${quantity(use.quantity)} of “${use.name}”`)) || 'none'],
+};
+
+/**
+ * @param {Settings} one
+ * @param {Settings} other
+ */
+export const differing = (one, other) =>
+  /** @type {(keyof Settings)[]} */ (Object.keys(WORDS)).filter((field) => JSON.stringify(one[field]) !== JSON.stringify(other[field]));

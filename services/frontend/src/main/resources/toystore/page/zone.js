@@ -1,0 +1,61 @@
+// The time zone of the pages, and what its clocks show.
+
+const DAY_MS = 86_400_000;
+
+/** @type {Map<string, Intl.DateTimeFormat>} */
+const formats = new Map();
+
+/**
+ * @param {number} ms
+ * @param {string} zone
+ * @return {string} such as UTC+02:00
+ * @throws {RangeError} if the browser does not know the zone
+ */
+export function offsetName(ms, zone = ZONE) {
+  const format = formats.get(zone) ?? new Intl.DateTimeFormat('en', {timeZone: zone, timeZoneName: 'longOffset'});
+  formats.set(zone, format);
+  return `UTC${format.format(ms).split('GMT')[1] || '+00:00'}`;
+}
+
+/**
+ * A browser that cannot find out its zone names none, or Etc/Unknown.
+ *
+ * @param {string | undefined} zone
+ */
+export function isZone(zone) {
+  try {
+    return Boolean(zone && offsetName(0, zone));
+  } catch {
+    return false;
+  }
+}
+
+const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+export const ZONE = isZone(browserZone) ? browserZone : 'UTC';
+
+/** The end of a sentence such as "Times are in …". */
+export const ZONE_PHRASE = ZONE === browserZone ? `your time zone, ${ZONE}` : 'UTC, because your browser does not know its time zone';
+
+/** @type {(ms: number, zone: string) => number} */
+function offsetMs(ms, zone) {
+  const name = offsetName(ms, zone);
+  const [hours, minutes, seconds = 0] = name.slice(4).split(':').map(Number);
+  return (name[3] === '+' ? 1000 : -1000) * (3600 * hours + 60 * minutes + seconds);
+}
+
+/**
+ * @param {number} ms
+ * @return {string} such as 2027-01-08T10:00:00
+ */
+export const wallClock = (ms, zone = ZONE) => new Date(ms + offsetMs(ms, zone)).toISOString().slice(0, 19);
+
+/**
+ * @param {string} time such as 2027-01-08T10:00
+ * @return {number[]} when the clocks show it: never if they skip it, and twice if they go back over it
+ */
+export function momentsAt(time, zone = ZONE) {
+  const asUtc = Date.parse(`${time}Z`);
+  const offsets = Number.isNaN(asUtc) ? [] : [...new Set([asUtc - DAY_MS, asUtc + DAY_MS].map((ms) => offsetMs(ms, zone)))];
+  return offsets.filter((offset) => offsetMs(asUtc - offset, zone) === offset).map((offset) => asUtc - offset);
+}
