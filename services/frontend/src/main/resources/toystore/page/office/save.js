@@ -67,10 +67,13 @@ export function saving({kind, user}, existing, first) {
     }
   };
 
+  const {asked} = state;
+  // A dialog reports its end only at the next frame, when the next question can be open already.
+  const onClose = () => state.asked === asked && set({asked: undefined});
   const wording = existing ? {title: 'Change the sale now?', yes: 'Change it now'} : {title: `Add this ${kind}?`, yes: 'Add it now'};
   return {
     save, busy: Boolean(state.checking) || isWriting(),
     problem: state.problem && h('p', {class: 'caution', role: 'alert'}, state.problem),
-    question: state.asked && h(Question, {...wording, ...state.asked, onClose: () => set({asked: undefined})}),
+    question: asked && h(Question, {...wording, ...asked, onClose}),
   };
 }
