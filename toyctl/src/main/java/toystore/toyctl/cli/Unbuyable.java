@@ -1,5 +1,6 @@
 package toystore.toyctl.cli;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,9 @@ import toystore.protocol.api.PoolUse;
 
 /** Finds the products that nobody can buy, however long they wait. */
 final class Unbuyable {
+  /** The most by which the reserved and sold units of the API lag behind the free ones. */
+  private static final Duration LAG = Duration.ofSeconds(2);
+
   private Unbuyable() {}
 
   /** The warnings for the file of a new store. */
@@ -25,6 +29,16 @@ final class Unbuyable {
 
   /** The warnings for a product that a command has changed, or for all products of such a pool. */
   static List<String> afterChange(Sales sales, String name, boolean isPool, boolean isNew)
+      throws InterruptedException {
+    if (read(sales, name, isPool, isNew).isEmpty()) {
+      return List.of();
+    }
+    // In a rush, units have left the free ones before they show up as reserved or sold.
+    Thread.sleep(LAG);
+    return read(sales, name, isPool, isNew);
+  }
+
+  private static List<String> read(Sales sales, String name, boolean isPool, boolean isNew)
       throws InterruptedException {
     Map<String, StoredProduct> store = new LinkedHashMap<>();
     for (FullProduct product : isPool ? sales.products() : List.of(sales.product(name))) {

@@ -13,6 +13,9 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -64,6 +67,7 @@ class PoolCommandsTest {
   private final List<JsonNode> sent = new CopyOnWriteArrayList<>();
   private final List<FeedEvent> feed = new CopyOnWriteArrayList<>();
   private String now = "2020-01-31T09:00:00Z";
+  private final Queue<Pool> lagging = new ConcurrentLinkedQueue<>();
   private volatile FullProduct adult = ADULT;
   private volatile int statusOfFirstOrder = 404;
 
@@ -72,7 +76,7 @@ class PoolCommandsTest {
       sent.add(Json.tree(request.body()));
     }
     return switch (request.path()) {
-      case "/pools" -> Reply.data(List.of(HALL));
+      case "/pools" -> Reply.data(List.of(Objects.requireNonNullElse(lagging.poll(), HALL)));
       case "/pools/Hall" -> Reply.data(HALL);
       case "/products" ->
           Reply.data(
@@ -104,7 +108,7 @@ class PoolCommandsTest {
   private CliHarness.Result run(String command) throws IOException {
     CliHarness cli = CliHarness.onFreePorts(directory);
     try (FakeServer _ = new FakeServer(cli.portBase + 3, this::answer)) {
-      return cli.run(command.split(" ", -1));
+      return cli.runWithoutPauses(command.split(" ", -1));
     }
   }
 
@@ -204,6 +208,14 @@ class PoolCommandsTest {
     assertThat(run(command).err())
         .contains(
             "nobody can buy", "'Adult' needs 7 places of 'Hall', whose limit for a customer is 6");
+  }
+
+  @Test
+  @DisplayName("A pool that sells out as it opens is not taken for one without places")
+  void laggingSalesCauseNoWarning() throws IOException {
+    lagging.add(new Pool("Hall", 0, 0, 0, 6, NINE, null, SaleState.OPEN, true, 0, 2, 9));
+    assertThat(run("pool set Hall --opens-at now").err()).isEmpty();
+    assertThat(lagging).isEmpty();
   }
 
   @Test
