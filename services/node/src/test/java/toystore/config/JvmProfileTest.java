@@ -59,7 +59,7 @@ class JvmProfileTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', 128",
+    "'', 160",
     "-Xmx2G, 2048",
     "-Xmx1g -Xmx65536k, 64",
     "-Xmx104857600 -Xms1g, 100",

@@ -23,6 +23,7 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.codec.Json;
+import toystore.protocol.pool.CatalogSize;
 import toystore.protocol.pool.TermsChange;
 
 /** Decides which changes make the products of a store as a file describes them. */
@@ -167,6 +168,10 @@ final class ImportPlan {
       throw new ConfigException(
           "a store can have at most %s products, retired ones included; it has %s, and the file adds %s"
               .formatted(ProductCsv.MAX_PRODUCTS, store.size(), added));
+    }
+    long bytes = StoredProduct.bytes(after.values());
+    if (bytes > CatalogSize.MAX_BYTES && bytes > StoredProduct.bytes(store.values())) {
+      throw new ConfigException(CatalogSize.refusal(bytes));
     }
     effects = new ImportEffects(store, after, mode);
     for (Item row : resolved.items()) {

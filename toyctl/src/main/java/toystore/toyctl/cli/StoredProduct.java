@@ -3,6 +3,7 @@ package toystore.toyctl.cli;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.CatalogSize;
 import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cli.ImportPlan.Quantities;
@@ -66,6 +68,16 @@ record StoredProduct(
 
   List<PoolUse> uses() {
     return ItemTerms.uses(terms());
+  }
+
+  /** The {@link CatalogSize} of these rows, without the sale times of products that use no pool. */
+  static long bytes(Collection<StoredProduct> rows) {
+    long bytes = 0;
+    for (StoredProduct row : rows) {
+      boolean shared = row.product.pool() || !row.uses().isEmpty();
+      bytes += CatalogSize.of(row.product.name(), shared ? row.uses() : null);
+    }
+    return bytes;
   }
 
   long limit() {

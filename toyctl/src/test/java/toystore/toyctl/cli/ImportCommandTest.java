@@ -246,6 +246,27 @@ class ImportCommandTest {
   }
 
   @Test
+  @DisplayName("A file beyond the size of a catalog is refused before any of it is sent")
+  void oversizedFileIsRefused() throws IOException {
+    List<String> pools =
+        Stream.of("A", "B", "C", "D", "E", "F", "G", "H").map(("日".repeat(63))::concat).toList();
+    StringBuilder text = new StringBuilder("name,is_pool,price,quantity,uses\n");
+    pools.forEach(pool -> text.append(pool).append(",yes,,5,\n"));
+    for (int i = 0; i < 24_000; i++) {
+      text.append("Stay ")
+          .append(i)
+          .append(",no,1,5,")
+          .append(String.join("+", pools))
+          .append('\n');
+    }
+
+    assertThat(imports(text.toString()).err()).contains("at most 50000000");
+    assertThat(sent).isEmpty();
+    assertThat(cli.run("up", "--catalog", file(text.toString())).err())
+        .contains("at most 50000000");
+  }
+
+  @Test
   @DisplayName("Each edit that has no effect, or one that does not last, gets a warning")
   void editsWithoutEffectAreNamed() throws IOException {
     Stream.of("A", "B", "Old name").forEach(name -> has(name, 5, 0, false));
