@@ -264,7 +264,7 @@ class DocumentedCommandsTest {
 
   /**
    * A regular expression that matches the shown output. Parts that differ from run to run are
-   * patterns.
+   * patterns. A line "…" stands for any lines, and "…" in the place of a value for any text.
    */
   private static Pattern asPattern(String shown) {
     String pattern =
@@ -277,6 +277,10 @@ class DocumentedCommandsTest {
                         : Pattern.quote(line)
                             .replaceAll("pid \\d+", "pid \\\\E\\\\d+\\\\Q")
                             .replaceAll("[0-9a-f]{16}…", "\\\\E[0-9a-f]{16}\\\\Q…")
+                            .replaceAll("(?<=[\":,])…", "\\\\E.*\\\\Q")
+                            .replaceAll("(?<=time_ms\":)\\d+", "\\\\E\\\\d+\\\\Q")
+                            .replaceAll(
+                                "(?<=(placed_at|day|minute)\":\")[^\"]+", "\\\\E[-0-9T:.Z]+\\\\Q")
                             .replaceAll(UUID, "\\\\E" + UUID + "\\\\Q")
                             .replaceAll("(?<=expires_in\":)600", "\\\\E(?:600|5\\\\d\\\\d)\\\\Q")
                             .replaceAll("log of order-\\d", "log of order-\\\\E[123]\\\\Q")

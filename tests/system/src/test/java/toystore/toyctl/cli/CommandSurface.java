@@ -19,14 +19,19 @@ import toystore.toyctl.cluster.process.Distribution;
 public final class CommandSurface {
   private CommandSurface() {}
 
-  public static Set<String> facts() throws IllegalAccessException {
-    Set<String> facts = new TreeSet<>();
+  /** The command toyctl with all its subcommands. */
+  public static CommandSpec commands() {
     PrintWriter output = new PrintWriter(new StringWriter());
     try (Interruption interruption = new Interruption()) {
       Invocation invocation =
           new Invocation(output, output, Distribution::installed, List.of(), interruption);
-      describe(ToyctlMain.commandLine(invocation, name -> true).getCommandSpec(), facts);
+      return ToyctlMain.commandLine(invocation, name -> true).getCommandSpec();
     }
+  }
+
+  public static Set<String> facts() throws IllegalAccessException {
+    Set<String> facts = new TreeSet<>();
+    describe(commands(), facts);
     for (Field code : ExitCode.class.getFields()) {
       facts.add("exit code " + code.getName() + " = " + code.get(null));
     }

@@ -1,0 +1,58 @@
+package toystore.tests.system.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.toyctl.cli.CommandSurface;
+
+/**
+ * Compares the generated pages of the reference with their sources. With {@code -Dreference.renew},
+ * this test writes the pages instead.
+ */
+class GeneratedReferenceTest {
+  private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
+
+  @Test
+  @DisplayName("The page of commands agrees with the help of toyctl")
+  void commandsAreCurrent() throws IOException {
+    assertCurrent("commands", CommandsReference.of(CommandSurface.commands()));
+  }
+
+  @Test
+  @DisplayName("The page of settings agrees with the file of defaults")
+  void settingsAreCurrent() throws IOException {
+    assertCurrent("settings", SettingsReference.of(read("config/toystore.yaml")));
+  }
+
+  @Test
+  @DisplayName("The page of routes agrees with openapi.yaml, and each route has an example")
+  void routesAreCurrent() throws IOException {
+    String api = read("services/frontend/src/main/resources/toystore/frontend/openapi.yaml");
+    String examples =
+        read("tests/system/src/test/resources/toystore/tests/system/route-examples.txt");
+
+    assertCurrent("routes", RoutesReference.of(new YAMLMapper().readTree(api), examples));
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(HOME.resolve(file));
+  }
+
+  private static void assertCurrent(String name, String expected) throws IOException {
+    Path page = HOME.resolve("docs/reference/" + name + ".md");
+    if (System.getProperty("reference.renew") != null) {
+      Files.writeString(page, expected);
+    }
+    assertThat(page)
+        .as(
+            "to renew: mvn verify -Dreference.renew -Dtest=GeneratedReferenceTest"
+                + " -Dsurefire.failIfNoSpecifiedTests=false")
+        .usingCharset("UTF-8")
+        .hasContent(expected);
+  }
+}
