@@ -12,7 +12,8 @@ final class DrawText {
       """
       checked: the order of the places, and that nobody passed a basket that certainly fitted
       not checked: who the buyers are, products that have left the pool, and the choice of the seed
-      (whoever controls the store's disks can draw again)""";
+      (whoever controls the store's disks can draw again)
+      a missing draw is found only for the pool's present opens_at""";
 
   private static final String HOW_TO_CHECK =
       """

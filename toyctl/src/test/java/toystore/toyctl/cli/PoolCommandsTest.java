@@ -282,7 +282,7 @@ class PoolCommandsTest {
     assertThat(run("pool draw Hall").out()).endsWith("nobody has had a turn\n");
     event("reserved", "a");
     assertThat(run("pool draw Hall").out())
-        .contains("can draw again")
+        .contains("can draw again", "only for the pool's present opens_at")
         .endsWith("the turns followed the draw\n");
     event("waiting", "late");
     event("reserved", "late");
