@@ -9,12 +9,18 @@ import { FREE, report, type Records } from './records.js';
 /** The purpose of the refund of a payment that has got no tickets. */
 const WHOLE = 'no-tickets';
 const [FIRST_PAUSE_MS, MAX_PAUSE_MS] = [1_000, 3_600_000];
+/** For this long after an error, Stripe may still make the refund. */
+const DOUBT_MS = 24 * 3_600_000;
 
 interface Debt {
   basket: string;
   /** The shop refunds once for each basket and purpose. */
   purpose: string;
   cents: number;
+  /** The order of a cancellation, and the units that it has left. */
+  leaves?: { order_number: number; remaining: number };
+  /** The last request for this refund. It is recorded before Stripe gets it. */
+  attempt?: { amount: number; time: number };
 }
 
 export class Refunds {
@@ -47,7 +53,8 @@ export class Refunds {
         const { checkout: basket, order_number, quantity, remaining, unit_price } = event.data;
         const purpose = `order-${order_number}-down-to-${remaining}`;
         const cents = Number(toCents(unit_price ?? '0')) * quantity;
-        if (basket && cents > 0) await this.owe({ basket, purpose, cents });
+        const leaves = { order_number, remaining };
+        if (basket && cents > 0) await this.owe({ basket, purpose, cents, leaves });
       } else if (performance.now() - saved < 1_000) {
         continue; // A rush has too many events to save each place. Reading again is harmless.
       }
@@ -71,17 +78,23 @@ export class Refunds {
 
   private async tryToPay(key: string): Promise<void> {
     const { debts, refunds, problems } = this.records;
-    const debt = await debts.get(key);
-    if (debt && !(await refunds.get(key))) {
+    const record = await debts.get(key);
+    if (record && !(await refunds.get(key))) {
+      const debt = JSON.parse(record) as Debt;
+      let outcome;
       try {
-        await this.pay(key, JSON.parse(debt) as Debt);
+        outcome = await this.pay(key, debt);
         await problems.delete(key);
       } catch (error) {
-        const why = `${debt} is not refunded: ${(error as Error).message}`;
+        const why = `${record} is not refunded: ${(error as Error).message}`;
         if (!isFinal(error)) return this.delay(key, why);
-        await report(this.records, key, `${why}\nThe shop has given up. Pay it yourself.`);
+        const advice = "Check the payment's refunds, and pay what is missing.";
+        await report(this.records, key, `${why}\nThe shop has given up. ${advice}`);
       }
-      await refunds.insert(key, debt);
+      // A cancellation that a restore has lost can come again, and then has the same key.
+      if (outcome !== 'nothing due' || debt.purpose === WHOLE) {
+        await refunds.insert(key, JSON.stringify({ ...debt, attempt: undefined }));
+      }
     }
     await debts.delete(key);
     this.delays.delete(key);
@@ -90,11 +103,14 @@ export class Refunds {
   private async delay(key: string, why: string): Promise<void> {
     const pauseMs = Math.min(2 * (this.delays.get(key)?.pauseMs ?? FIRST_PAUSE_MS), MAX_PAUSE_MS);
     this.delays.set(key, { pauseMs, until: performance.now() + pauseMs });
-    const advice = 'To pay it yourself, first move its record from debts to refunds.';
+    const advice =
+      'To pay it yourself, first move its record from debts to refunds. Stripe may still make ' +
+      'the refund, so then wait a day, open the payment, and check its refunds before you pay.';
     await report(this.records, key, `${why}\nThe shop tries again. ${advice}`);
   }
 
-  private async pay(key: string, { basket, purpose, cents }: Debt): Promise<void> {
+  private async pay(key: string, debt: Debt): Promise<'nothing due' | void> {
+    const { basket, purpose, cents, attempt } = debt;
     const id = (await this.records.sessions.get(basket)) ?? FREE;
     if (id === FREE) return; // This shop has taken no money for it.
     const session = await this.stripe.checkout.sessions.retrieve(id);
@@ -106,18 +122,26 @@ export class Refunds {
     const payment_intent = session.payment_intent as string;
 
     // Stripe's list also has the refunds by hand, and those whose answer the shop never got.
+    const unlisted = await this.attemptsBeside(debt);
     let refunded = 0;
     for await (const earlier of this.stripe.refunds.list({ payment_intent, limit: 100 })) {
       if (earlier.metadata?.purpose === purpose) return this.check(earlier);
       if (!hasFailed(earlier)) refunded += earlier.amount;
+      unlisted.delete(earlier.metadata?.purpose ?? '');
     }
-    const due = purpose === WHOLE ? cents : await this.worthOfCancelled(basket);
-    const amount = Math.max(0, Math.min(cents, due - refunded));
+    unlisted.forEach((amount) => (refunded += amount));
+    const due = purpose === WHOLE ? cents : await this.worthOfCancelled(debt);
+    const amount = attempt?.amount ?? Math.max(0, Math.min(cents, due - refunded));
+    if (attempt && amount > due - refunded) {
+      throw new Error(`Stripe has not made a refund of ${amount} cents yet, and less is due now`);
+    }
     if (amount < cents) {
       const note = `${payment_intent} has refunds of ${refunded} cents, and ${due} are due in all`;
       await report(this.records, `${key}-less`, `${note}. The shop pays ${amount}, not ${cents}.`);
     }
-    if (amount === 0) return;
+    if (amount === 0) return 'nothing due';
+    const attempted: Debt = { ...debt, attempt: { amount, time: Date.now() } };
+    await this.records.debts.set(key, JSON.stringify(attempted));
     // After status 500, Stripe may still make the refund, so a new key could pay twice. With the
     // same key it repeats the 500 for a day, and then takes the request as a new one.
     const options = { idempotencyKey: `${id}-${purpose}` };
@@ -126,9 +150,30 @@ export class Refunds {
     );
   }
 
-  private async worthOfCancelled(basket: string): Promise<number> {
+  /** The amounts of the basket's other refunds that Stripe may still make, by their purpose. */
+  private async attemptsBeside({ basket, purpose }: Debt): Promise<Map<string, number>> {
+    const { debts, refunds } = this.records;
+    const amounts = new Map<string, number>();
+    // A record that a person has moved to `refunds` keeps its attempt, but nobody repeats that.
+    for (const table of [debts, refunds]) {
+      for (const key of (await table.keys()).filter((key) => key.startsWith(`${basket}-`))) {
+        const { attempt, ...other } = JSON.parse((await table.get(key)) ?? '{}') as Debt;
+        const isOpen = attempt && (table === debts || Date.now() - attempt.time < DOUBT_MS);
+        if (isOpen && other.purpose !== purpose) amounts.set(other.purpose, attempt.amount);
+      }
+    }
+    return amounts;
+  }
+
+  /** The price of the basket's cancelled tickets, or 0 if a restore has lost this cancellation. */
+  private async worthOfCancelled({ basket, leaves }: Debt): Promise<number> {
     const checkout = await this.store.checkout(basket);
     const cancelled = await cancelledUnits(this.store, checkout);
+    if (leaves) {
+      const line = checkout.lines.find((one) => one.order_number === leaves.order_number);
+      const left = (line?.quantity ?? 0) - (cancelled.get(leaves.order_number) ?? 0);
+      if (left > leaves.remaining) return 0;
+    }
     return checkout.lines.reduce(
       (sum, { order_number = -1, unit_price }) =>
         sum + (cancelled.get(order_number) ?? 0) * Number(toCents(unit_price)),
@@ -162,8 +207,6 @@ function hasFailed({ status }: Stripe.Refund): boolean {
 
 /** Whether Stripe has refused this very refund, for example of a payment that is disputed. */
 function isFinal(error: unknown): boolean {
-  const { StripeInvalidRequestError, StripeIdempotencyError, StripeCardError } = Stripe.errors;
-  return [StripeInvalidRequestError, StripeIdempotencyError, StripeCardError].some(
-    (type) => error instanceof type,
-  );
+  const { StripeInvalidRequestError, StripeCardError } = Stripe.errors;
+  return error instanceof StripeInvalidRequestError || error instanceof StripeCardError;
 }

@@ -28,7 +28,7 @@ class InvalidParameters extends ApiError {}
 export class Gate {
   /** The clock, in ms. A test can move it. */
   now = () => Date.now();
-  /** Runs an endpoint. A test can throw an ApiError before or after the work. */
+  /** Runs an endpoint. A test can throw an ApiError before or after the work, or do it later. */
   run = (_route: string, _parameters: string, work: () => object): object => work();
 
   private readonly arrivals = new Map<string, number[]>();

@@ -272,11 +272,11 @@ export function shopTests(example: ExampleStore): void {
         const bought = await tickets();
         await bought.byHand(2500);
         await bought.cancel();
-        await bought.expect(1, [2500]);
+        await until('it is noted', async () => /pays 0,/.test(await problemsOf(bought.id)));
         await bought.cancel();
-        await bought.expect(2, [2500, 1500]);
+        await bought.expect(1, [2500, 1500]);
         await bought.cancel();
-        await bought.expect(3, [2500, 1500, 2000]);
+        await bought.expect(2, [2500, 1500, 2000]);
         assert.match(await problemsOf(bought.id), /pays 1500, not 2000/);
       });
 

@@ -1,0 +1,150 @@
+// The shop's refunds when Stripe is late, the seller refunds by hand, or the store is restored.
+
+import assert from 'node:assert/strict';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import Stripe from 'stripe';
+import { StoreError, ToyStore } from 'toystore-client';
+import { recordsIn } from '../example/records.js';
+import { Refunds } from '../example/refunds.js';
+import { ApiError } from '../example/stand-in-gate.js';
+import { StandIn } from '../example/stand-in.js';
+import { error, failure, frontEnd, ok } from './support.js';
+
+const debt = (remaining: number) => `b-order-7-down-to-${remaining}`;
+
+/** A shop whose basket `b` is paid, and has become the order 7 of three tickets of 20.00. */
+async function start(t: TestContext) {
+  t.mock.method(console, 'error', () => {});
+  const directory = await mkdtemp(join(tmpdir(), 'toystore-refunds-'));
+  t.after(() => rm(directory, { recursive: true }));
+  const records = recordsIn(directory);
+  const standIn = new StandIn((await frontEnd(t, ok({}))).url);
+  const { STRIPE_SECRET_KEY: key, STRIPE_STAND_IN_PORT: port } = await standIn.listen();
+  t.after(() => standIn.server.close().closeAllConnections());
+  const address = { host: '127.0.0.1', port, protocol: 'http' } as const;
+  const stripe = new Stripe(key, { ...address, maxNetworkRetries: 0 });
+  const price_data = { currency: 'eur', unit_amount: 2000, product_data: { name: 'Seat' } };
+  const { id, url } = await stripe.checkout.sessions.create({
+    mode: 'payment',
+    success_url: 'http://127.0.0.1/',
+    line_items: [{ quantity: 3, price_data }],
+  });
+  await fetch(url ?? '', { method: 'POST', redirect: 'manual' });
+  await records.sessions.insert('b', id);
+  const payment_intent = standIn.sessions.get(id)?.payment_intent as string;
+
+  const line = { order_number: 7, quantity: 3, unit_price: 20 };
+  const events: object[] = [];
+  let cancelled = 0;
+  const front = await frontEnd(t, (response, request) => {
+    const feed = () => (events.length > 0 ? ok(events.splice(0)) : error(400));
+    const units = ok([{ order_number: 7, quantity: cancelled }]);
+    const other = request.url?.startsWith('/checkouts') ? ok({ lines: [line] }) : units;
+    (request.url?.startsWith('/events') ? feed() : other)(response, request);
+  });
+  const store = new ToyStore(front.url, { timeoutMs: 60_000 });
+  t.after(() => store.close());
+  const refunds = new Refunds(store, stripe, records);
+
+  return {
+    records,
+    amounts: () => standIn.refunds.map(({ amount }) => amount),
+    byHand: (amount: number) => stripe.refunds.create({ payment_intent, amount }),
+    pay: (remaining: number) => refunds['tryToPay'](debt(remaining)),
+    loseLastCancellation: () => cancelled--,
+    passDay: () => (standIn.gate.now = () => Date.now() + 86_400_000),
+    async cancel() {
+      const data = { ...line, checkout: 'b', quantity: 1, remaining: 3 - ++cancelled };
+      events.push({ id: 'e', type: 'order.cancelled', data });
+      await failure(StoreError, refunds.followCancellations());
+    },
+    /** Answers the next refund with this error. The returned function makes it after all. */
+    failNextRefund(answer = new ApiError(500, 'broken')) {
+      let hidden: (() => object) | undefined;
+      standIn.gate.run = (route, _, work) => {
+        if (hidden || route !== 'POST /v1/refunds') return work();
+        hidden = work;
+        throw answer;
+      };
+      return () => hidden?.();
+    },
+  };
+}
+
+for (const isMoved of [false, true]) {
+  test(`a refund that Stripe may still make counts${isMoved ? ', also if a person has taken it over' : ''}`, async (t) => {
+    const shop = await start(t);
+    await shop.byHand(2000);
+    await shop.cancel();
+    await shop.cancel();
+    const makeLate = shop.failNextRefund();
+    await shop.pay(2);
+    if (isMoved) {
+      await shop.records.refunds.insert(debt(2), (await shop.records.debts.get(debt(2))) ?? '');
+      await shop.records.debts.delete(debt(2));
+    }
+    await shop.pay(1);
+    makeLate();
+    await shop.pay(2);
+
+    assert.deepEqual(shop.amounts(), [2000, 2000]);
+    assert.deepEqual(await shop.records.debts.keys(), []);
+  });
+}
+
+test('a refund is repeated with its first amount', async (t) => {
+  const shop = await start(t);
+  await shop.byHand(500);
+  await shop.cancel();
+  shop.failNextRefund();
+  await shop.pay(2);
+  await shop.cancel();
+  await shop.pay(2);
+  await shop.pay(1);
+  shop.passDay();
+  await shop.pay(2);
+
+  assert.deepEqual(shop.amounts(), [500, 2000, 1500]);
+});
+
+test('a refund is not repeated after the seller has made it by hand', async (t) => {
+  const shop = await start(t);
+  await shop.cancel();
+  shop.failNextRefund();
+  await shop.pay(2);
+  await shop.byHand(2000);
+  shop.passDay();
+  await shop.pay(2);
+
+  assert.deepEqual(shop.amounts(), [2000]);
+});
+
+for (const kept of [0, 1]) {
+  test(`a ticket is refunded when it is returned again after a restore that kept ${kept} before it`, async (t) => {
+    const shop = await start(t);
+    for (let i = 0; i <= kept; i++) await shop.cancel();
+    shop.loseLastCancellation();
+    await shop.pay(2 - kept);
+    await shop.pay(2);
+    assert.deepEqual(shop.amounts(), Array<number>(kept).fill(2000));
+    await shop.cancel();
+    await shop.pay(2 - kept);
+
+    assert.deepEqual(shop.amounts(), Array<number>(kept + 1).fill(2000));
+  });
+}
+
+for (const answer of [new ApiError(500, 'broken'), new ApiError(400, 'key', 'idempotency_error')]) {
+  test(`after status ${answer.status} with an unknown outcome, the advice is to wait`, async (t) => {
+    const shop = await start(t);
+    await shop.cancel();
+    shop.failNextRefund(answer);
+    await shop.pay(2);
+
+    assert.match((await shop.records.problems.get(debt(2))) ?? '', /wait a day.*its refunds/);
+    assert.deepEqual(await shop.records.debts.keys(), [debt(2)]);
+  });
+}
