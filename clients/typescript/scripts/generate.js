@@ -40,11 +40,16 @@ if (ambiguous) {
   throw new Error(`the field ${ambiguous.name} is money (multipleOf: 0.01) in only some schemas`);
 }
 
+const allNames = [...new Set(fields.map((f) => f.name).filter((name) => /^[a-z]/.test(name)))];
+allNames.sort();
+
 const text = `// Generated from openapi.yaml by "npm run generate". Do not edit.
 
 import type { Money } from './money.js';
 
 export const moneyFields: ReadonlySet<string> = new Set(${JSON.stringify([...names].sort())});
+
+export const fieldNames: ReadonlySet<string> = new Set(${JSON.stringify(allNames)});
 
 ${types}`;
 

@@ -1,4 +1,4 @@
-import { fields, only } from './arguments.js';
+import { callOptions, checkedOptions, fields } from './arguments.js';
 import { Connections } from './connections.js';
 import { headerText, read, write, type Parts } from './request.js';
 import { Retries, type Reply } from './retries.js';
@@ -62,7 +62,7 @@ export class Api {
     route: P,
     options: T.PostOptions<P>,
   ): Promise<T.Answer<T.PostBody<P>>> {
-    const parts = only(options as Parts, 'path', 'body', 'key', 'signal', 'timeoutMs');
+    const parts = checkedOptions(options as Parts);
     return answer(await this.#retries.send(write(route, parts), parts));
   }
 
@@ -79,7 +79,11 @@ export class Api {
       if (page.next === undefined) {
         return;
       }
-      parts = { ...parts, query: { ...parts.query, after: page.next } };
+      parts = {
+        ...callOptions(parts),
+        path: parts.path,
+        query: { ...parts.query, after: page.next },
+      };
     }
   }
 
@@ -117,7 +121,7 @@ export class Api {
 }
 
 function partsOfRead(options: unknown): Parts {
-  return only(options as Parts, 'path', 'query', 'key', 'signal', 'timeoutMs');
+  return checkedOptions(options as Parts);
 }
 
 function answer<Body>({ response: { headers }, body }: Reply): T.Answer<Body> {

@@ -1,7 +1,8 @@
-// Refuses what the types forbid and the store would never see, such as a misspelled option. Plain
-// JavaScript can pass it. No message contains a value, because it may be a secret.
+// Refuses what the types forbid and the store would never see, such as a text in place of options.
+// Plain JavaScript can pass it. The types allow further fields in an object, so those are ignored.
+// No message contains a value, because it may be a secret.
 
-import type { WriteOptions } from './types.js';
+import type { CallOptions, WriteOptions } from './types.js';
 
 /** Such as `Object`, `Map` or `Null`. Unlike `instanceof`, this also works in Jest's sandbox. */
 export function kindOf(value: unknown): string {
@@ -10,30 +11,27 @@ export function kindOf(value: unknown): string {
 
 /** Returns an object whose content is in its fields, which that of a text or a `Map` is not. */
 export function fields<T extends object>(what: string, value: T | undefined): T {
-  if (value !== undefined && value !== null && kindOf(value) !== 'Object') {
+  const given = value ?? ({} as T);
+  const isOpaque = ['AbortSignal', 'Date', 'Promise'].includes(kindOf(given));
+  if (typeof given !== 'object' || Symbol.iterator in given || isOpaque) {
     throw new TypeError(`${what} must be a plain object, not of the type ${kindOf(value)}`);
   }
-  return value ?? ({} as T);
+  return given;
 }
 
-/** Returns the options with these names, and refuses any other. */
-export function only<T extends object>(given: T | undefined, ...names: (keyof T & string)[]): T {
-  const options = kindOf(given) === 'AbortController' ? (given as T) : fields('options', given);
-  for (const [name, value] of Object.entries(options)) {
-    if (value !== undefined && !(names as string[]).includes(name)) {
-      throw new TypeError(`this call has no option ${name}; it takes ${names.join(', ')}`);
-    }
-  }
-  const { signal } = options as WriteOptions;
+export function checkedOptions<T extends CallOptions>(given: T | undefined): T {
+  const options = fields('options', given);
+  const { signal } = options;
   if (signal && typeof signal.addEventListener !== 'function') {
     throw new TypeError(`signal must be an AbortSignal, not of the type ${kindOf(signal)}`);
   }
-  return Object.fromEntries(names.map((name) => [name, options[name]])) as T;
+  return options;
 }
 
-/** A read takes a key too, so that it can share its options with a write. */
+/** The options of a method, which sets the path itself. A getter gives its value too. */
 export function callOptions(given: WriteOptions | undefined): WriteOptions {
-  return only(given, 'key', 'signal', 'timeoutMs');
+  const { key, signal, timeoutMs, ...others } = checkedOptions(given);
+  return { ...others, path: undefined, key, signal, timeoutMs } as WriteOptions;
 }
 
 /** Refuses a value that is given and has another type. */

@@ -33,6 +33,12 @@ export class NoAnswer extends Error {
   }
 }
 
+/** What to do if a kept connection stays silent. Its request goes on. */
+export interface Stall {
+  afterMs: number;
+  react: () => unknown;
+}
+
 export class Connections {
   readonly frontEnds: URL[];
   readonly #plain = new http.Agent({ keepAlive: true });
@@ -69,6 +75,7 @@ export class Connections {
     limitMs: number,
     signal: AbortSignal | undefined,
     receive: (response: http.IncomingMessage) => Promise<T>,
+    stall?: Stall,
   ): Promise<T> {
     const encrypted = frontEnd.protocol === 'https:';
     const kept = encrypted ? this.#encrypted : this.#plain;
@@ -105,15 +112,25 @@ export class Connections {
         void this.#isSilent(frontEnd).then((is) => is && giveUp(new Error('the host is silent')));
       }
     }, PATIENCE_MS);
+    // A firewall that has silently dropped this connection has dropped the idle ones too.
+    const closeIdle = () =>
+      Object.values(kept.freeSockets)
+        .flat()
+        .forEach((idle) => idle?.destroy());
+    const stalled =
+      stall &&
+      setTimeout(() => {
+        if (sent.reusedSocket) {
+          closeIdle();
+          stall.react();
+        }
+      }, stall.afterMs);
     try {
       return await outcome;
     } catch (cause) {
       sent.destroy();
       if (cause instanceof Overdue) {
-        // A firewall that has silently dropped this connection has dropped the idle ones too.
-        Object.values(kept.freeSockets)
-          .flat()
-          .forEach((idle) => idle?.destroy());
+        closeIdle();
       }
       const untrusted = (socket as TLSSocket | undefined)?.authorizationError;
       throw new NoAnswer(
@@ -124,6 +141,7 @@ export class Connections {
     } finally {
       clearTimeout(limit);
       clearTimeout(patience);
+      clearTimeout(stalled);
       signal?.removeEventListener('abort', abort);
     }
   }
@@ -158,7 +176,7 @@ export class Connections {
   }
 }
 
-export class Overdue extends Error {
+class Overdue extends Error {
   constructor(limitMs: number) {
     super(`no answer within ${Math.round(limitMs)} ms`);
   }

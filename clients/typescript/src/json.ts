@@ -2,7 +2,7 @@
 // rounds a number before a reviver sees it, so the quotes are added and removed in the JSON text.
 
 import { kindOf } from './arguments.js';
-import { moneyFields } from './generated.js';
+import { fieldNames, moneyFields } from './generated.js';
 import { fromCents, toCents, type Money } from './money.js';
 
 // Both patterns consume every string whole, so that they never match inside one.
@@ -22,7 +22,10 @@ export function parse(json: string): unknown {
 /** Throws a `TypeError` for a value that would arrive changed. */
 export function stringify(body: unknown): string {
   return JSON.stringify(body, function (this: Record<string, unknown>, name, value: unknown) {
-    checkExact(name, this[name], value);
+    // The caller's own fields, such as methods, may be left out.
+    if (fieldNames.has(name) || Array.isArray(this)) {
+      checkExact(name, this[name], value);
+    }
     return value !== undefined && moneyFields.has(name)
       ? fromCents(toCents(value as Money))
       : value;

@@ -31,6 +31,8 @@ export interface Parts extends WriteOptions {
   path?: Record<string, Value> | undefined;
   query?: Record<string, Value> | undefined;
   body?: unknown;
+  /** Other libraries have this name for `key`. */
+  idempotencyKey?: unknown;
 }
 
 export function read(route: string, parts: Parts, headers: Record<string, string> = {}): Request {
@@ -44,6 +46,10 @@ export function read(route: string, parts: Parts, headers: Record<string, string
 }
 
 export function write(route: string, parts: Parts): Request {
+  const needsKey = !/\/(confirm|release)$/.test(route);
+  if (needsKey && parts.key === undefined && parts.idempotencyKey !== undefined) {
+    throw new TypeError('this call has no option idempotencyKey; its name is key');
+  }
   const key = headerText('a key', parts.key === undefined ? randomUUID() : parts.key);
   const buysAtOnce = (parts.body as { confirm?: unknown } | undefined)?.confirm === true;
   return {
@@ -73,7 +79,7 @@ function target(route: string, parts: Parts): string {
   if (!/^\/[!-~]*$/.test(route) || (route.includes('?') && Object.keys(query).length > 0)) {
     throw new TypeError('a route must be like /products/{name}, with its values in path and query');
   }
-  const unused = Object.keys(path).find((name) => !route.includes(`{${name}}`));
+  const [unused] = route.includes('{') ? [] : Object.keys(path);
   if (unused !== undefined) {
     throw new TypeError(`the route has no place for {${unused}}`);
   }

@@ -3,14 +3,16 @@
 import { setMaxListeners } from 'node:events';
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { NoAnswer, Overdue, type Connections } from './connections.js';
+import { NoAnswer, type Connections, type Stall } from './connections.js';
 import { RefusedError, StoreError, UnavailableError, UnknownOutcomeError } from './errors.js';
 import { parse } from './json.js';
 import type { Request } from './request.js';
 import type { CallOptions, ErrorDetails } from './types.js';
 
-/** After this time, the next front end or a new connection gets the request. */
+/** If there are several front ends, the next one gets the request after this time. */
 const ATTEMPT_MS = 3_000;
+/** A sale waits in line for up to 5 s, and a copy of it would only make the line longer. */
+const WRITE_PATIENCE_MS = 6_000;
 const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 1_000;
 /** A longer timer of Node.js would fire at once. */
@@ -24,6 +26,8 @@ export interface Reply {
   response: IncomingMessage;
   body: unknown;
 }
+
+type Result = Reply | NoAnswer;
 
 export class Retries {
   readonly #closed = new AbortController();
@@ -55,14 +59,11 @@ export class Retries {
           if (leftMs <= 0) {
             throw attempts.outOfTime();
           }
-          const limitMs = attempts.nextLimitMs(leftMs, frontEnds.length);
-          const reply = attempts.judge(
-            await this.connections
-              .send(frontEnd, request, limitMs, signal, (response) => receive(request, response))
-              .catch((failure: NoAnswer) => failure),
-          );
-          if (reply) {
-            return reply;
+          for (const result of await this.#attempt(frontEnd, request, leftMs, signal)) {
+            const reply = attempts.judge(result);
+            if (reply) {
+              return reply;
+            }
           }
           signal.throwIfAborted();
           if (frontEnds[this.#current] === frontEnd) {
@@ -81,6 +82,47 @@ export class Retries {
     } finally {
       release();
     }
+  }
+
+  /**
+   * The only front end may be slow, or a firewall may have dropped the kept connection. So the
+   * request stays open, and a copy goes out on a new connection.
+   *
+   * @returns the result that settles the request, or else all results, with a refusal last
+   */
+  async #attempt(frontEnd: URL, request: Request, leftMs: number, call: AbortSignal) {
+    const { connections } = this;
+    const send = (limitMs: number, signal: AbortSignal, stall?: Stall): Promise<Result> =>
+      connections
+        .send(frontEnd, request, limitMs, signal, (response) => receive(request, response), stall)
+        .catch((failure: NoAnswer) => failure);
+    if (connections.frontEnds.length > 1) {
+      return [await send(request.isSlow ? leftMs : Math.min(leftMs, ATTEMPT_MS), call)];
+    }
+    const end = performance.now() + leftMs;
+    const settled = new AbortController();
+    const abort = () => settled.abort(call.reason);
+    call.addEventListener('abort', abort);
+    let winner: Result | undefined;
+    const race = async (limitMs: number, stall?: Stall) => {
+      const result = await send(limitMs, settled.signal, stall);
+      if (winner && !(result instanceof NoAnswer)) {
+        result.response.destroy();
+      } else if (settles(request, result)) {
+        winner = result;
+        settled.abort('settled');
+      }
+      return result;
+    };
+    let copy: Promise<Result> | undefined;
+    const first = await race(leftMs, {
+      afterMs: patienceMs(request, leftMs),
+      react: () => (copy = race(end - performance.now())),
+    });
+    const results = copy ? [first, await copy] : [first];
+    call.removeEventListener('abort', abort);
+    const rank = (result: Result) => Number(statusOf(result) === 409);
+    return winner ? [winner] : results.sort((a, b) => rank(a) - rank(b));
   }
 
   /** Throws the reason of the signal, or an error if the client is closed. */
@@ -122,7 +164,6 @@ class Attempts {
   #inDoubt = false;
   /** Whether an attempt may still be under way at a front end. */
   #lost = false;
-  #wasOverdue = false;
   #notBefore = 0;
   #untrusted?: NoAnswer;
   #last?: Error;
@@ -131,27 +172,17 @@ class Attempts {
 
   constructor(private readonly request: Request) {}
 
-  /** The only front end may be slow and not lost, so it is interrupted only once. */
-  nextLimitMs(leftMs: number, frontEnds: number): number {
-    if (this.request.isSlow || (frontEnds === 1 && this.#wasOverdue)) {
-      return leftMs;
-    }
-    return Math.min(ATTEMPT_MS, frontEnds === 1 ? leftMs / 2 : leftMs);
-  }
-
   /** Returns a success, throws if the call has failed, and returns nothing if it goes on. */
-  judge(result: Reply | NoAnswer): Reply | undefined {
+  judge(result: Result): Reply | undefined {
     if (result instanceof NoAnswer) {
       this.#last = result;
-      this.#wasOverdue ||= result.cause instanceof Overdue;
       this.#lost ||= result.kind === 'lost';
       this.#inDoubt ||= this.#lost;
       this.#untrusted = result.kind === 'untrusted' ? result : this.#untrusted;
       return undefined;
     }
     const { statusCode: status = 0, headers } = result.response;
-    const unchanged = status === 304 && 'If-None-Match' in this.request.headers;
-    if (unchanged || (status === 200 && isSuccess(this.request, result))) {
+    if (isSuccess(this.request, result)) {
       return result;
     }
     const details = errorIn(result.body);
@@ -208,6 +239,26 @@ class Attempts {
   }
 }
 
+/** An open copy can turn a refusal into an unknown outcome, so a short limit does not hasten it. */
+function patienceMs({ key, canOutliveRefusal }: Request, leftMs: number): number {
+  const longestMs = key ? WRITE_PATIENCE_MS : ATTEMPT_MS;
+  return canOutliveRefusal ? longestMs : Math.min(longestMs, leftMs / 2);
+}
+
+/** Whether this result holds whatever becomes of a copy of the request. */
+function settles(request: Request, result: Result): boolean {
+  if (result instanceof NoAnswer) {
+    return false;
+  }
+  const status = statusOf(result);
+  const isVerdict = VERDICTS.includes(status) && errorIn(result.body) !== undefined;
+  return isVerdict ? !(status === 409 && request.canOutliveRefusal) : isSuccess(request, result);
+}
+
+function statusOf(result: Result): number {
+  return result instanceof NoAnswer ? 0 : (result.response.statusCode ?? 0);
+}
+
 async function receive(request: Request, response: IncomingMessage): Promise<Reply> {
   if (isStream(request, response)) {
     return { response, body: undefined };
@@ -228,6 +279,9 @@ function isStream(request: Request, response: IncomingMessage): boolean {
 }
 
 function isSuccess(request: Request, { response, body }: Reply): boolean {
+  if (response.statusCode !== 200) {
+    return response.statusCode === 304 && 'If-None-Match' in request.headers;
+  }
   if (request.headers.Accept === 'text/event-stream') {
     return isStream(request, response);
   }

@@ -1,5 +1,5 @@
 import { Api } from './api.js';
-import { callOptions, checkType, fields, only } from './arguments.js';
+import { callOptions, checkedOptions, checkType, fields, kindOf } from './arguments.js';
 import { PlaceLostError, StoreError, UnavailableError } from './errors.js';
 import { jitter } from './retries.js';
 import type * as T from './types.js';
@@ -28,6 +28,9 @@ export class ToyStore extends Api {
   }
 
   async products(options?: T.CallOptions): Promise<T.Product[]> {
+    if (kindOf((options as { query?: unknown } | undefined)?.query) === 'Object') {
+      throw new TypeError("products returns all products; for a query, use list('/products')");
+    }
     return all(this.list('/products', { ...callOptions(options), query: full }));
   }
 
@@ -85,7 +88,7 @@ export class ToyStore extends Api {
     id: string,
     options: { longestMs?: number; signal?: AbortSignal } = {},
   ): Promise<T.Checkout> {
-    const { longestMs = Infinity, signal } = only(options, 'longestMs', 'signal');
+    const { longestMs = Infinity, signal } = checkedOptions(options);
     if (!(typeof longestMs === 'number' && longestMs >= 0)) {
       throw new TypeError(`longestMs must be a number of 0 or more, not ${longestMs}`);
     }
@@ -187,11 +190,11 @@ export class ToyStore extends Api {
    * @throws PlaceLostError if a restore has lost the reader's last event, or the next is archived
    */
   async *feed(options: FeedOptions = {}): AsyncGenerator<T.FeedEvent, void> {
-    options = only(options, 'after', 'follow', 'onUnavailable', 'signal');
+    options = checkedOptions(options);
     const { follow = true, onUnavailable, signal } = options;
     checkType('follow', follow, 'boolean');
     checkType('onUnavailable', onUnavailable ?? undefined, 'function');
-    for (let { after } = options; ; ) {
+    for (let { after } = options; ;) {
       const page = await this.#eventsAfter(after, signal).catch((error: unknown) => {
         if (!follow || !(error instanceof UnavailableError)) {
           throw error;

@@ -94,13 +94,46 @@ suite('retries', { concurrency: true }, () => {
     });
   }
 
-  test('the only front end gets a second attempt with the same key, and all the time for it', async (t) => {
-    const front = await frontEnd(t, hang, (...both) => setTimeout(bought, 3_500, ...both));
-    assert.equal(await new ToyStore(front.url, patient).buy(tux, { key: 'k' }), 7);
-    assert.deepEqual(
-      front.requests.map(({ key }) => key),
-      ['k', 'k'],
-    );
+  const late =
+    (ms: number, step: Step): Step =>
+    (...both) =>
+      setTimeout(step, ms, ...both);
+  const buy = (store: ToyStore) => store.buy(tux, { key: 'k' });
+  const read = (store: ToyStore) => store.pools();
+  const confirm = (store: ToyStore) => store.confirm('c', {}, { key: 'k' } as object);
+  type Race = [string, number, (store: ToyStore) => Promise<unknown>, Step[], string];
+  const races: Race[] = [
+    ['a slow read', 60_000, read, [late(5_000, ok([])), hang], 'done'],
+    ['a purchase that needs most of its time', 6_000, buy, [late(3_200, bought)], 'done'],
+    ['a refusal after a wait in line', 9_000, buy, [late(4_000, noStock)], 'RefusedError'],
+    ['two refusals', 60_000, buy, [late(8_000, noStock), noStock], 'RefusedError'],
+    ['a success after a refused copy', 60_000, buy, [late(8_000, bought), noStock], 'done'],
+    ['a success after a busy copy', 60_000, buy, [late(8_000, bought), downForLong], 'done'],
+    ['a late copy', 60_000, buy, [late(8_000, noStock), late(3_000, bought)], 'done'],
+    ['a lost copy', 60_000, buy, [late(8_000, noStock), hangUp], 'UnknownOutcomeError'],
+    ['a final refusal of a copy', 3_600_000, confirm, [hang, noStock], 'RefusedError'],
+  ];
+  for (const [name, timeoutMs, call, steps, expected] of races) {
+    test(`the only front end keeps its first attempt: ${name}`, async (t) => {
+      const front = await frontEnd(t, ok([]), ...steps);
+      const store = new ToyStore(front.url, { timeoutMs });
+      await store.pools(patient);
+      const outcome = await call(store).then(
+        () => 'done',
+        (thrown: Error) => thrown.name,
+      );
+      assert.equal(outcome, expected);
+      assert.deepEqual(
+        front.requests.slice(1).map(({ key }) => key),
+        steps.map(() => (call === read ? undefined : 'k')),
+      );
+    });
+  }
+
+  test('a request on a new connection gets no copy', async (t) => {
+    const front = await frontEnd(t, late(3_500, ok([])));
+    await new ToyStore(front.url, patient).pools();
+    assert.equal(front.requests.length, 1);
   });
 
   test('a front end that hangs is left, and so is one that stops within its answer', async (t) => {
@@ -289,8 +322,6 @@ suite('exact values', () => {
       ['key', () => store.buy(tux, { key: null })],
       ['signal', () => store.buy(tux, { signal: new AbortController() })],
       ['query', () => store.products({ query: { pool: 'Hall' } })],
-      ['headers', () => store.post('/orders', { body: tux, headers: {} })],
-      ['body', () => store.get('/products', { body: tux })],
       ['name', () => store.get('/products', { path: { name: 'Tux' } })],
       ['route', () => store.get('/products/Bär')],
       ['route', () => store.get('/products?limit=1', { query: { view: 'full' } })],
@@ -335,6 +366,34 @@ suite('exact values', () => {
       front.requests.map(({ url, body }) => body || url),
       [`{"user":"ada","changes":[{"name":"Tux","opens_at":"${time}"}]}`, '/orders/7?view=full'],
     );
+  });
+
+  test("arguments can have further fields of the caller's", async (t) => {
+    const front = await frontEnd(t, ok([]));
+    const { signal } = new AbortController();
+    const config = { timeoutMs: 60_000, [Symbol.toStringTag]: 'Module' };
+    const store = new ToyStore(front.url, config);
+    const checkout = { id: 'c', state: 'reserved', lines: [tux] };
+    const shared = { signal, timeoutMs: 60_000, key: 'k', user: 'ada', path: '/a', headers: {} };
+    const forStripe = { signal, idempotencyKey: 'k' };
+    const purchase = { ...tux, describe: () => 'a toy' };
+    const post = { signal, body: tux, user: 'ada' };
+    const calls = [
+      () => store.get('/checkouts/{id}', { path: checkout }),
+      () => store.awaitTurn('c', shared),
+      () => collect(store.feed({ ...shared, follow: false })),
+      () => store.products(shared),
+      () => store.product('Tux', new Request(front.url)),
+      () => store.confirm('c', {}, forStripe),
+      () => store.post('/orders', post),
+      () => store.buy(purchase, shared),
+    ];
+    const refused: string[] = [];
+    for (const call of calls) await call().catch(() => refused.push(String(call)));
+    assert.deepEqual(refused, []);
+    assert.equal(front.requests[0]?.url, '/checkouts/c');
+    const { key, body } = front.requests.at(-1) ?? assert.fail();
+    assert.deepEqual([key, body], ['k', JSON.stringify(tux)]);
   });
 
   test('wrong addresses, authorities and tokens are refused at once', () => {

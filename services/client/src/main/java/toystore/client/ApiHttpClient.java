@@ -11,7 +11,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +45,10 @@ public final class ApiHttpClient implements AutoCloseable {
   /** The JDK's client for addresses that begin with "https:". */
   private @Nullable HttpClient encrypted;
 
+  /** The clients that have got a response. The others have no kept connections. */
+  private final Set<HttpClient> used =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** The requests that {@link #close} must end. */
@@ -66,7 +73,8 @@ public final class ApiHttpClient implements AutoCloseable {
   /**
    * Creates a client for a program that runs for long, so that a firewall may drop its connections.
    *
-   * @param silence ends requests to a silent host before their limit, or null to wait
+   * @param silence ends requests to a silent host before their limit, or null if there is only one
+   *     front end. A request may then be sent twice: see {@link RequestCopy}
    */
   ApiHttpClient(@Nullable StoreAccess access, @Nullable SilentHostCheck silence) {
     this(access, silence, true);
@@ -77,11 +85,6 @@ public final class ApiHttpClient implements AutoCloseable {
     this.access = access;
     this.silence = silence;
     this.expectsDrops = expectsDrops;
-  }
-
-  /** Whether new connections replace the kept ones after a request has timed out. */
-  boolean expectsDrops() {
-    return expectsDrops;
   }
 
   /** An HTTP response with any status. */
@@ -110,12 +113,12 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   public Response get(String url, Duration limit) throws IOException, InterruptedException {
-    return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit);
+    return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit, false, RequestCopy.READ);
   }
 
   /** Like {@link #get}, for a request that may wait for long. It avoids a dropped connection. */
   Response getSlow(String url, Duration limit) throws IOException, InterruptedException {
-    return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit, expectsDrops);
+    return send(HttpRequest.newBuilder(URI.create(url)).GET(), limit, expectsDrops, null);
   }
 
   /**
@@ -133,7 +136,7 @@ public final class ApiHttpClient implements AutoCloseable {
     if (key != null) {
       request.header(ApiPaths.IDEMPOTENCY_KEY, HeaderText.exact("an Idempotency-Key", key));
     }
-    return send(request, limit);
+    return send(request, limit, false, expectsDrops ? RequestCopy.ofPost(url, json) : null);
   }
 
   private synchronized HttpClient client(boolean encrypt) throws IOException {
@@ -198,17 +201,25 @@ public final class ApiHttpClient implements AutoCloseable {
    */
   public Response send(HttpRequest.Builder request, Duration limit)
       throws IOException, InterruptedException {
-    return send(request, limit, false);
+    return send(request, limit, false, null);
   }
 
-  private Response send(HttpRequest.Builder request, Duration limit, boolean onNewConnection)
+  private Response send(
+      HttpRequest.Builder request,
+      Duration limit,
+      boolean onNewConnection,
+      @Nullable RequestCopy copy)
       throws IOException, InterruptedException {
     HttpRequest built = authorized(request);
     boolean encrypt = "https".equalsIgnoreCase(built.uri().getScheme());
     HttpClient kept = client(encrypt);
     HttpClient own = onNewConnection ? create(encrypt) : null;
     try {
-      return exchange(own == null ? kept : own, built, encrypt, limit);
+      boolean mayCopy = expectsDrops && silence == null && used.contains(kept);
+      Response response =
+          exchange(own == null ? kept : own, built, encrypt, limit, mayCopy ? copy : null);
+      used.add(kept);
+      return response;
     } catch (HttpTimeoutException e) {
       retire(encrypt, kept);
       throw e;
@@ -218,19 +229,27 @@ public final class ApiHttpClient implements AutoCloseable {
   }
 
   @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
-  private Response exchange(HttpClient client, HttpRequest built, boolean encrypt, Duration limit)
+  private Response exchange(
+      HttpClient client,
+      HttpRequest built,
+      boolean encrypt,
+      Duration limit,
+      @Nullable RequestCopy copy)
       throws IOException, InterruptedException {
     // A time limit in the HttpRequest would end when the response headers arrive. A node that
     // pauses in the middle of a body would then block the caller. Therefore the limit applies to
     // the future, which completes when the whole response has arrived.
     Deadline deadline = Deadline.in(limit);
-    CompletableFuture<HttpResponse<byte[]>> sent =
-        client.sendAsync(built, HttpResponse.BodyHandlers.ofByteArray());
-    inProgress.add(sent);
+    CompletableFuture<HttpResponse<byte[]>> sent = begin(client, built);
+    CompletableFuture<HttpResponse<byte[]>> copied = sent;
     try {
-      if (closed.getCount() == 0) {
-        // close() may have looked for requests just before this one was added.
-        sent.cancel(true);
+      CompletableFuture<HttpResponse<byte[]>> outcome = sent;
+      if (copy != null
+          && !isDoneWithin(sent, deadline.atMost(copy.patience(limit)))
+          && !deadline.passed()) {
+        retire(encrypt, client);
+        copied = begin(client(encrypt), built);
+        outcome = copy.race(sent, copied);
       }
       if (silence != null
           && limit.compareTo(SilentHostCheck.PATIENCE) > 0
@@ -241,21 +260,16 @@ public final class ApiHttpClient implements AutoCloseable {
         if (isDoneWithin(CompletableFuture.anyOf(sent, silent), deadline.left())
             && !sent.isDone()
             && silent.get()) {
-          sent.cancel(true);
           throw new HttpTimeoutException("the host is silent");
         }
       }
-      HttpResponse<byte[]> response = sent.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
+      HttpResponse<byte[]> response = outcome.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
       return new Response(response.statusCode(), response.headers(), response.body());
     } catch (TimeoutException e) {
-      sent.cancel(true);
       HttpTimeoutException timeout =
           new HttpTimeoutException("no answer within " + limit.toMillis() + " ms");
       timeout.initCause(e);
       throw timeout;
-    } catch (InterruptedException e) {
-      sent.cancel(true);
-      throw e;
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure && !isLibraryMessage(failure)
           ? failure
@@ -263,8 +277,24 @@ public final class ApiHttpClient implements AutoCloseable {
     } catch (CancellationException e) {
       throw new IOException(LOST, e);
     } finally {
-      inProgress.remove(sent);
+      for (CompletableFuture<?> request : List.of(sent, copied)) {
+        if (!request.isDone()) {
+          request.cancel(true);
+        }
+        inProgress.remove(request);
+      }
     }
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> begin(HttpClient client, HttpRequest request) {
+    CompletableFuture<HttpResponse<byte[]>> sent =
+        client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+    inProgress.add(sent);
+    if (closed.getCount() == 0) {
+      // close() may have looked for requests just before this one was added.
+      sent.cancel(true);
+    }
+    return sent;
   }
 
   private HttpRequest authorized(HttpRequest.Builder request) {

@@ -1,13 +1,15 @@
 package toystore.client;
 
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when an operation that failed at one front end continues at the next one. */
 final class Retries {
-  /** After this time, the next front end or a new connection gets the request. */
+  /**
+   * If there are several front ends, the time after which the next one gets the request, because
+   * the first one might hang.
+   */
   private static final Duration MAX_ATTEMPT = Duration.ofSeconds(3);
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
@@ -18,7 +20,6 @@ final class Retries {
   private final Deadline deadline;
   private Duration pause = FIRST_PAUSE;
   private int failures;
-  private boolean timedOut;
   private Deadline notBefore = Deadline.in(Duration.ZERO);
   private StoreResult.@Nullable Refused<?> lastAnswer;
 
@@ -33,15 +34,9 @@ final class Retries {
 
   /** The deadline of the next request. */
   Deadline nextAttempt() {
-    if (frontEnds > 1) {
-      return deadline.left().compareTo(MAX_ATTEMPT) <= 0 ? deadline : Deadline.in(MAX_ATTEMPT);
-    }
-    // The only front end may be slow and not lost, so it is interrupted only once.
-    if (timedOut || !http.expectsDrops()) {
-      return deadline;
-    }
-    Duration half = deadline.left().dividedBy(2);
-    return Deadline.in(half.compareTo(MAX_ATTEMPT) < 0 ? half : MAX_ATTEMPT);
+    return frontEnds == 1 || deadline.left().compareTo(MAX_ATTEMPT) <= 0
+        ? deadline
+        : Deadline.in(MAX_ATTEMPT);
   }
 
   /**
@@ -56,9 +51,6 @@ final class Retries {
   boolean pause(StoreResult.Failed<?> failure) throws InterruptedException {
     keepLastAnswer(failure);
     failures++;
-    timedOut |=
-        failure instanceof StoreResult.Unanswered<?> unanswered
-            && unanswered.cause() instanceof HttpTimeoutException;
     Duration requested =
         failure instanceof StoreResult.Refused<?> refused ? refused.retryAfter() : null;
     if (requested != null && requested.compareTo(notBefore.left()) > 0) {

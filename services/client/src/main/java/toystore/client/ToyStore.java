@@ -32,7 +32,7 @@ import toystore.protocol.api.UnsendableTextException;
  *
  * <p>Each method repeats its request until a front end answers or the time limit has passed. If a
  * front end fails or does not answer within 3 s, or if its host is silent for 0.8 s, the request
- * goes to the next one. The only front end gets it once more after 3 s, on a new connection. All
+ * goes to the next one. If the only front end is slow, it also gets a copy on a new connection. All
  * requests of a purchase have the same {@code Idempotency-Key}, so the product is bought at most
  * once. Every method throws a {@link StoreException} if the store refuses the request, or if nobody
  * answers in time. A text that cannot be sent exactly causes an {@link UnsendableTextException}.

@@ -2,6 +2,7 @@ package toystore.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static toystore.client.TestFrontEnds.answer;
 
 import java.time.Duration;
@@ -70,18 +71,41 @@ class RetriesTest {
     }
   }
 
-  @Test
-  @DisplayName("The only front end gets a second attempt with the same key, and all the time")
-  void slowFrontEndIsInterruptedOnce() throws Exception {
+  /** Each step is a delay in ms and a status. The second step is for the copy. */
+  @ParameterizedTest
+  @CsvSource({
+    "purchase, 6, 3200:200, done",
+    "purchase, 9, 4000:409, StoreException",
+    "purchase, 30, 8000:409 0:409, StoreException",
+    "purchase, 30, 8000:200 0:409, done",
+    "purchase, 30, 8000:200 0:503, done",
+    "purchase, 30, 8000:409 3000:200, done",
+    "purchase, 11, 8000:409 99000:200, UndecidedPurchaseException",
+    "read, 10, 5000:200 99000:200, done",
+    "read, 3600, 9999000:200 0:400, StoreException"
+  })
+  @DisplayName("The only front end keeps its first attempt, also beside a copy with the same key")
+  void keepsFirstAttempt(String call, int seconds, String script, String expected)
+      throws Exception {
+    List<String> steps = List.of(("0:200 " + script).split(" "));
     String address =
         frontEnds.start(
             exchange -> {
-              frontEnds.stall(Duration.ofMillis(frontEnds.keys.size() == 1 ? 60_000 : 3_500));
-              answer(200, PLACED).send(exchange);
+              String[] step = steps.get(frontEnds.keys.size() - 1).split(":", -1);
+              frontEnds.stall(Duration.ofMillis(Long.parseLong(step[0])));
+              boolean isRead = exchange.getRequestMethod().equals("GET");
+              answer(Integer.parseInt(step[1]), isRead ? "{\"data\":[]}" : PLACED).send(exchange);
             });
-    try (ToyStore store = new ToyStore(List.of(address), LIMIT)) {
-      assertThat(store.buy("Tux", 1, "k").orderNumber()).isEqualTo(7);
-      assertThat(frontEnds.keys).hasSizeLessThanOrEqualTo(2).containsOnly("k");
+    try (ToyStore store = new ToyStore(List.of(address), Duration.ofSeconds(seconds))) {
+      assertThat(store.sales().pools()).isEmpty();
+      boolean isRead = call.equals("read");
+      Throwable thrown =
+          catchThrowable(isRead ? store.sales()::pools : () -> store.buy("T", 1, "k"));
+
+      assertThat(thrown == null ? "done" : thrown.getClass().getSimpleName()).isEqualTo(expected);
+      assertThat(frontEnds.keys.subList(1, frontEnds.keys.size()))
+          .hasSize(steps.size() - 1)
+          .containsOnly(isRead ? "null" : "k");
     }
   }
 
