@@ -72,7 +72,7 @@ final class ImportEffects {
     if (will.isFinite(mode.storeRefills())
         && will.total() != was.total()
         && (isEvent || was.sold() > 0)) {
-      compareUnits(row, line, was, will, isEvent);
+      compareUnits(row, line, was, will);
     } else if (isEvent
         && mode.quantities() == Quantities.UNSOLD
         && will.isFinite(mode.storeRefills())
@@ -85,10 +85,19 @@ final class ImportEffects {
       comparePools(row, line, was, will);
       compareRules(row, was, will);
     }
+    if (will.hasPlaces()
+        && was.isFinite(mode.storeRefills())
+        && !will.isFinite(mode.storeRefills())) {
+      say(row, "refills itself whenever it is sold out");
+      object(
+          line,
+          Risk.SELLS_AGAIN,
+          "'%s' would refill itself whenever it is sold out; empty its restock, or else add --allow-oversell"
+              .formatted(row.name()));
+    }
   }
 
-  private void compareUnits(
-      Item row, int line, StoredProduct was, StoredProduct will, boolean isEvent) {
+  private void compareUnits(Item row, int line, StoredProduct was, StoredProduct will) {
     long free = will.product().quantity();
     long reserved = will.reserved() + will.held();
     say(
@@ -100,7 +109,10 @@ final class ImportEffects {
                 will.sold(),
                 reserved == 0 ? "" : reserved + " reserved, ",
                 free));
-    if (isEvent && mode.quantities() != Quantities.TOTAL && will.sold() > 0 && free > 0) {
+    if ((was.hasPlaces() || will.hasPlaces())
+        && mode.quantities() != Quantities.TOTAL
+        && will.sold() > 0
+        && free > 0) {
       object(
           line,
           Risk.SELLS_AGAIN,

@@ -30,7 +30,7 @@ final class ImportedQuantities {
 
   /** Whether a row belongs to an event, whose author thinks of all places and not of those left. */
   boolean isEvent(@Nullable StoredProduct known) {
-    return isEventFile || (known != null && !known.terms().equals(ItemTerms.PLAIN));
+    return isEventFile || (known != null && known.hasPlaces());
   }
 
   /** The sold units of a product whose total counts, or else 0. */
@@ -50,7 +50,7 @@ final class ImportedQuantities {
   boolean ignores(Item item, StoredProduct known) {
     long onHand = known.product().quantity();
     boolean hasSold = finiteSold(item, known) > 0;
-    couldOversell |= hasSold && isEvent(known) && item.quantity() != onHand + known.reserved();
+    couldOversell |= hasSold && known.hasPlaces() && item.quantity() != onHand + known.reserved();
     if (item.quantity() == onHand + known.reserved()
         || (hasSold && isEvent(known) && item.quantity() == known.total())) {
       return false;
@@ -81,6 +81,14 @@ final class ImportedQuantities {
           "an import cancels nothing, and units that return are on sale again",
           item.name(),
           "has " + (sold + reserved) + " sold or reserved, but the file has " + item.quantity());
+    }
+    if (mode.quantities() == Quantities.TOTAL
+        && known != null
+        && known.hasPlaces()
+        && known.sold() > sold) {
+      warnings.add(
+          "a product that refills itself has no total, so the file's quantity comes on top of its sales; set its restock to never",
+          item.name());
     }
     if (held > 0) {
       warnings.add(

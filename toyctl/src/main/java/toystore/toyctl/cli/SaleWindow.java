@@ -46,7 +46,10 @@ record SaleWindow(long opensMs, long closesMs) {
   /** Continues a sentence that begins with a name. */
   String inWords(long nowMs) {
     return switch (state(nowMs)) {
-      case CLOSED -> "closed at " + TermsWords.local(closesMs);
+      case CLOSED ->
+          closesMs == StoredProduct.CLOSED_BY_RESTORE
+              ? "is closed"
+              : "closed at " + TermsWords.local(closesMs);
       case UPCOMING -> "opens at " + TermsWords.local(opensMs) + " and " + closeInWords();
       case OPEN -> "is open and " + closeInWords();
     };

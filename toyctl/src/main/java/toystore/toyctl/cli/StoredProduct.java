@@ -52,6 +52,14 @@ record StoredProduct(
   /** The catalog normally learns of a sale 100 ms after the buyer. */
   private static final Duration SETTLE_WAIT = Duration.ofSeconds(2);
 
+  /** Stands for the close of a pool that a restore has closed without a time. */
+  static final long CLOSED_BY_RESTORE = 0;
+
+  /** Whether this is a pool, or has one or a sale time. Any other quantity may count a shelf. */
+  boolean hasPlaces() {
+    return product.pool() || !terms().equals(ItemTerms.PLAIN);
+  }
+
   /** All units, whether they are free, reserved or sold. */
   long total() {
     return product.quantity() + taken();
@@ -233,6 +241,10 @@ record StoredProduct(
   /** The front end's rule comes first, because an export has it: never, if nothing is restocked. */
   private static StoredProduct of(Stock s, @Nullable StoredProduct shown) {
     SaleTerms terms = s.saleTerms();
+    Long closes = terms.closesAtMs();
+    if (closes == null && terms.closed()) {
+      closes = CLOSED_BY_RESTORE;
+    }
     RestockPolicy own = requireNonNullElse(s.restock(), RestockPolicy.AUTO);
     return new StoredProduct(
         new Item(
@@ -242,8 +254,7 @@ record StoredProduct(
             terms.pool() ? null : shown == null ? own : shown.product().restock(),
             requireNonNullElse(s.limit(), 0L),
             terms.pool(),
-            new TermsChange(
-                terms.uses(), terms.opensAtMs(), terms.closesAtMs(), terms.queue(), terms.pace())),
+            new TermsChange(terms.uses(), terms.opensAtMs(), closes, terms.queue(), terms.pace())),
         s.retired(),
         s.reservedUnits(),
         s.held(),

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -42,12 +43,19 @@ class EditedEventTest {
   private volatile @Nullable String opens = "2020-06-01T10:00:00Z";
   private volatile @Nullable String closes;
   private volatile boolean seatIsRetired;
+  private final List<Stock> others = new CopyOnWriteArrayList<>();
 
   EditedEventTest(@TempDir Path directory) throws IOException {
     file = directory.resolve("f.csv");
     cli = CliHarness.onFreePorts(directory);
     frontEnd = new FakeServer(cli.portBase + 3, this::answer);
-    catalog = new FakeServer(cli.portBase + 1, _ -> Reply.ok(new Stock.Report(1, stock())));
+    catalog =
+        new FakeServer(
+            cli.portBase + 1,
+            _ ->
+                Reply.ok(
+                    new Stock.Report(
+                        1, Stream.concat(stock().stream(), others.stream()).toList())));
   }
 
   @AfterEach
@@ -246,6 +254,44 @@ class EditedEventTest {
 
     assertThat(imports(rows, "--reopen --allow-oversell").out()).contains("opens at once");
     assertThat(sent).isNotEmpty();
+  }
+
+  /** Adds a row of which 8 of 10 units are sold. */
+  private void has(String name, RestockPolicy restock, @Nullable SaleTerms terms) {
+    others.add(new Stock(name, 100, 10, 2, 0, 8, 1, false, null, null, restock, null, terms));
+  }
+
+  @Test
+  @DisplayName("The count of a shelf needs no option, although the file has pools")
+  void shelfBesideAnEvent() throws IOException {
+    has("Kite", RestockPolicy.NEVER, null);
+
+    assertThat(imports("Kite,no,1,40", "--set-quantities").exitCode()).isZero();
+    assertThat(sent).containsExactly("restock Kite 38");
+  }
+
+  @Test
+  @DisplayName("A pool that a restore has closed opens only with an option")
+  void poolThatARestoreHasClosed() throws IOException {
+    var closed = new SaleTerms(true, List.of(), null, null, true, true, false, 0, 0, null);
+    has("Loft", RestockPolicy.NEVER, closed);
+
+    assertRefused(imports("Loft,yes,,10,,,2099-06-01T10:00Z", ""), "'Loft' is closed", "--reopen");
+    assertThat(imports("Loft,yes,,10", "").exitCode()).isZero();
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A ticket with a sale time does not refill itself unnoticed")
+  void timedTicketThatRefills() throws IOException {
+    has("Tour", RestockPolicy.NEVER, terms(false, List.of(), opens, null));
+    has("Talk", RestockPolicy.AUTO, terms(false, List.of(), opens, null));
+
+    assertThat(imports("Talk,no,1,12", "--set-totals").err()).contains("has no total", "Talk");
+    Files.writeString(file, "name,price,quantity,restock\nTour,1,10,auto\n");
+    sent.clear();
+    assertRefused(
+        cli.runWithoutPauses("product", "import", file.toString()), "would refill itself");
   }
 
   @Test
