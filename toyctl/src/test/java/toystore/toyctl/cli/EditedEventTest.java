@@ -258,7 +258,21 @@ class EditedEventTest {
 
   /** Adds a row of which 8 of 10 units are sold. */
   private void has(String name, RestockPolicy restock, @Nullable SaleTerms terms) {
-    others.add(new Stock(name, 100, 10, 2, 0, 8, 1, false, null, null, restock, null, terms));
+    others.add(
+        new Stock(
+            name,
+            terms != null && terms.pool() ? 0 : 100,
+            10,
+            2,
+            0,
+            8,
+            1,
+            false,
+            null,
+            null,
+            restock,
+            null,
+            terms));
   }
 
   @Test

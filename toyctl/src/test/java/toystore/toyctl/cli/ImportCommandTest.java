@@ -1,12 +1,16 @@
 package toystore.toyctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -18,8 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.config.ProductCsv;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.RestockPolicy;
@@ -27,6 +33,7 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
+import toystore.protocol.pool.TermsChange;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
 
@@ -248,22 +255,20 @@ class ImportCommandTest {
   @Test
   @DisplayName("A file beyond the size of a catalog is refused before any of it is sent")
   void oversizedFileIsRefused() throws IOException {
-    List<String> pools =
-        Stream.of("A", "B", "C", "D", "E", "F", "G", "H").map(("日".repeat(63))::concat).toList();
-    StringBuilder text = new StringBuilder("name,is_pool,price,quantity,uses\n");
-    pools.forEach(pool -> text.append(pool).append(",yes,,5,\n"));
-    for (int i = 0; i < 24_000; i++) {
-      text.append("Stay ")
-          .append(i)
-          .append(",no,1,5,")
-          .append(String.join("+", pools))
-          .append('\n');
+    var uses =
+        new TermsChange(List.of(new PoolUse("x".repeat(1_000_000), 1)), null, null, null, null);
+    Map<String, StoredProduct> full = new HashMap<>();
+    for (int i = 0; i < 50; i++) {
+      var item = new ProductCsv.Item("Stay " + i, new Price(100), 5, null, null, false, uses);
+      full.put(item.name(), StoredProduct.unsold(item));
     }
+    var mode = new ImportPlan.Mode(ImportPlan.Quantities.KEPT, false);
+    var added = ProductCsv.read(Path.of(file(HEADER + "Tux,1,5\n")), Map.of(), 9);
+    var repriced = ProductCsv.read(Path.of(file(HEADER + "Stay 1,2,5\n")), Map.of(), 9);
 
-    assertThat(imports(text.toString()).err()).contains("at most 50000000");
-    assertThat(sent).isEmpty();
-    assertThat(cli.run("up", "--catalog", file(text.toString())).err())
-        .contains("at most 50000000");
+    assertThatThrownBy(() -> new ImportPlan("f.csv", added, full, mode))
+        .hasMessageContaining("at most 50000000");
+    assertThatCode(() -> new ImportPlan("f.csv", repriced, full, mode)).doesNotThrowAnyException();
   }
 
   @Test

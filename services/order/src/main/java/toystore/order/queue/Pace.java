@@ -35,7 +35,8 @@ public final class Pace {
     if (pool.saleTerms().pace() == 0) {
       return 0;
     }
-    double loggedMs = past(journal.value(WaitingRoom.lastTurnIn(pool.name())), nowMs) - SLACK_MS;
+    double loggedMs =
+        past((double) journal.value(WaitingRoom.lastTurnIn(pool.name())), nowMs) - SLACK_MS;
     double ownMs = past(lastMs.getOrDefault(pool.name(), 0.0), nowMs);
     return Math.max(loggedMs, ownMs) + intervalMs(pool);
   }

@@ -17,7 +17,7 @@ final class CommandsReference {
   static String of(CommandSpec toyctl) {
     MarkdownPage page = new MarkdownPage("Commands", "the help of toyctl");
     page.add(
-        "This page has the same texts as `toyctl help COMMAND`. [toyctl](toyctl.md) has the exit"
+        "This page has the same texts as `toyctl help COMMAND`. [toyctl](./toyctl.md) has the exit"
             + " codes and the other rules that all commands share. The options in the first table"
             + " are for all commands.");
     describe(toyctl, page);

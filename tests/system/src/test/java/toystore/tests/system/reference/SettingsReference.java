@@ -21,7 +21,7 @@ final class SettingsReference {
     page.add(
         "Write the settings that you change into a YAML file, and start the store with `--config"
             + " FILE`. The setting `cache.size` is the key `size` in the section `cache`. Durations"
-            + " are written as `100ms`, `10s`, `5m`, `12h` or `1d`. [toyctl](toyctl.md#settings)"
+            + " are written as `100ms`, `10s`, `5m`, `12h` or `1d`. [toyctl](./toyctl.md#settings)"
             + " says how environment variables override the file.");
     List<List<String>> rows = new ArrayList<>();
     String section = "";
