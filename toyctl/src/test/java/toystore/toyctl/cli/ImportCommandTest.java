@@ -262,9 +262,10 @@ class ImportCommandTest {
       var item = new ProductCsv.Item("Stay " + i, new Price(100), 5, null, null, false, uses);
       full.put(item.name(), StoredProduct.unsold(item));
     }
+    full.put("Kite", StoredProduct.unsold(new ProductCsv.Item("Kite", new Price(100), 5)));
     var mode = new ImportPlan.Mode(ImportPlan.Quantities.KEPT, false);
     var added = ProductCsv.read(Path.of(file(HEADER + "Tux,1,5\n")), Map.of(), 9);
-    var repriced = ProductCsv.read(Path.of(file(HEADER + "Stay 1,2,5\n")), Map.of(), 9);
+    var repriced = ProductCsv.read(Path.of(file(HEADER + "Kite,2,5\n")), Map.of(), 9);
 
     assertThatThrownBy(() -> new ImportPlan("f.csv", added, full, mode))
         .hasMessageContaining("at most 50000000");
