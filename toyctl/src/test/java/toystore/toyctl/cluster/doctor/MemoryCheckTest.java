@@ -21,8 +21,8 @@ class MemoryCheckTest {
   @ParameterizedTest
   @DisplayName("doctor warns if the five nodes with full heaps exceed the memory limit")
   @CsvSource({
-    "small,    '',      1748, OK",
-    "small,    '',      1747, WARNING",
+    "small,    '',      1844, OK",
+    "small,    '',      1843, WARNING",
     "small,    -Xmx64m, 1024, OK",
     "small,    -Xmx1g,  4096, WARNING",
     "standard, '',      4096, OK",
