@@ -240,7 +240,7 @@ export interface paths {
          * Reserves the units of all lines, or of none.
          * @description The reason of a refusal is `out_of_stock`, `limit_exceeded`, `price_changed`, `not_open`,
          *     `closed`, `others_waiting`, `already_waiting` or `queue_full`. The products of all lines can
-         *     use at most 250 pools. A basket with `wait` has at most 100 lines. Needs the role `buy`.
+         *     use at most 250 pools. A basket with `wait` has at most 250 lines. Needs the role `buy`.
          */
         post: operations["createCheckout"];
         delete?: never;

@@ -671,7 +671,7 @@ paths:
       description: |
         The reason of a refusal is `out_of_stock`, `limit_exceeded`, `price_changed`, `not_open`,
         `closed`, `others_waiting`, `already_waiting` or `queue_full`. The products of all lines can
-        use at most 250 pools. A basket with `wait` has at most 100 lines. Needs the role `buy`.
+        use at most 250 pools. A basket with `wait` has at most 250 lines. Needs the role `buy`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
       requestBody:

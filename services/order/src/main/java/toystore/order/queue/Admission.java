@@ -41,7 +41,7 @@ public final class Admission {
   private static final long OWN_WEIGHT = 200;
 
   /** With longer baskets, a few hundred entries would use up the room of their queue. */
-  static final int MAX_LINES = 100;
+  static final int MAX_LINES = 250;
 
   static final Verdict CONTENDED =
       new Refuse(new SaleAnswer.Undecided("purchases in progress hold the last units"));

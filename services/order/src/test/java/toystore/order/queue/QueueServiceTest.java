@@ -357,14 +357,14 @@ class QueueServiceTest {
   }
 
   @Test
-  @DisplayName("A checkout can wait with 100 lines, and a longer one is told that limit")
+  @DisplayName("A checkout can wait with 250 lines, and a longer one is told that limit")
   void longBasketCannotWait() throws Exception {
     assertThat(done(waitsForSeats("ann", Admission.MAX_LINES, 2)).state()).isEqualTo(WAITING);
     assertThat(decide(waitsForSeats("bob", Admission.MAX_LINES + 1, 2)))
         .singleElement()
         .isInstanceOfSatisfying(
             SaleAnswer.Failed.class,
-            failed -> assertThat(failed.problem().message()).contains("at most 100 lines"));
+            failed -> assertThat(failed.problem().message()).contains("at most 250 lines"));
   }
 
   @Test
