@@ -22,6 +22,7 @@
     <module>services/order</module>
     <module>services/frontend</module>
     <module>toyctl</module>
+    <module>toyctl/lab</module>
     <module>tests/system</module>
   </modules>
 
@@ -34,6 +35,10 @@
     <main.release>${java.release}</main.release>
     <!-- The same for the modules that a shop has on its class path. -->
     <client.release>17</client.release>
+    <!-- The java of the selected JDK. -->
+    <java.command>java</java.command>
+    <!-- The jar of a service lists the libraries that it needs, and is the class path of its nodes. -->
+    <jar.lists.libraries>false</jar.lists.libraries>
 
     <helidon.version>4.5.0</helidon.version>
     <!-- 2.5.x only when TornCommitTest passes on it. -->
@@ -89,6 +94,8 @@
     <excluded.tests>slow,long</excluded.tests>
     <!-- The start-up caches cost more time than they save the few stores of the untagged tests. -->
     <train.skip>true</train.skip>
+    <!-- The nodes of tests have no second compiler, which would use the profiles of the long training. -->
+    <train.short>true</train.short>
   </properties>
 
   <dependencyManagement>
@@ -105,6 +112,7 @@
       <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -164,7 +172,11 @@
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>3.5.1</version>
+          <configuration><archive><manifest><addClasspath>${jar.lists.libraries}</addClasspath></manifest></archive></configuration>
+        </plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.3</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
@@ -183,9 +195,7 @@
             <goals><goal>select-jdk-toolchain</goal></goals>
             <configuration>
               <version>[${java.release},)</version>
-              <!-- Also if Maven itself runs on a suitable JDK. Without a toolchain, the steps that run java would take it
-                   from PATH, where it can be older. -->
-              <useJdk>Never</useJdk>
+              <useJdk>IfMatch</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -216,7 +226,6 @@
           <release>${main.release}</release>
           <testRelease>${java.release}</testRelease>
           <parameters>true</parameters>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <!-- Each module runs a javac of its own for some seconds, which its second compiler would
@@ -251,6 +260,9 @@
   </build>
 
   <profiles>
+    <!-- On a suitable JDK, Maven selects no other one, and compiles all modules in its own JVM. That takes half the time.
+         The java on PATH can still be older. -->
+    <profile><id>own-jdk</id><activation><jdk>[25,)</jdk></activation><properties><java.command>${java.home}/bin/java</java.command></properties></profile>
     <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
     <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>2400</test.limit.seconds><train.skip>false</train.skip></properties></profile>
     <!-- All tests, also those that take too long for CI. -->
@@ -267,6 +279,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -296,7 +309,7 @@
     <profile>
       <id>distribution</id>
       <activation><property><name>skipTests</name></property></activation>
-      <properties><train.skip>false</train.skip></properties>
+      <properties><train.skip>false</train.skip><train.short>false</train.short></properties>
     </profile>
     <!-- Tests are neither compiled nor run. -->
     <profile>

@@ -3,17 +3,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>toystore</groupId><artifactId>toystore</artifactId><version>1.2.0</version><relativePath>../pom.xml</relativePath></parent>
   <artifactId>toyctl</artifactId>
-  <description>The command line (cli), the libraries that run a store (cluster) and break it (chaos), and the distribution with all services.</description>
+  <description>The command line (cli), the library that runs a store (cluster), and the distribution with all services.</description>
   <dependencies>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-node</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><scope>runtime</scope></dependency>
@@ -85,37 +82,9 @@
               <classifier>cli</classifier>
             </configuration>
           </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
           <execution>
-            <id>manual-pages</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/dist/lib/*</argument>
-                <argument>toystore.toyctl.cli.ToyctlMain</argument>
-                <argument>manual</argument>
-                <argument>${project.build.directory}/dist/man</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <!-- Stores a checksum, from which bin/toyctl detects later changes of the sources. -->
-          <execution>
-            <id>sources-of-the-distribution</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${maven.multiModuleProjectDirectory}/bin/toyctl</executable>
-              <arguments><argument>record-sources</argument></arguments>
-            </configuration>
+            <id>fakes-for-the-tests-of-the-laboratory</id>
+            <goals><goal>test-jar</goal></goals>
           </execution>
         </executions>
       </plugin>

@@ -23,6 +23,16 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>trace-checker-for-the-tests-of-the-laboratory</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>toystore/db/raft/spec/*</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>

@@ -13,6 +13,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-raft</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <properties><jar.lists.libraries>true</jar.lists.libraries></properties>
   <build>
     <resources>
       <resource><directory>src/main/resources</directory></resource>

@@ -19,10 +19,12 @@
       </exclusions>
     </dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <properties><jar.lists.libraries>true</jar.lists.libraries></properties>
 </project>

@@ -13,11 +13,12 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-log</artifactId></dependency>
-    <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId></dependency>
+    <!-- Only the replicas need H2, and only the front end needs Conscrypt. -->
+    <dependency><groupId>toystore</groupId><artifactId>toystore-storage</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
-    <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
     <dependency>
       <groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId>

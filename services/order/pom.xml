@@ -5,6 +5,7 @@
   <artifactId>toystore-order</artifactId>
   <description>The order service: purchases, the replicated order log, and the resolution of doubtful holds.</description>
   <properties>
+    <jar.lists.libraries>true</jar.lists.libraries>
     <!-- PurchaseProtocolTest keeps many states of the protocol in memory. -->
     <test.jvm>-Xmx512m ${computing.jvm}</test.jvm>
   </properties>

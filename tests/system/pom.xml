@@ -9,6 +9,7 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-protocol</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <!-- LogMoveTest needs both engines. In services/node, it would make that module wait for their tests. -->
     <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>test</scope></dependency>
@@ -55,7 +56,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${train.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-Dtoyctl.home=${maven.multiModuleProjectDirectory}</argument>
@@ -64,6 +65,7 @@
                 <argument>toystore.toyctl.cli.ToyctlMain</argument>
                 <argument>-q</argument>
                 <argument>train</argument>
+                <argument>--short=${train.short}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -73,7 +75,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${skipTests}</skip>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
@@ -155,7 +157,7 @@
                 <phase>verify</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.command}</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow -cp %classpath org.openjdk.jmh.Main ${jmh.options}</commandlineArgs>
                 </configuration>

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import toystore.catalog.product.SizeCheck;
 import toystore.catalog.state.CatalogState;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.message.ProductChanges;

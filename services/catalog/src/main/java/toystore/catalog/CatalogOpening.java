@@ -13,8 +13,8 @@ import toystore.cache.CacheSessions;
 import toystore.cache.ChangePublisher;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
-import toystore.config.ProductCsv;
 import toystore.node.replica.LeadershipListener;
+import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.pool.TermsChange;
 

@@ -10,9 +10,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import toystore.cache.CacheSessions;
-import toystore.catalog.state.CatalogCatchUp;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.RowFilter;
+import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.state.EndedHoldKey;
 import toystore.config.CacheSettings;
 import toystore.config.StoreConfig;
 import toystore.db.log.NotLeaderException;
@@ -26,14 +27,14 @@ import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductPageRequest;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.SalePaths;
 import toystore.tls.PeerRole;
 
 /**
@@ -112,29 +113,31 @@ final class CatalogRoutes {
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::leaseReturn))
         .message(
-            SalePaths.HOLDS,
+            CheckoutPaths.HOLDS,
             BasketHold.Batch.class,
             Set.of(PeerRole.ORDER),
             replica.readGuard().leaderOnly(this::baskets))
         .message(
-            SalePaths.CHANGES,
+            CheckoutPaths.CHANGES,
             ProductChanges.class,
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::changeWithoutPools))
         .message(
-            SalePaths.POOL_EDITS,
+            CheckoutPaths.POOL_EDITS,
             ProductChanges.class,
             Set.of(PeerRole.FRONTEND),
             replica.readGuard().leaderOnly(this::changeProducts))
         .get(
-            SalePaths.FULL + ApiPaths.PRODUCTS + "/{name}",
+            CheckoutPaths.FULL + ApiPaths.PRODUCTS + "/{name}",
             replica.readGuard().leaderOnly(this::product))
-        .get(SalePaths.FULL + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
+        .get(CheckoutPaths.FULL + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.PRODUCTS + "/{name}", replica.readGuard().leaderOnly(this::product))
         .get(ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
-        .get(SalePaths.FILTERED + ApiPaths.PRODUCTS, replica.readGuard().leaderOnly(this::products))
         .get(
-            SalePaths.FULL + SalePaths.FILTERED + ApiPaths.PRODUCTS,
+            CheckoutPaths.FILTERED + ApiPaths.PRODUCTS,
+            replica.readGuard().leaderOnly(this::products))
+        .get(
+            CheckoutPaths.FULL + CheckoutPaths.FILTERED + ApiPaths.PRODUCTS,
             replica.readGuard().leaderOnly(this::products))
         .get(ApiPaths.HOLDS + "/{id}", replica.readGuard().leaderOnly(this::holdStatus))
         .get(ApiPaths.STOCK, replica.readGuard().leaderOnly(this::stock))
@@ -163,7 +166,7 @@ final class CatalogRoutes {
   }
 
   private static boolean wantsFull(ServerRequest request) {
-    return request.path().path().startsWith(SalePaths.FULL);
+    return request.path().path().startsWith(CheckoutPaths.FULL);
   }
 
   /** The view of a product that a request asks for. */

@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.ChangePublisher;
-import toystore.catalog.state.BasketRules;
+import toystore.catalog.hold.BasketRules;
+import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogCommand;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.state.ProductRow;
 import toystore.client.Deadline;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.NotLeaderException;
@@ -35,16 +35,16 @@ import toystore.node.replica.UpgradeGate;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.KeyIds;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.KeyIds;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.SalePaths;
-import toystore.protocol.sale.StockMove;
 
 /**
  * The operations of a leading catalog. This class proposes holds, outcomes of holds, and restocks
@@ -314,7 +314,8 @@ final class CatalogService {
   /**
    * Waits until the stock was compared with the order log, and the store has a feature level.
    *
-   * @throws ApiException with the status {@link SalePaths#NOT_UPGRADED} if its level stays lower
+   * @throws ApiException with the status {@link CheckoutPaths#NOT_UPGRADED} if its level stays
+   *     lower
    */
   void awaitLevel(int needed) throws InterruptedException {
     accounted.awaitCompared(CatalogProposer.TIMEOUT);

@@ -5,17 +5,17 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.state.ProductRow;
 import toystore.client.Deadline;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.sale.SalePaths;
-import toystore.protocol.sale.StockMove;
 
 /**
  * Compares the stock with the order log, and accounts for orders that the stock does not reflect.
@@ -145,7 +145,7 @@ final class OrderComparison implements LeadershipListener {
     for (long from = state.followed(); from < end; from = state.followed()) {
       NodeReply reply =
           orders.call(
-              SalePaths.MOVES,
+              CheckoutPaths.MOVES,
               MessageCodec.toCbor(new StockMove.Since(from)),
               Deadline.in(REQUEST_TIMEOUT));
       if (reply.status() == 404) {

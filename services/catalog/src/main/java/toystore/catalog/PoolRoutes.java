@@ -5,8 +5,11 @@ import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import toystore.catalog.pool.QueueLengths;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.product.RowFilter;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.state.ProductRow;
+import toystore.catalog.times.NextOpening;
 import toystore.config.StoreConfig;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
@@ -15,10 +18,10 @@ import toystore.node.replica.LeaderReadCheck;
 import toystore.node.replica.Replica;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.RehearsalCue;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.SalePaths;
 import toystore.tls.PeerRole;
 
 /** The endpoints at which the catalog leader shows pools, to clients and to the order leader. */
@@ -58,13 +61,13 @@ final class PoolRoutes {
   NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .message(
-            SalePaths.POOL_CHANGES,
+            CheckoutPaths.POOL_CHANGES,
             PoolChanges.Since.class,
             Set.of(PeerRole.ORDER),
             replica.readGuard().leaderOnly(this::changes))
         .get(RehearsalCue.NEXT_OPENING, replica.readGuard().leaderOnly(this::nextOpening))
         .get(ApiPaths.POOLS + "/{name}", replica.readGuard().leaderOnly(this::pool))
-        .get(SalePaths.FILTERED + ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools))
+        .get(CheckoutPaths.FILTERED + ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools))
         .get(ApiPaths.POOLS, replica.readGuard().leaderOnly(this::pools));
   }
 

@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogState;
-import toystore.catalog.state.ProductRow;
 import toystore.node.metrics.Meters;
 
 /**

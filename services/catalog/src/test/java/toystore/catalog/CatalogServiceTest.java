@@ -45,7 +45,6 @@ import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.EmptyCatalogFile;
 import toystore.catalog.state.NoOtherCatalogs;
 import toystore.config.BatchSettings;
-import toystore.config.ProductCsv;
 import toystore.db.log.IndeterminateException;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogListener;
@@ -58,6 +57,7 @@ import toystore.db.log.ReplicatedState;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
+import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
@@ -65,6 +65,11 @@ import toystore.protocol.api.Price;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.CacheLeaseMessages;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
@@ -73,11 +78,6 @@ import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductReadRequest;
 import toystore.protocol.pool.TermsChange;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.StockMove;
 import toystore.tests.ports.TestPorts;
 
 /**
@@ -458,7 +458,7 @@ class CatalogServiceTest {
 
   private static BasketHold.Answer soldOut(int wanted, long available) {
     return new BasketHold.Denied(
-        new SaleAnswer.OutOfStock(List.of(new Refusal.Line("Tux", wanted, available))));
+        new CheckoutAnswer.OutOfStock(List.of(new Refusal.Line("Tux", wanted, available))));
   }
 
   @Test
@@ -485,10 +485,12 @@ class CatalogServiceTest {
                 wants("Fox", 1, null)))
         .containsExactly(
             soldOut(4, 3),
-            new BasketHold.Denied(new SaleAnswer.PriceChanged(1599)),
-            new BasketHold.Denied(new SaleAnswer.OverLimit(List.of(new Refusal.Line("Tux", 1, 0)))),
-            new BasketHold.Denied(new SaleAnswer.NoProduct("Gnu")),
-            new BasketHold.Denied(new SaleAnswer.Barred(Refusal.Reason.NOT_OPEN, "Fox", opensMs)));
+            new BasketHold.Denied(new CheckoutAnswer.PriceChanged(1599)),
+            new BasketHold.Denied(
+                new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("Tux", 1, 0)))),
+            new BasketHold.Denied(new CheckoutAnswer.NoProduct("Gnu")),
+            new BasketHold.Denied(
+                new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, "Fox", opensMs)));
     assertThat(log.status().commitIndex()).isEqualTo(before);
 
     wallMs.set(opensMs);
@@ -498,7 +500,7 @@ class CatalogServiceTest {
     wallMs.set(opensMs + 1);
     assertThat(baskets(noMoves(0), List.of(), wants("Fox", 1, null)))
         .containsExactly(
-            new BasketHold.Denied(new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Fox", null)));
+            new BasketHold.Denied(new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Fox", null)));
     assertThat(log.status().commitIndex())
         .as("the opening, the hold and the close")
         .isEqualTo(before + 3);
@@ -559,7 +561,7 @@ class CatalogServiceTest {
     assertThat(answer)
         .isInstanceOfSatisfying(
             BasketHold.Denied.class,
-            denied -> assertThat(denied.why()).isInstanceOf(SaleAnswer.Undecided.class));
+            denied -> assertThat(denied.why()).isInstanceOf(CheckoutAnswer.Undecided.class));
   }
 
   @Test
@@ -1138,7 +1140,7 @@ class CatalogServiceTest {
 
     assertThat(holdWithPools("Tux"))
         .containsExactly(
-            new BasketHold.Denied(new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null)));
+            new BasketHold.Denied(new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null)));
   }
 
   @Test

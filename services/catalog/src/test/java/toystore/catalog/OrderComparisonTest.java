@@ -31,7 +31,6 @@ import toystore.catalog.state.CatalogTables;
 import toystore.catalog.state.EmptyCatalogFile;
 import toystore.catalog.state.NoOtherCatalogs;
 import toystore.config.BatchSettings;
-import toystore.config.ProductCsv;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.db.log.GroupContact;
@@ -43,15 +42,16 @@ import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
+import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.sale.SalePaths;
-import toystore.protocol.sale.StockMove;
 
 /** Uses a log that applies each command at once, and an order log that consists of a list. */
 @Timeout(90)
@@ -151,7 +151,7 @@ class OrderComparisonTest {
     if (!orderLeaderResponds) {
       return CompletableFuture.completedFuture(new NodeReply(503, new byte[0], null));
     }
-    if (url.endsWith(SalePaths.MOVES)) {
+    if (url.endsWith(CheckoutPaths.MOVES)) {
       return CompletableFuture.completedFuture(
           new NodeReply(200, MessageCodec.toCbor(new StockMove.Page(0, List.of(), 0)), null));
     }

@@ -3,7 +3,7 @@ package toystore.frontend;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import toystore.node.limit.Entrance;
+import toystore.node.admission.Entrance;
 import toystore.node.metrics.Meters;
 import toystore.protocol.message.NodeDetails;
 

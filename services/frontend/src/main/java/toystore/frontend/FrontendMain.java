@@ -7,22 +7,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import toystore.cache.LeaseRenewer;
 import toystore.cache.ProductCache;
-import toystore.client.cluster.ClusterReader;
-import toystore.client.http.SocketNodeCaller;
+import toystore.call.SocketNodeCaller;
+import toystore.cluster.ClusterReader;
 import toystore.config.CacheSettings;
 import toystore.config.Role;
 import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
 import toystore.frontend.checkout.CheckoutMetrics;
 import toystore.frontend.checkout.CheckoutQueries;
+import toystore.frontend.checkout.CheckoutRefusals;
 import toystore.frontend.checkout.CheckoutRoutes;
+import toystore.frontend.checkout.CheckoutSender;
 import toystore.frontend.checkout.JournalPurchases;
-import toystore.frontend.checkout.SaleRefusals;
-import toystore.frontend.checkout.SaleSender;
 import toystore.frontend.feed.FeedRoutes;
 import toystore.frontend.http.CrossOriginReads;
 import toystore.frontend.http.JournalQueries;
-import toystore.frontend.http.LongBodies;
 import toystore.frontend.http.ReadMetrics;
 import toystore.frontend.leader.LeaderMetrics;
 import toystore.frontend.leader.OrderReader;
@@ -39,17 +38,18 @@ import toystore.frontend.purchase.PurchaseRoute;
 import toystore.frontend.purchase.PurchaseSender;
 import toystore.frontend.purchase.RestoreReader;
 import toystore.frontend.purchase.ScanQueries;
-import toystore.frontend.report.SalesReportRoute;
-import toystore.frontend.report.SalesReports;
+import toystore.frontend.report.RevenueReportRoute;
+import toystore.frontend.report.RevenueReports;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.token.TokenPoller;
 import toystore.node.Node;
 import toystore.node.Understudy;
 import toystore.node.access.TokenRegistry;
-import toystore.node.http.ConnectionLimit;
+import toystore.node.admission.ConnectionLimit;
+import toystore.node.admission.Entrance;
+import toystore.node.admission.LongBodies;
+import toystore.node.heap.HeapGrowthLimit;
 import toystore.node.http.NodeRoutes;
-import toystore.node.limit.Entrance;
-import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
@@ -126,8 +126,8 @@ public final class FrontendMain {
         "Live streams with a reader.",
         streams::openStreams);
     streams.start();
-    SaleSender sales = node.onStop("checkouts", new SaleSender(orders, config));
-    SaleRefusals refusals = new SaleRefusals(products, node.metrics());
+    CheckoutSender sales = node.onStop("checkouts", new CheckoutSender(orders, config));
+    CheckoutRefusals refusals = new CheckoutRefusals(products, node.metrics());
     CustomerPurchases withCustomer = new JournalPurchases(sales, refusals);
     int maxBodyBytes = config.http().maxBodyBytes();
     NodeRoutes all =
@@ -138,7 +138,7 @@ public final class FrontendMain {
                 new CheckoutRoutes(sales, refusals, new LongBodies(timeout), maxBodyBytes),
                 new CheckoutQueries(new JournalQueries(orderReader)),
                 new FeedRoutes(orderReader),
-                new SalesReportRoute(new SalesReports(orderReader, orders::leader, timeout)),
+                new RevenueReportRoute(new RevenueReports(orderReader, orders::leader, timeout)),
                 new ProductQueries(products, catalogReader),
                 new PoolQueries(catalogReader.pages()),
                 new ProductChangesRoute(catalog, config.http()),

@@ -22,7 +22,7 @@ import toystore.frontend.product.ProductChangesRoute;
 import toystore.frontend.product.ProductQueries;
 import toystore.frontend.purchase.OrderQueries;
 import toystore.frontend.purchase.ScanQueries;
-import toystore.frontend.report.SalesReportRoute;
+import toystore.frontend.report.RevenueReportRoute;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.ReopenedStreams;
 import toystore.frontend.token.AccessRoute;
@@ -42,7 +42,7 @@ record FrontendRoutes(
     CheckoutRoutes sales,
     CheckoutQueries checkouts,
     FeedRoutes feed,
-    SalesReportRoute report,
+    RevenueReportRoute report,
     ProductQueries products,
     PoolQueries pools,
     ProductChangesRoute changes,

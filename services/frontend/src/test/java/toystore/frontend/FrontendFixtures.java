@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.config.BatchSettings;
 import toystore.config.CacheSettings;
 import toystore.config.HttpSettings;

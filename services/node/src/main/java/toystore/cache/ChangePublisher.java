@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.config.BatchSettings;
 import toystore.node.metrics.TimerBuckets;
 import toystore.node.rpc.Batcher;

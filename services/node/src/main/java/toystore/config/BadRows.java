@@ -25,7 +25,7 @@ public final class BadRows {
   }
 
   /** Whether further rows would not change the message. */
-  boolean isFull() {
+  public boolean isFull() {
     return lines.size() > LISTED;
   }
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes a text file in UTF-8, or in UTF-16 if the file begins with a byte order mark. */
-final class UnicodeText {
+public final class UnicodeText {
   private static final char BYTE_ORDER_MARK = '\ufeff';
 
   /** The first bytes of ZIP files, such as .xlsx and .ods, and of .xls files. */
@@ -29,7 +29,7 @@ final class UnicodeText {
    * @param kind such as "a product file"
    * @throws ConfigException if the file is larger
    */
-  static byte[] bytes(InputStream in, String fileName, String kind, int maxMebibytes)
+  public static byte[] bytes(InputStream in, String fileName, String kind, int maxMebibytes)
       throws IOException {
     byte[] bytes = in.readNBytes(maxMebibytes << 20);
     if (in.read() >= 0) {
@@ -45,7 +45,7 @@ final class UnicodeText {
    * @param fileName the name of the file in error messages
    * @throws ConfigException if the bytes are neither valid UTF-8 nor valid UTF-16
    */
-  static String decode(byte[] bytes, String fileName) {
+  public static String decode(byte[] bytes, String fileName) {
     String begin = new String(bytes, 0, Math.min(4, bytes.length), ISO_8859_1);
     if (WORKBOOKS.contains(begin)) {
       throw invalid(fileName, 1, "this is a workbook or an archive; save it as CSV in UTF-8", null);
@@ -89,7 +89,7 @@ final class UnicodeText {
   }
 
   /** The error for a line of a text file. */
-  static ConfigException invalid(
+  public static ConfigException invalid(
       String fileName, int line, String problem, @Nullable Exception cause) {
     String message = fileName + ":" + line + ": " + problem;
     return cause == null ? new ConfigException(message) : new ConfigException(message, cause);

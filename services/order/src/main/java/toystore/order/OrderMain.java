@@ -5,15 +5,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import toystore.client.http.SocketNodeCaller;
+import toystore.call.SocketNodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.db.raft.BuiltinLogEngine;
 import toystore.node.Node;
 import toystore.node.engine.LogEngines;
+import toystore.node.heap.HeapGrowthLimit;
 import toystore.node.http.NodeRoutes;
-import toystore.node.limit.HeapGrowthLimit;
 import toystore.node.metrics.Meters;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.node.replica.PeerReader;
@@ -24,33 +24,31 @@ import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.order.archive.ArchiveRoutes;
 import toystore.order.checkout.BasketClient;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
-import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleMaintenance;
-import toystore.order.checkout.SaleMetrics;
-import toystore.order.checkout.SaleRoutes;
-import toystore.order.checkout.SaleService;
+import toystore.order.checkout.CheckoutMaintenance;
+import toystore.order.checkout.CheckoutService;
+import toystore.order.checkout.LeaderCheckoutRoutes;
+import toystore.order.checkout.ReplicaCheckoutMetrics;
 import toystore.order.feed.FeedGaps;
 import toystore.order.feed.OrderFeedRoutes;
 import toystore.order.journal.Journal;
-import toystore.order.log.BatchDecider;
-import toystore.order.log.CatchUpReport;
 import toystore.order.log.JournalReads;
-import toystore.order.log.LeaderTasks;
-import toystore.order.log.LevelUpgrade;
-import toystore.order.log.LogPrefix;
-import toystore.order.log.OrderBackup;
-import toystore.order.log.OrderCatchUp;
 import toystore.order.log.OrderFeature;
-import toystore.order.log.OrderHistoryReader;
 import toystore.order.log.OrderLog;
-import toystore.order.log.OrderLogScrub;
-import toystore.order.log.OrderPage;
-import toystore.order.log.OrderProposer;
-import toystore.order.log.OrderRecovery;
-import toystore.order.log.OrderRoutes;
-import toystore.order.log.OrderTables;
-import toystore.order.log.TombstonePruning;
+import toystore.order.log.catchup.OrderBackup;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.leader.BatchDecider;
+import toystore.order.log.leader.LeaderTasks;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.order.log.leader.OrderProposer;
+import toystore.order.log.leader.TombstonePruning;
+import toystore.order.log.recovery.CatchUpReport;
+import toystore.order.log.recovery.OrderCatchUp;
+import toystore.order.log.recovery.OrderRecovery;
+import toystore.order.log.table.LogPrefix;
+import toystore.order.log.table.OrderLogScrub;
+import toystore.order.log.table.OrderTables;
 import toystore.order.purchase.HoldClient;
 import toystore.order.purchase.PurchaseRoutes;
 import toystore.order.purchase.PurchaseService;
@@ -58,16 +56,18 @@ import toystore.order.queue.QueueFeature;
 import toystore.order.queue.QueueMetrics;
 import toystore.order.queue.QueueService;
 import toystore.order.queue.SharedRows;
-import toystore.order.report.SalesPageRoutes;
+import toystore.order.read.OrderHistoryReader;
+import toystore.order.read.OrderRoutes;
+import toystore.order.report.RevenuePageRoutes;
 import toystore.order.scan.ScanRoutes;
 import toystore.order.token.ClientKeys;
 import toystore.order.token.TokenFeature;
 import toystore.order.token.TokenRoutes;
 import toystore.order.token.TokenService;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 
 /** The process of an order replica: {@code --node order-3 --data DIR}. */
 public final class OrderMain {
@@ -146,17 +146,17 @@ public final class OrderMain {
         new QueueService(log, proposer, baskets, new SharedRows(SharedRows.from(catalog)), upgrade);
     queues.start(tasks);
     QueueMetrics.bind(node.metrics(), log);
-    SaleService sales = new SaleService(log, proposer, baskets, queues);
-    BatchDecider<SaleRequest, SaleAnswer> asBaskets =
+    CheckoutService sales = new CheckoutService(log, proposer, baskets, queues);
+    BatchDecider<CheckoutRequest, CheckoutAnswer> asBaskets =
         (batch, deadline) -> {
           upgrade.require(FeatureLevel.POOLS);
           return sales.decide(batch, deadline);
         };
     PurchaseService purchases =
         new PurchaseService(log.lookup(), proposer, holds, asBaskets, node.metrics());
-    SaleMaintenance maintenance = new SaleMaintenance(tasks, log, proposer);
+    CheckoutMaintenance maintenance = new CheckoutMaintenance(tasks, log, proposer);
     maintenance.start(baskets);
-    SaleMetrics.bind(node.metrics(), log, maintenance);
+    ReplicaCheckoutMetrics.bind(node.metrics(), log, maintenance);
 
     TokenService tokens =
         new TokenService(
@@ -167,22 +167,22 @@ public final class OrderMain {
             System::nanoTime);
     BatchDecider<PurchaseRequest, PurchaseRequest.Answer> buying =
         (batch, deadline) -> keys.buy(batch, own -> purchases.buy(own, deadline));
-    BatchDecider<SaleRequest, SaleAnswer> selling =
+    BatchDecider<CheckoutRequest, CheckoutAnswer> selling =
         (batch, deadline) -> keys.sell(batch, own -> sales.decide(own, deadline));
 
     NodeRoutes routes = new NodeRoutes();
     FeedGaps gaps = node.onStop("feed gaps", new FeedGaps(log.journal()));
     gaps.start();
     JournalReads reads = new JournalReads(replica, timeout);
-    SaleBook book = log.feature(CheckoutFeature.class).book();
+    CheckoutBook book = log.feature(CheckoutFeature.class).book();
     new OrderRoutes(replica, proposer, histories, book::cancelled, timeout).addTo(routes);
     new PurchaseRoutes(replica, buying, proposer).addTo(routes);
-    new SaleRoutes(
+    new LeaderCheckoutRoutes(
             replica, selling, log.feature(QueueFeature.class).room(), upgrade, reads, timeout)
         .addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads, upgrade, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
-    new SalesPageRoutes(replica, timeout).addTo(routes);
+    new RevenuePageRoutes(replica, timeout).addTo(routes);
     new TokenRoutes(replica.readGuard(), tokens).addTo(routes);
     new ScanRoutes(replica, book::cancelled, timeout).addTo(routes);
     reads.addTo(routes);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.training.AotCacheTraining;
@@ -14,14 +15,19 @@ import toystore.toyctl.cluster.ExitCode;
 @Command(
     name = "train",
     description = {
-      "Creates the start-up caches, with which nodes and commands start faster. Runs a small store"
-          + " for about a minute.",
-      "A build of the sources creates these caches too. Run this command once after you have"
-          + " unpacked an archive. With --config, it also creates the caches for the engine in this"
-          + " file."
+      "Creates the start-up caches, with which nodes start faster and reach their full speed sooner."
+          + " Runs a small store under load for a minute or two.",
+      "Run this command once before a store sells: the first start of a clone makes only the short"
+          + " training, and an unpacked archive has no caches. With --config, it also creates the"
+          + " caches for the engine in this file."
     })
 final class TrainCommand implements Callable<Integer> {
   private final CommandContext context;
+
+  @Option(
+      names = "--short",
+      description = "Make only the short training, without load, for the built-in engine.")
+  private boolean isShort;
 
   TrainCommand(CommandContext context) {
     this.context = context;
@@ -30,11 +36,14 @@ final class TrainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     context.interruption().interruptThisThread();
-    AotCacheTraining.run(context.distribution(), TypicalCommands.class.getName());
-    if (context.configFile() != null) {
-      Engine engine = context.settings().replication().engine();
+    if (isShort) {
+      AotCacheTraining.runShort(context.distribution());
+    } else {
+      AotCacheTraining.runLong(context.distribution(), Engine.BUILTIN);
+      Engine engine =
+          context.configFile() == null ? Engine.BUILTIN : context.settings().replication().engine();
       if (engine != Engine.BUILTIN) {
-        AotCacheTraining.run(context.distribution(), engine);
+        AotCacheTraining.runLong(context.distribution(), engine);
       }
     }
     context.output().say("created the start-up caches");
@@ -45,7 +54,7 @@ final class TrainCommand implements Callable<Integer> {
   static final class TypicalCommands {
     /** Commands that together load the classes of the most frequent commands. */
     private static final List<String> COMMANDS =
-        List.of("status", "status -o json", "buy Tux 1", "order get 1", "product list", "verify");
+        List.of("status", "status -o json", "buy Tux 1", "order get 0", "product list", "verify");
 
     private TypicalCommands() {}
 

@@ -1,4 +1,6 @@
-/** The commands of {@code toyctl}, with one class for each command. */
+/**
+ * The main class of {@code toyctl} and its list of commands. Each package below has one subject.
+ */
 @NullMarked
 package toystore.toyctl.cli;
 

@@ -3,7 +3,7 @@ package toystore.toyctl.cluster;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
-import toystore.config.TimeText;
+import toystore.productfile.TimeText;
 import toystore.protocol.api.Refusal;
 
 /** What helps a user whom a sale time or a queue has refused. */

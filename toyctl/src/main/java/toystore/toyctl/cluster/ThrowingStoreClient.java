@@ -17,7 +17,7 @@ import toystore.client.StoreClient;
 import toystore.client.StoreException;
 import toystore.client.StoreResult;
 import toystore.client.UndecidedPurchaseException;
-import toystore.config.NameAppearance;
+import toystore.productfile.NameAppearance;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Order;

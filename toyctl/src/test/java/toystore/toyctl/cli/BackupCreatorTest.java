@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
-import toystore.client.cluster.NodeSettings;
+import toystore.cluster.NodeSettings;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;

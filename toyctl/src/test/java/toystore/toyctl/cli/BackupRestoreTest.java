@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.client.cluster.LoggedTokens;
+import toystore.cluster.LoggedTokens;
 import toystore.config.RecordedSettings;
 import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
@@ -25,16 +25,16 @@ import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.SaleChain;
 import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.RequestKey;
 import toystore.protocol.token.TokenChange;
 import toystore.tls.CertificateFiles;
 import toystore.tls.TokenFile;
@@ -99,7 +99,7 @@ class BackupRestoreTest {
                 orders.length(), orders.isEmpty() ? RunningHash.START : orders, 1, files),
             BackupFiles.writeProducts(target, List.of(), 0),
             ChangesFile.write(target, _ -> List.of()),
-            JournalFile.write(target, records.size(), _ -> records, new SaleChain()),
+            JournalFile.write(target, records.size(), _ -> records, new JournalChain()),
             BackupFiles.writeSettings(target, settings)));
     return target;
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import toystore.client.cluster.NodeSettings;
+import toystore.cluster.NodeSettings;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeStatus;
 import toystore.tls.CertificateAuthority;

@@ -23,24 +23,24 @@ import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.process.Distribution;
 
 /** Runs commands in the JVM of the test, with their own data directory and port base. */
-final class CliHarness {
+public final class CliHarness {
   private static final StoreConfig SHIPPED = StoreConfig.load(null);
 
   final Path data;
-  final int portBase;
+  public final int portBase;
 
-  CliHarness(Path data, int portBase) {
+  public CliHarness(Path data, int portBase) {
     this.data = data;
     this.portBase = portBase;
   }
 
-  static CliHarness onFreePorts(Path directory) {
+  public static CliHarness onFreePorts(Path directory) {
     return new CliHarness(directory.resolve("data"), TestPorts.storeBase());
   }
 
   /** The result of a command. */
-  record Result(int exitCode, String out, String err) {
-    JsonNode json() {
+  public record Result(int exitCode, String out, String err) {
+    public JsonNode json() {
       try {
         return Json.mapper().readTree(out);
       } catch (IOException e) {
@@ -50,14 +50,14 @@ final class CliHarness {
   }
 
   /** Runs a command on this store. */
-  Result run(String... args) {
+  public Result run(String... args) {
     List<String> all = new ArrayList<>(List.of(args));
     all.addAll(List.of("--data", data.toString(), "--port-base", Integer.toString(portBase)));
     return plain(all.toArray(String[]::new));
   }
 
   /** Runs a command that waits for no process, with a {@link TestClock}. */
-  Result runWithoutPauses(String... args) {
+  public Result runWithoutPauses(String... args) {
     return TestClock.during(() -> run(args));
   }
 
@@ -68,7 +68,7 @@ final class CliHarness {
   }
 
   /** Runs a command with these arguments only. */
-  static Result plain(String... args) {
+  public static Result plain(String... args) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     try (Interruption interruption = new Interruption()) {

@@ -231,7 +231,9 @@ class DiagnosisCommandsTest {
             "memory",
             "time zones",
             "clocks",
-            "settings");
+            "settings",
+            "start-up caches");
+    assertThat(result.json().get(9).get("details").asText()).contains("none fit", "toyctl train");
     assertThat(result.json().get(6).get("details").asText())
         .containsPattern("version 20\\d\\d[a-z]");
     assertThat(result.json().get(1).get("result").asText()).isEqualTo("ok");

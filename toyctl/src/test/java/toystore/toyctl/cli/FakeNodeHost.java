@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
-import toystore.client.cluster.NodeSettings;
+import toystore.cluster.NodeSettings;
 import toystore.config.RecordedSettings;
 import toystore.config.RememberedSettings;
 import toystore.config.Role;

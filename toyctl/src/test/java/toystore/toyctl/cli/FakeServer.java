@@ -13,14 +13,14 @@ import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
 
 /** An HTTP server on the loopback address that passes each request to a handler. */
-final class FakeServer implements AutoCloseable {
+public final class FakeServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /** One request. */
-  record Request(
+  public record Request(
       String method, String path, String query, Map<String, String> headers, byte[] body) {
-    String text() {
+    public String text() {
       return new String(body, StandardCharsets.UTF_8);
     }
 
@@ -35,34 +35,34 @@ final class FakeServer implements AutoCloseable {
   }
 
   /** One answer. The body is sent as JSON. */
-  record Reply(int status, Object body, Map<String, String> headers) {
-    static Reply ok(Object body) {
+  public record Reply(int status, Object body, Map<String, String> headers) {
+    public static Reply ok(Object body) {
       return new Reply(200, body, Map.of());
     }
 
-    static Reply data(Object data) {
+    public static Reply data(Object data) {
       return ok(Map.of("data", data));
     }
 
-    static Reply problem(int status, String message) {
+    public static Reply problem(int status, String message) {
       return new Reply(status, new ApiProblem.Body(new ApiProblem(status, message)), Map.of());
     }
   }
 
   /** Answers requests. */
   @FunctionalInterface
-  interface Handler {
+  public interface Handler {
     Reply handle(Request request) throws IOException;
   }
 
-  FakeServer(int port, Handler handler) throws IOException {
+  public FakeServer(int port, Handler handler) throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.setExecutor(threads);
     server.createContext("/", exchange -> answer(exchange, handler));
     server.start();
   }
 
-  int port() {
+  public int port() {
     return server.getAddress().getPort();
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,7 +98,7 @@ class NodeLauncherTest {
 
     assertThat(launcher().command(config.node("order-2"), null))
         .contains("-XX:AOTCache=" + caches.resolve("order.aot"))
-        .containsSequence("-cp", caches.resolve("classpath.jar").toString());
+        .containsSequence("-cp", jars().replace("*", "toystore-order-1.jar"));
     assertThat(launcher().command(config.node("catalog"), null))
         .noneMatch(word -> word.startsWith("-XX:AOT"));
   }
@@ -114,6 +115,11 @@ class NodeLauncherTest {
     assertThat(launcher().command(config.node("catalog"), mine))
         .containsSubsequence("--catalog", mine.toString());
     assertThat(launcher().command(config.node("frontend"), mine)).doesNotContain("--catalog");
+  }
+
+  @BeforeEach
+  void createServices() throws IOException {
+    TestDistribution.createServices(home);
   }
 
   private String jars() {

@@ -24,6 +24,9 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
@@ -32,9 +35,6 @@ import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.SalePaths;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.clock.TestClock;
@@ -405,7 +405,7 @@ class VerifierTest {
                       30, logs.isEmpty() ? 0 : expectedOrders(), journals.isEmpty() ? null : 1L))
               : Reply.problem(421, "this replica does not lead");
       case ApiPaths.LOG -> Reply.ok(page(node, request.parameter("after", -1)));
-      case SalePaths.JOURNAL ->
+      case CheckoutPaths.JOURNAL ->
           Reply.ok(
               MessageCodec.toCbor(
                   new JournalRecord.Page(List.of(requireNonNull(journals.get(node))))));

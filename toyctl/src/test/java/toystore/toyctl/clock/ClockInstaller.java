@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
+import toystore.toyctl.cli.extension.Laboratory;
 
 /**
  * Makes the classes that measure time call {@link ClockCalls}. They have no parameter for a clock,
@@ -36,13 +37,16 @@ public final class ClockInstaller implements LauncherSessionListener {
       define("toystore.client.Deadline", TIME);
       define(
           "toystore.client.ApiHttpClient", Set.of("CompletableFuture.get", "CountDownLatch.await"));
-      define("toystore.client.cluster.StatusClient", Set.of("Deadline.in"));
-      define("toystore.toyctl.chaos.check.RequestProblems", TIME);
-      define("toystore.toyctl.chaos.check.WorkloadClient", TIME);
-      define("toystore.toyctl.chaos.load.BenchClient$Schedule", TIME);
-      define("toystore.toyctl.chaos.load.BenchClient", TIME);
-      define("toystore.toyctl.chaos.load.BenchRun", TIME);
+      define("toystore.cluster.StatusClient", Set.of("Deadline.in"));
       define("toystore.toyctl.cluster.change.RollingRestart", TIME);
+      if (Laboratory.find().isEmpty()) {
+        return;
+      }
+      define("toystore.lab.check.RequestProblems", TIME);
+      define("toystore.lab.check.WorkloadClient", TIME);
+      define("toystore.lab.load.BenchClient$Schedule", TIME);
+      define("toystore.lab.load.BenchClient", TIME);
+      define("toystore.lab.load.BenchRun", TIME);
     }
   }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.raft.core.Raft;
-import toystore.db.raft.model.RecordedDecisions;
-import toystore.db.raft.model.TraceChecker;
+import toystore.db.raft.spec.RecordedDecisions;
+import toystore.db.raft.spec.TraceChecker;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
 

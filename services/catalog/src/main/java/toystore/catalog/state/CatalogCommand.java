@@ -1,5 +1,7 @@
 package toystore.catalog.state;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -7,10 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.config.ProductCsv;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.times.Terms;
+import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
@@ -22,8 +28,6 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.StockMove;
 
 /**
  * The commands of the catalog's log. The leader that proposes a command puts the times and prices
@@ -72,6 +76,13 @@ public sealed interface CatalogCommand extends CborRecord {
       implements CborRecord {
     public Line(String name, long priceCents, long quantity) {
       this(name, priceCents, quantity, null, null, null);
+    }
+
+    /** The row of a newly imported product, of which nothing was sold yet. */
+    ProductRow firstRow(int position) {
+      return new ProductRow(name, position, priceCents, quantity, quantity, 0, 0, 1)
+          .withRules(restock, limit)
+          .withTerms(requireNonNullElse(terms, SaleTerms.NONE));
     }
 
     /** A line with the state that its sale times have at this time of the wall clock. */

@@ -2,6 +2,8 @@ package toystore.catalog.state;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.EndedHold;
+import toystore.catalog.hold.EndedHoldKey;
 import toystore.db.log.LogPosition;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.codec.Added;
@@ -32,7 +34,7 @@ public record CatalogPage(
     ended = List.copyOf(ended);
   }
 
-  static CatalogPage at(
+  public static CatalogPage at(
       LogPosition position,
       CatalogRowChange.Time time,
       CatalogRowChange.@Nullable Replaced whole,

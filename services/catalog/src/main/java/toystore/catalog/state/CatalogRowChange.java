@@ -2,10 +2,14 @@ package toystore.catalog.state;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.EndedHold;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.product.ProductChangeRow;
+import toystore.catalog.product.ProductRow;
 import toystore.protocol.codec.Added;
 
 /** A change of rows that is to be written to H2. */
-sealed interface CatalogRowChange {
+public sealed interface CatalogRowChange {
   /** The new state of a product. */
   record ProductChanged(ProductRow product) implements CatalogRowChange {}
 

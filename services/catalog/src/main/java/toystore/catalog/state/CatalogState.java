@@ -12,6 +12,15 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.EndedHold;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.hold.EndedHoldTable;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.pool.TermsRules;
+import toystore.catalog.product.EffectiveProduct;
+import toystore.catalog.product.ProductChangeRow;
+import toystore.catalog.product.ProductChangeTable;
+import toystore.catalog.product.ProductRow;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 import toystore.db.storage.Database;
@@ -21,14 +30,14 @@ import toystore.db.storage.WriteBehind;
 import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.StockMove;
 
 /**
  * The products and holds of one catalog as its log determines them. Commands are applied in memory
@@ -219,7 +228,8 @@ public final class CatalogState implements ReplicatedState {
    * @param orders the number of orders that the products reflect
    * @param records the number of records of the journal that they reflect
    */
-  synchronized void replaceStock(long term, List<ProductRow> products, long orders, long records) {
+  public synchronized void replaceStock(
+      long term, List<ProductRow> products, long orders, long records) {
     LogPosition position = new LogPosition(term, state.applied().index() + 1);
     CatalogRowChange.Replaced whole = new CatalogRowChange.Replaced(products, List.of());
     CatalogRowChange.Time time =
@@ -235,7 +245,7 @@ public final class CatalogState implements ReplicatedState {
   /**
    * Returns the next page for another catalog, which already has the ended holds up to this key.
    */
-  CatalogPage missedAfter(EndedHoldKey key, int limit) {
+  public CatalogPage missedAfter(EndedHoldKey key, int limit) {
     // The file contains the state at exactly one position. The other catalog gets later entries
     // through the log.
     return database.readSnapshot(
@@ -439,7 +449,7 @@ public final class CatalogState implements ReplicatedState {
   /** Returns those of the given sales whose hold has not ended, except those of the journal. */
   public synchronized List<OrdersSince.Sale> notEnded(List<OrdersSince.Sale> sales) {
     return sales.stream()
-        .filter(sale -> !SaleIds.isFromJournal(sale.holdId()) && !state.hasEnded(sale.holdId()))
+        .filter(sale -> !CheckoutIds.isFromJournal(sale.holdId()) && !state.hasEnded(sale.holdId()))
         .toList();
   }
 

@@ -15,24 +15,31 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.BasketRules;
+import toystore.catalog.hold.EndedHolds;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.hold.HoldRules;
+import toystore.catalog.product.EffectiveProduct;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.times.Terms;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.StockMove;
 
 /**
  * Applies the commands of the catalog's log in memory and collects the changes of rows that they
  * make. The lock of {@link CatalogState} guards this class, except for {@link #logTimeMs}.
  */
-final class CatalogStateMachine {
+public final class CatalogStateMachine {
   /** Together with the time 0, this prune horizon marks a state that comes from a backup. */
-  static final long RESTORED_HORIZON_MS = 1;
+  public static final long RESTORED_HORIZON_MS = 1;
 
   /** No product changes more often than this in a millisecond. */
   private static final long VERSIONS_PER_MS = 1_000;
@@ -250,7 +257,7 @@ final class CatalogStateMachine {
       }
       int position = part.position();
       for (CatalogCommand.Line line : part.lines()) {
-        ProductRow product = ProductRow.first(line, position++);
+        ProductRow product = line.firstRow(position++);
         products.put(product);
         changes.add(new CatalogRowChange.ProductChanged(product));
       }
@@ -359,7 +366,8 @@ final class CatalogStateMachine {
     for (BasketHold basket : baskets.holds()) {
       answers.add(
           followed < baskets.moves().count()
-              ? new BasketHold.Denied(new SaleAnswer.Undecided("the catalog lacks returned units"))
+              ? new BasketHold.Denied(
+                  new CheckoutAnswer.Undecided("the catalog lacks returned units"))
               : BasketRules.hold(inventory, basket, logTimeMs, level, room));
       basket.lines().forEach(line -> inventory.publishBeforeAnswer(line.name()));
     }

@@ -5,6 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.EndedHold;
+import toystore.catalog.hold.EndedHolds;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.hold.HoldRules;
+import toystore.catalog.product.ProductRow;
 import toystore.db.log.LogPosition;
 
 /** Reads and changes products and holds for one command, and collects the changed rows. */

@@ -2,6 +2,8 @@ package toystore.catalog.state;
 
 import java.io.IOException;
 import java.util.List;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.ProductChangeRow;
 import toystore.node.replica.MissedStateFetcher;
 
 /** The other members of the group, from which a catalog fetches the state that it has missed. */

@@ -12,17 +12,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.config.ProductCsv;
+import toystore.catalog.pool.TermsRules;
+import toystore.catalog.product.EffectiveProduct;
+import toystore.catalog.product.ProductChangeRow;
+import toystore.catalog.product.ProductChangeTable;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.times.Terms;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
+import toystore.productfile.ProductCsv;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.TermsChange;
-import toystore.protocol.sale.KeyIds;
 
 /** Applies the changes of products that people request, and records who requested them. */
 final class ProductEdits {
@@ -309,15 +315,14 @@ final class ProductEdits {
   }
 
   private static ProductRow first(ProductChanges.Change change, boolean pool, int position) {
-    return ProductRow.first(
-        new CatalogCommand.Line(
+    return new CatalogCommand.Line(
             change.name(),
             change.priceCents(),
             change.quantity(),
             change.restock(),
             change.limit(),
-            pool ? Terms.POOL : null),
-        position);
+            pool ? Terms.POOL : null)
+        .firstRow(position);
   }
 
   /** Why a new product cannot have its name, or null. */

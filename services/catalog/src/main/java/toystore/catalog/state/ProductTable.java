@@ -16,15 +16,20 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import toystore.config.NameAppearance;
+import toystore.catalog.pool.PoolIndex;
+import toystore.catalog.pool.TermsRules;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.times.SaleSchedule;
+import toystore.productfile.NameAppearance;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.pool.CatalogSize;
+import toystore.protocol.pool.SaleTerms;
 
 /**
  * All products and pools of a catalog in memory. The time that a purchase or a periodic task takes
  * does not depend on the number of products.
  */
-final class ProductTable {
+final class ProductTable implements TermsRules.Rows {
   /** Chooses among similar names, so that the order in which a start reads them does not count. */
   private static final BinaryOperator<String> FIRST =
       BinaryOperator.minBy(Comparator.<String>naturalOrder());
@@ -50,7 +55,8 @@ final class ProductTable {
   /** Adds or replaces a product. */
   void put(ProductRow product) {
     ProductRow before = byName.put(product.name(), product);
-    schedule.put(before, product);
+    schedule.put(
+        product.name(), before == null ? SaleTerms.NONE : before.saleTerms(), product.saleTerms());
     if (before == null || !Objects.equals(before.terms(), product.terms())) {
       bytes += CatalogSize.of(product) - CatalogSize.of(before);
     }
@@ -73,7 +79,8 @@ final class ProductTable {
   }
 
   /** Returns the product with exactly this name, or null if there is none. */
-  @Nullable ProductRow get(String name) {
+  @Override
+  public @Nullable ProductRow get(String name) {
     return byName.get(name);
   }
 
@@ -85,12 +92,14 @@ final class ProductTable {
   }
 
   /** Like {@link #similarName}, for pools only. */
-  @Nullable String similarPool(String name) {
+  @Override
+  public @Nullable String similarPool(String name) {
     String similar = similarName(name);
     return similar != null && requireNonNull(get(similar)).pool() ? similar : null;
   }
 
-  PoolIndex shared() {
+  @Override
+  public PoolIndex shared() {
     return shared;
   }
 

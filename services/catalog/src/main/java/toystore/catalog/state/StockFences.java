@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.product.ProductRow;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.Stock;

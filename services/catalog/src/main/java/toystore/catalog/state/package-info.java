@@ -1,4 +1,4 @@
-/** The replicated state of the catalog: products and holds, and the commands that change them. */
+/** The replicated state of the catalog: its commands, how it applies them, and its H2 tables. */
 @NullMarked
 package toystore.catalog.state;
 

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.StockMove;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.StockMove;
 
 /** Compares a catalog that restarts and catches up with a leader that does not. */
 class CatalogAgreementTest {

@@ -16,6 +16,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.EffectiveProduct;
+import toystore.catalog.product.ProductChangeRow;
+import toystore.catalog.product.ProductRow;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
@@ -23,15 +27,15 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.TermsChange;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.StockMove;
 
 /**
  * A catalog with its file, to which a test applies commands as a leader and an order log would.
@@ -60,7 +64,7 @@ final class CatalogFixture implements AutoCloseable {
       return (BasketHold.Granted) answer;
     }
 
-    SaleAnswer denied() {
+    CheckoutAnswer denied() {
       assertThat(answer).isInstanceOf(BasketHold.Denied.class);
       return ((BasketHold.Denied) answer).why();
     }
@@ -73,7 +77,7 @@ final class CatalogFixture implements AutoCloseable {
 
     List<UUID> holds() {
       return IntStream.range(0, basket.lines().size() + shares().size())
-          .mapToObj(i -> SaleIds.line(basket.holdId(), i))
+          .mapToObj(i -> CheckoutIds.line(basket.holdId(), i))
           .toList();
     }
 

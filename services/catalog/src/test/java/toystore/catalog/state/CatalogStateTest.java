@@ -27,6 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.ProductChangeRow;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.recovery.CatalogBackup;
+import toystore.catalog.recovery.CatalogCatchUp;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
@@ -37,6 +42,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.MessageCodec;
@@ -44,7 +50,6 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.ProductChanges.Action;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.StockMove;
 
 class CatalogStateTest {
   private static final WriteBehind.FlushPolicy FLUSH_POLICY =

@@ -2,6 +2,8 @@ package toystore.catalog.state;
 
 import java.io.IOException;
 import java.util.List;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.ProductChangeRow;
 
 /** The other members of a group that has only one member. */
 public final class NoOtherCatalogs implements OtherCatalogs {

@@ -14,19 +14,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.catalog.hold.BasketRules;
+import toystore.catalog.product.EffectiveProduct;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.RestockPolicy;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.StockMove;
 
 /** Adult takes one of the ten places of Hall, and Family takes four. Tux uses no pool. */
 class PoolStockTest {
@@ -47,8 +49,8 @@ class PoolStockTest {
     catalog.close();
   }
 
-  private static SaleAnswer lacks(String name, int wanted, long available) {
-    return new SaleAnswer.OutOfStock(List.of(new Refusal.Line(name, wanted, available)));
+  private static CheckoutAnswer lacks(String name, int wanted, long available) {
+    return new CheckoutAnswer.OutOfStock(List.of(new Refusal.Line(name, wanted, available)));
   }
 
   @Test
@@ -71,7 +73,7 @@ class PoolStockTest {
     assertThat(catalog.units("Hall")).isEqualTo("0 0 10 0");
     assertThat(catalog.hold("Adult:1").denied()).isEqualTo(lacks("Hall", 1, 0));
     assertThat(catalog.hold("Tux:1").granted().pools()).isNull();
-    assertThat(catalog.hold("Hall:1").denied()).isEqualTo(new SaleAnswer.NoProduct("Hall"));
+    assertThat(catalog.hold("Hall:1").denied()).isEqualTo(new CheckoutAnswer.NoProduct("Hall"));
   }
 
   @Test
@@ -147,11 +149,11 @@ class PoolStockTest {
         .asString()
         .contains("code=400", "Hall");
     assertThat(catalog.hold("Adult:3 Family:1").denied())
-        .isEqualTo(new SaleAnswer.OverLimit(List.of(new Refusal.Line("Hall", 7, 6))));
+        .isEqualTo(new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("Hall", 7, 6))));
     assertThat(catalog.hold(claiming(five, 2, 0)).denied())
-        .isEqualTo(new SaleAnswer.OverLimit(List.of(new Refusal.Line("Hall", 5, 4))));
+        .isEqualTo(new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("Hall", 5, 4))));
     assertThat(catalog.hold(claiming(five, 1, 1)).denied())
-        .isInstanceOf(SaleAnswer.Undecided.class);
+        .isInstanceOf(CheckoutAnswer.Undecided.class);
     assertThat(catalog.hold(claiming(five, 1, 0)).granted().pools())
         .extracting(BasketHold.PoolTerms::limit)
         .containsExactly(6L);
@@ -182,8 +184,8 @@ class PoolStockTest {
             new Hold.NoSuchProduct());
 
     catalog.level = FeatureLevel.POOLS - 1;
-    assertThat(catalog.hold("Adult:1").denied()).isInstanceOf(SaleAnswer.Undecided.class);
-    assertThat(catalog.hold("Timed:1").denied()).isInstanceOf(SaleAnswer.Undecided.class);
+    assertThat(catalog.hold("Adult:1").denied()).isInstanceOf(CheckoutAnswer.Undecided.class);
+    assertThat(catalog.hold("Timed:1").denied()).isInstanceOf(CheckoutAnswer.Undecided.class);
     catalog.hold("Tux:1").granted();
 
     catalog.level = FeatureLevel.POOLS;
@@ -191,7 +193,7 @@ class PoolStockTest {
     assertThat(catalog.hold("Adult:11").answer()).isEqualTo(BasketHold.NOT_IN_TURN);
     BasketHold turn = CatalogFixture.basket("Adult:1");
     turn = new BasketHold(turn.holdId(), turn.keyId(), turn.lines(), true, 101L).withTurn();
-    assertThat(catalog.hold(turn).denied()).isEqualTo(new SaleAnswer.PriceChanged(100));
+    assertThat(catalog.hold(turn).denied()).isEqualTo(new CheckoutAnswer.PriceChanged(100));
     catalog.hold(turn.orCheaper()).granted();
   }
 
@@ -205,11 +207,12 @@ class PoolStockTest {
     catalog.edit("add-pool Tent 9");
     for (String uses : List.of("Hall:2", "Tent:1", "Hall:1+Tent:1", "")) {
       catalog.edit("set Adult uses=" + uses);
-      assertThat(catalog.hold(first.basket()).denied()).isInstanceOf(SaleAnswer.Undecided.class);
+      assertThat(catalog.hold(first.basket()).denied())
+          .isInstanceOf(CheckoutAnswer.Undecided.class);
     }
     catalog.edit("set Adult uses=Hall:1");
     catalog.baskets(List.of(), List.of(first.holds().getLast()), List.of());
-    assertThat(catalog.hold(first.basket()).denied()).isInstanceOf(SaleAnswer.Undecided.class);
+    assertThat(catalog.hold(first.basket()).denied()).isInstanceOf(CheckoutAnswer.Undecided.class);
     assertThat(catalog.units("Hall")).isEqualTo("2 8 0 0");
   }
 
@@ -225,7 +228,7 @@ class PoolStockTest {
     long granted = answers.stream().takeWhile(BasketHold.Granted.class::isInstance).count();
     assertThat(granted).isBetween(1L, 699L).isEqualTo(catalog.row(pool).held());
     assertThat(answers.stream().skip(granted))
-        .containsOnly(new BasketHold.Denied(new SaleAnswer.NoRoom()));
+        .containsOnly(new BasketHold.Denied(new CheckoutAnswer.NoRoom()));
   }
 
   @Test
@@ -246,10 +249,10 @@ class PoolStockTest {
       assertThat(older.seen("Tux").version())
           .isGreaterThan(late.granted().lines().getFirst().version());
       assertThat(older.row("Tux").refills()).isFalse();
-      assertThat(older.hold("Tent:1").denied()).isEqualTo(new SaleAnswer.NoProduct("Tent"));
+      assertThat(older.hold("Tent:1").denied()).isEqualTo(new CheckoutAnswer.NoProduct("Tent"));
       older.edit("count Tent 5, set Tent limit=9 queue=false");
       assertThat(older.hold("Tux:1").denied())
-          .isEqualTo(new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Tent", null));
+          .isEqualTo(new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Tent", null));
       older.edit("set Tent closes=none");
       older.hold("Tux:1").granted();
       assertThat(older.units("Tent")).isEqualTo("3 2 4 0");

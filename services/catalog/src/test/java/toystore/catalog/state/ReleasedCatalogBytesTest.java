@@ -20,9 +20,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.catalog.hold.EndedHold;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.product.ProductRow;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
@@ -30,10 +37,6 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.SaleTerms;
 import toystore.protocol.pool.TermsChange;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.StockMove;
 
 /**
  * The classes of release c94a95a4 wrote {@code released.hex} from these values, one a line, and

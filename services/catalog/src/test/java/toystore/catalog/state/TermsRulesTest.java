@@ -15,16 +15,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.catalog.product.ProductRow;
 import toystore.db.log.LogPosition;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.SaleState;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.StockMove;
 
 /** Changes of pools, of their use and of sale times. The wall clock begins at 1000. */
 class TermsRulesTest {
@@ -118,7 +119,7 @@ adjust Bar -6                          | 409 has only 5 units
     long version = catalog.seen("Adult").version();
     catalog.passTo(2499);
     assertThat(catalog.hold("Tux:1 Adult:99").denied())
-        .isEqualTo(new SaleAnswer.Barred(Refusal.Reason.NOT_OPEN, "Adult", 2500L));
+        .isEqualTo(new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, "Adult", 2500L));
     assertThat(catalog.state.isDue(2499)).isFalse();
     assertThat(catalog.state.isDue(2500)).isTrue();
     catalog.passTo(2500);
@@ -129,7 +130,7 @@ adjust Bar -6                          | 409 has only 5 units
 
     catalog.passTo(3000);
     assertThat(catalog.hold("Adult:1").denied())
-        .isEqualTo(new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null));
+        .isEqualTo(new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null));
     catalog.follow(held.move(StockMove.Way.RESERVED_TO_SOLD));
     assertThat(catalog.seen("Adult").full(null, true))
         .extracting(

@@ -12,8 +12,8 @@ import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
-import toystore.protocol.sale.SalePaths;
 
 /** Reads checkouts and cancellations from any order replica. */
 public record CheckoutQueries(JournalQueries journal) {
@@ -43,7 +43,7 @@ public record CheckoutQueries(JournalQueries journal) {
     if (!full && request.query().contains("view")) {
       throw ApiException.badRequest("view must be full");
     }
-    String prefix = full || "waiting".equals(state) ? SalePaths.FULL : "";
+    String prefix = full || "waiting".equals(state) ? CheckoutPaths.FULL : "";
     journal.relayBelow(prefix, request, response, ApiPaths.CHECKOUTS, parameters);
   }
 

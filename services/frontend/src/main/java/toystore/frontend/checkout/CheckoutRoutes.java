@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
-import toystore.frontend.http.LongBodies;
+import toystore.node.admission.LongBodies;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
@@ -18,13 +18,13 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.InputLimits;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
 
 /** The requests that change checkouts or cancel orders. */
 public record CheckoutRoutes(
-    SaleSender leader, SaleRefusals refusals, LongBodies baskets, int maxBodyBytes) {
+    CheckoutSender leader, CheckoutRefusals refusals, LongBodies baskets, int maxBodyBytes) {
   /** The largest basket fits, even if each character of its names is escaped. */
   private static final int MAX_BASKET_BYTES = 2 << 20;
 
@@ -32,19 +32,19 @@ public record CheckoutRoutes(
 
   /** Returns whether the checkout waits in a queue. */
   public boolean create(ServerRequest request, ServerResponse response) throws Exception {
-    SaleRequest basket = basket(request);
-    SaleAnswer answer = leader.decide(basket);
+    CheckoutRequest basket = basket(request);
+    CheckoutAnswer answer = leader.decide(basket);
     answer(request, response, basket, answer);
-    return answer instanceof SaleAnswer.Done done
+    return answer instanceof CheckoutAnswer.Done done
         && done.checkout().state() == Checkout.State.WAITING;
   }
 
-  private SaleRequest basket(ServerRequest request) throws Exception {
+  private CheckoutRequest basket(ServerRequest request) throws Exception {
     byte[] body = BodyFields.receive(request, MAX_BASKET_BYTES);
     return baskets.inTurn(body, 1, () -> basket(request, body));
   }
 
-  private static SaleRequest basket(ServerRequest request, byte[] bytes) {
+  private static CheckoutRequest basket(ServerRequest request, byte[] bytes) {
     BodyFields body =
         BodyFields.parse(
             bytes,
@@ -55,7 +55,7 @@ public record CheckoutRoutes(
             "expected_total",
             "confirm",
             "wait");
-    return new SaleRequest.Create(
+    return new CheckoutRequest.Create(
         keyId(request, ApiPaths.CHECKOUTS),
         lines(body.list("lines", Basket.MAX_LINES)),
         body.optionalText("customer", InputLimits.MAX_LABEL),
@@ -128,12 +128,12 @@ public record CheckoutRoutes(
           case "retry" -> true;
           default -> throw ApiException.badRequest("if_expired must be refuse or retry");
         };
-    answer(request, response, new SaleRequest.Confirm(checkout(request), retry));
+    answer(request, response, new CheckoutRequest.Confirm(checkout(request), retry));
   }
 
   public void release(ServerRequest request, ServerResponse response) throws InterruptedException {
     var _ = BodyFields.read(request, maxBodyBytes);
-    answer(request, response, new SaleRequest.Release(checkout(request)));
+    answer(request, response, new CheckoutRequest.Release(checkout(request)));
   }
 
   public void extend(ServerRequest request, ServerResponse response) throws InterruptedException {
@@ -142,7 +142,7 @@ public record CheckoutRoutes(
     answer(
         request,
         response,
-        new SaleRequest.Extend(keyId(request, checkout.toString()), checkout, seconds));
+        new CheckoutRequest.Extend(keyId(request, checkout.toString()), checkout, seconds));
   }
 
   public void cancel(ServerRequest request, ServerResponse response) throws InterruptedException {
@@ -151,7 +151,7 @@ public record CheckoutRoutes(
     answer(
         request,
         response,
-        new SaleRequest.Cancel(
+        new CheckoutRequest.Cancel(
             keyId(request, Long.toString(order)),
             order,
             body.quantity(),
@@ -171,26 +171,26 @@ public record CheckoutRoutes(
   private static UUID keyId(ServerRequest request, String target) {
     UUID id = IdempotencyKey.id(request);
     return IdempotencyKey.isIn(request)
-        ? SaleIds.of("key", IdempotencyKey.owner(), target, id.toString())
+        ? CheckoutIds.of("key", IdempotencyKey.owner(), target, id.toString())
         : id;
   }
 
-  private void answer(ServerRequest request, ServerResponse response, SaleRequest sale)
+  private void answer(ServerRequest request, ServerResponse response, CheckoutRequest sale)
       throws InterruptedException {
     answer(request, response, sale, leader.decide(sale));
   }
 
   private void answer(
-      ServerRequest request, ServerResponse response, SaleRequest sale, SaleAnswer answer)
+      ServerRequest request, ServerResponse response, CheckoutRequest sale, CheckoutAnswer answer)
       throws InterruptedException {
     switch (answer) {
-      case SaleAnswer.Done done -> send(request, response, done.view(), done.replayed());
-      case SaleAnswer.Cancelled done ->
+      case CheckoutAnswer.Done done -> send(request, response, done.view(), done.replayed());
+      case CheckoutAnswer.Cancelled done ->
           send(request, response, done.cancellation(), done.replayed());
-      case SaleAnswer.Failed(var problem)
-          when sale instanceof SaleRequest.Extend && problem.code() == 409 ->
+      case CheckoutAnswer.Failed(var problem)
+          when sale instanceof CheckoutRequest.Extend && problem.code() == 409 ->
           throw refusals.noneLeft(problem.message());
-      case SaleAnswer other -> throw refusals.error(other);
+      case CheckoutAnswer other -> throw refusals.error(other);
     }
   }
 

@@ -15,8 +15,8 @@ import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
-import toystore.protocol.sale.SalePaths;
 
 /** Serves the feed, which any order replica can read from its journal. */
 public record FeedRoutes(OrderReader replicas) {
@@ -39,7 +39,7 @@ public record FeedRoutes(OrderReader replicas) {
   private static String prefix(ServerRequest request) {
     return switch (RequestParameters.text(request, "view")) {
       case null -> "";
-      case "full" -> SalePaths.FULL;
+      case "full" -> CheckoutPaths.FULL;
       default -> throw ApiException.badRequest("view must be full, or be left out");
     };
   }

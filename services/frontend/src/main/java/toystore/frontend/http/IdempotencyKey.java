@@ -12,7 +12,7 @@ import toystore.node.access.IdentifiedClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.sale.KeyIds;
+import toystore.protocol.checkout.KeyIds;
 
 /** The header field with which a client makes it safe to repeat a request. */
 public final class IdempotencyKey {

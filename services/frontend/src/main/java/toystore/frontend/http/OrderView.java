@@ -4,7 +4,7 @@ import io.helidon.webserver.http.ServerRequest;
 import toystore.node.access.AccessControl;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiPaths;
-import toystore.protocol.sale.SalePaths;
+import toystore.protocol.checkout.CheckoutPaths;
 
 /** How much of each order a client asks for, and may see. */
 public enum OrderView {
@@ -24,7 +24,7 @@ public enum OrderView {
   public String path(String rest) {
     return switch (this) {
       case PLAIN -> ApiPaths.ORDERS + rest;
-      case FULL -> SalePaths.FULL + ApiPaths.ORDERS + rest;
+      case FULL -> CheckoutPaths.FULL + ApiPaths.ORDERS + rest;
       case WITH_BUYERS -> FULL.path(rest) + (rest.contains("?") ? "&" : "?") + "buyers=true";
     };
   }
@@ -34,6 +34,6 @@ public enum OrderView {
     String path = path(rest);
     return this == PLAIN
         ? path
-        : path + (path.contains("?") ? "&" : "?") + SalePaths.WITH_CANCELLED + "=true";
+        : path + (path.contains("?") ? "&" : "?") + CheckoutPaths.WITH_CANCELLED + "=true";
   }
 }

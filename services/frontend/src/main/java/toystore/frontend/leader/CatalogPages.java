@@ -15,8 +15,8 @@ import toystore.node.failure.OverloadedException;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.NodeReply;
-import toystore.protocol.sale.SalePaths;
 
 /**
  * Reads JSON from the catalog leader, with a bounded number of calls at a time. Equal queries that
@@ -62,7 +62,7 @@ public final class CatalogPages implements AutoCloseable {
   /** Returns the reply to a query for at most {@code limit} rows, which may be an error. */
   public ListingPage page(String path, int limit) throws InterruptedException {
     // A filter can make the catalog read all rows.
-    boolean isLong = limit > SHORT_PAGE || path.contains(SalePaths.FILTERED + "/");
+    boolean isLong = limit > SHORT_PAGE || path.contains(CheckoutPaths.FILTERED + "/");
     return await((isLong ? longPages : shortPages).submit(path), Deadline.in(timeout));
   }
 

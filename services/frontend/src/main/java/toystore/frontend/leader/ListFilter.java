@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.InputLimits;
-import toystore.protocol.sale.SalePaths;
+import toystore.protocol.checkout.CheckoutPaths;
 
 /** The parameters that narrow a list of products or pools. */
 public record ListFilter(@Nullable String search, @Nullable String pool) {
@@ -29,7 +29,7 @@ public record ListFilter(@Nullable String search, @Nullable String pool) {
 
   /** Like {@link #addTo}, for the catalog. */
   public String atCatalog(String path) {
-    return equals(NONE) ? path : SalePaths.FILTERED + addTo(path);
+    return equals(NONE) ? path : CheckoutPaths.FILTERED + addTo(path);
   }
 
   private static String with(String path, String name, @Nullable String value) {

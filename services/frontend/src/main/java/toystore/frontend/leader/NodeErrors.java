@@ -9,9 +9,9 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
-import toystore.protocol.sale.SalePaths;
 
 /** Passes the errors of other nodes on to clients. */
 public final class NodeErrors {
@@ -62,7 +62,7 @@ public final class NodeErrors {
     String message = error.path("message").asText();
     String requested = error.path("requested").textValue();
     boolean older = reply.status() == 404 && lacksRoute.test(requested);
-    if (older || reply.status() == SalePaths.NOT_UPGRADED) {
+    if (older || reply.status() == CheckoutPaths.NOT_UPGRADED) {
       // An upgraded leader may have executed an earlier attempt, whose answer was lost.
       return older ? olderNode() : notUpgraded(message);
     }

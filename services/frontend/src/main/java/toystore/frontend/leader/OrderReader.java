@@ -15,18 +15,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import toystore.call.NodeCaller;
 import toystore.client.Deadline;
-import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.node.admission.Bulkhead;
+import toystore.node.admission.Cost;
 import toystore.node.http.CheapRead;
-import toystore.node.limit.Bulkhead;
-import toystore.node.limit.Cost;
-import toystore.node.limit.CostlyWork;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.NodeReply;
-import toystore.protocol.sale.SalePaths;
 
 /**
  * Reads orders from any order replica that answers. Any replica can answer, because orders never
@@ -51,7 +50,7 @@ public final class OrderReader {
   private final Predicate<Node> silent;
   private final Duration timeout;
   private final AtomicInteger nextFirst = new AtomicInteger();
-  private final CostlyWork costly = new CostlyWork("large reads");
+  private final Bulkhead costly = new Bulkhead("large reads");
 
   /** One for each replica, so that a silent one blocks no calls to the others. */
   private final Map<String, Bulkhead> cheapReads = new ConcurrentHashMap<>();
@@ -146,7 +145,7 @@ public final class OrderReader {
                     .computeIfAbsent(replica, _ -> new Bulkhead(MAX_CHEAP_READS, "reads"))
                     .run(() -> attempt(replica, path, deadline))
                 : attempt(replica, path, deadline);
-        if (reply.status() < 500 || reply.status() == SalePaths.NOT_UPGRADED) {
+        if (reply.status() < 500 || reply.status() == CheckoutPaths.NOT_UPGRADED) {
           return new Answer(replica, reply);
         }
         last = new IOException(replica + path + " answered " + reply.status());

@@ -20,10 +20,10 @@ import toystore.node.rpc.Batcher;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductReadRequest;
-import toystore.protocol.sale.SalePaths;
 
 /**
  * Reads published products from the catalog leader. Queries that wait at the same time share one
@@ -70,7 +70,8 @@ public final class CatalogReader implements AutoCloseable {
    */
   ListingPage readPage(@Nullable String after, int limit, boolean full, ListFilter filter)
       throws IOException, InterruptedException {
-    String path = (full ? SalePaths.FULL : "") + filter.atCatalog(ApiPaths.products(after, limit));
+    String path =
+        (full ? CheckoutPaths.FULL : "") + filter.atCatalog(ApiPaths.products(after, limit));
     ListingPage page = pages.page(path, limit);
     NodeReply reply = page.reply();
     if (full || !filter.equals(ListFilter.NONE)) {
@@ -87,7 +88,7 @@ public final class CatalogReader implements AutoCloseable {
 
   /** Returns the full view of a product in JSON, which no cache keeps. */
   byte[] readFull(String path) throws IOException, InterruptedException {
-    return pages.one(SalePaths.FULL + path);
+    return pages.one(CheckoutPaths.FULL + path);
   }
 
   /** Sends batches of queries for single products. Queries for the same name share one answer. */

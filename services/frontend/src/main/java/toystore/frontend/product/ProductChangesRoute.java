@@ -6,23 +6,23 @@ import java.io.IOException;
 import toystore.client.Deadline;
 import toystore.config.HttpSettings;
 import toystore.frontend.http.IdempotencyKey;
-import toystore.frontend.http.LongBodies;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.access.IdentifiedClient;
+import toystore.node.admission.Bulkhead;
+import toystore.node.admission.Cost;
+import toystore.node.admission.LongBodies;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestBody;
 import toystore.node.http.RequestParameters;
-import toystore.node.limit.Cost;
-import toystore.node.limit.CostlyWork;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.SalePaths;
 
 /**
  * Changes products ({@code POST /product-changes}), and lists all changes ({@code GET
@@ -40,7 +40,7 @@ public final class ProductChangesRoute {
   private final LeaderClient catalog;
   private final HttpSettings settings;
   private final LongBodies edits;
-  private final CostlyWork lists = new CostlyWork("lists of changes");
+  private final Bulkhead lists = new Bulkhead("lists of changes");
 
   public ProductChangesRoute(LeaderClient catalog, HttpSettings settings) {
     this.catalog = catalog;
@@ -80,9 +80,9 @@ public final class ProductChangesRoute {
       throw new ApiException(
           413, "these changes are too large for one request; send fewer of them at a time");
     }
-    NodeReply reply = catalog.call(SalePaths.POOL_EDITS, message, deadline);
+    NodeReply reply = catalog.call(CheckoutPaths.POOL_EDITS, message, deadline);
     if (level < FeatureLevel.POOLS && NodeErrors.lacksHandler(reply)) {
-      String older = level > FeatureLevel.NONE ? SalePaths.CHANGES : ApiPaths.PRODUCT_CHANGES;
+      String older = level > FeatureLevel.NONE ? CheckoutPaths.CHANGES : ApiPaths.PRODUCT_CHANGES;
       reply = catalog.call(older, message, deadline);
     }
     byte[] answer = NodeErrors.bodyOfMessage(reply);

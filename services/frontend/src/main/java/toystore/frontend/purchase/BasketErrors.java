@@ -1,11 +1,11 @@
 package toystore.frontend.purchase;
 
 import toystore.protocol.api.ApiException;
-import toystore.protocol.sale.SaleAnswer;
+import toystore.protocol.checkout.CheckoutAnswer;
 
 /** Explains why the order leader has refused a purchase that it decided as a basket. */
 @FunctionalInterface
 public interface BasketErrors {
   /** The error of the API for an answer that is no success. */
-  ApiException error(SaleAnswer answer) throws InterruptedException;
+  ApiException error(CheckoutAnswer answer) throws InterruptedException;
 }

@@ -12,8 +12,8 @@ import toystore.node.http.RequestBody;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
+import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.SaleAnswer;
 
 /** Handles purchases ({@code POST /orders}), and measures each. */
 public record PurchaseRoute(
@@ -56,7 +56,7 @@ public record PurchaseRoute(
       case PurchaseRequest.Placed placed -> placed;
       case PurchaseRequest.OutOfStock(long left, PurchaseRequest.Why why) -> {
         if (why != null) {
-          throw baskets.error(SaleAnswer.of(why));
+          throw baskets.error(CheckoutAnswer.of(why));
         }
         String lack = left + " of '" + name + "' left, " + body.quantity() + " wanted";
         throw new ApiException(new ApiProblem(409, "not enough stock: " + lack, name, null));

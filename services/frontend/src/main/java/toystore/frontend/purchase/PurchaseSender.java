@@ -12,7 +12,7 @@ import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.Attempt;
 import toystore.frontend.leader.Forwarder;
-import toystore.node.limit.Visit;
+import toystore.node.admission.Visit;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.metrics.PurchaseStages;
 import toystore.node.rpc.Batcher;

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import toystore.client.cluster.ClusterState;
+import toystore.cluster.ClusterState;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;
 

@@ -29,8 +29,8 @@ import toystore.frontend.http.OrderView;
 import toystore.frontend.stream.OpenStream.Silence;
 import toystore.frontend.stream.StreamRequest.Topic;
 import toystore.node.access.IdentifiedClient;
+import toystore.node.admission.Bulkhead;
 import toystore.node.http.ApiResponses;
-import toystore.node.limit.CostlyWork;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Restore;
 
@@ -272,7 +272,7 @@ public final class EventStreams implements AutoCloseable {
    */
   public Handler paged(Function<ServerRequest, PagedStream.Source> sources, int pageSize) {
     Semaphore reads = new Semaphore(PagedStream.READS, true);
-    CostlyWork longPages = new CostlyWork("readers of long pages");
+    Bulkhead longPages = new Bulkhead("readers of long pages");
     return (request, response) -> {
       StreamRequest.requireEventsAccepted(request);
       PagedStream pages =

@@ -12,10 +12,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.node.limit.Cost;
-import toystore.node.limit.CostlyWork;
+import toystore.node.admission.Bulkhead;
+import toystore.node.admission.Cost;
 import toystore.protocol.api.ApiException;
-import toystore.protocol.sale.ByteBudget;
+import toystore.protocol.checkout.ByteBudget;
 
 /**
  * A stream whose clients each read their own pages at their own speed, so that none is ever too
@@ -55,7 +55,7 @@ public final class PagedStream {
   private final Semaphore reads;
 
   /** Readers that are far behind must not delay those that are up to date. */
-  private final CostlyWork longPages;
+  private final Bulkhead longPages;
 
   PagedStream(
       Source source,
@@ -63,7 +63,7 @@ public final class PagedStream {
       EventMemory memory,
       EarlierOrders.FreeMemory freeMemory,
       Semaphore reads,
-      CostlyWork longPages) {
+      Bulkhead longPages) {
     this.reads = reads;
     this.longPages = longPages;
     this.source = source;

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import toystore.client.cluster.ClusterState;
+import toystore.cluster.ClusterState;
 import toystore.protocol.codec.Added;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeStatus;

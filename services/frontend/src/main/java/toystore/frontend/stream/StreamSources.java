@@ -2,7 +2,7 @@ package toystore.frontend.stream;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import toystore.client.cluster.ClusterState;
+import toystore.cluster.ClusterState;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Product;
 import toystore.protocol.api.Restore;

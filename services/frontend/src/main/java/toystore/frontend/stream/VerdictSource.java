@@ -2,8 +2,8 @@ package toystore.frontend.stream;
 
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import toystore.client.cluster.ClusterState;
-import toystore.client.cluster.Verdict;
+import toystore.cluster.ClusterState;
+import toystore.cluster.Verdict;
 
 /** Whether people can buy, for pages that need nothing else of the nodes' state. */
 final class VerdictSource implements StateSource {

@@ -20,37 +20,38 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import toystore.frontend.FrontendFixtures;
-import toystore.frontend.http.LongBodies;
+import toystore.node.admission.LongBodies;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 
 /** The routes over a real connection, with a leader that refuses everything. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CheckoutRoutesTest {
   private static final String BASKET = "{\"lines\":[{\"name\":\"Tux\",\"quantity\":1}]}";
 
-  private final List<SaleRequest> received = new CopyOnWriteArrayList<>();
-  private volatile SaleAnswer answer = new SaleAnswer.PriceChanged(1_250);
+  private final List<CheckoutRequest> received = new CopyOnWriteArrayList<>();
+  private volatile CheckoutAnswer answer = new CheckoutAnswer.PriceChanged(1_250);
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-  private final SaleSender sender =
-      new SaleSender(
+  private final CheckoutSender sender =
+      new CheckoutSender(
           orderLeader(
-              SaleRequest.Batch.class,
+              CheckoutRequest.Batch.class,
               batch -> {
                 received.addAll(batch.requests());
-                return message(new SaleAnswer.Batch(List.of(answer)));
+                return message(new CheckoutAnswer.Batch(List.of(answer)));
               }),
           patient());
-  private final SaleRefusals refusals =
-      new SaleRefusals(name -> ApiException.notFound("product not found", name, "Tux"), metrics);
+  private final CheckoutRefusals refusals =
+      new CheckoutRefusals(
+          name -> ApiException.notFound("product not found", name, "Tux"), metrics);
   private final CheckoutRoutes routes =
       new CheckoutRoutes(sender, refusals, new LongBodies(Duration.ofMinutes(1)), 1_000);
   private final FrontendFixtures.Server server =
@@ -66,13 +67,13 @@ class CheckoutRoutesTest {
     sender.close();
   }
 
-  private SaleRequest sent(String path, String body, String... headers) throws Exception {
+  private CheckoutRequest sent(String path, String body, String... headers) throws Exception {
     assertThat(server.post(path, body, headers).statusCode()).isIn(404, 409);
     return received.getLast();
   }
 
   private UUID id(String path, String body, String... headers) throws Exception {
-    return ((SaleRequest.Keyed) sent(path, body, headers)).keyId();
+    return ((CheckoutRequest.Keyed) sent(path, body, headers)).keyId();
   }
 
   @Test
@@ -84,12 +85,12 @@ class CheckoutRoutesTest {
                   {"name":"Tux","quantity":3}],"customer":"ada","expected_total":12.5}
         """;
 
-    SaleRequest.Create create = (SaleRequest.Create) sent("/checkouts", body);
+    CheckoutRequest.Create create = (CheckoutRequest.Create) sent("/checkouts", body);
 
     List<Basket.Line> lines = List.of(new Basket.Line("Tux", 4), new Basket.Line("Fox", 2));
     assertThat(create)
         .isEqualTo(
-            new SaleRequest.Create(
+            new CheckoutRequest.Create(
                 create.keyId(), lines, "ada", null, Basket.DEFAULT_SECONDS, 1_250L, false));
   }
 
@@ -114,7 +115,7 @@ class CheckoutRoutesTest {
   @Test
   @DisplayName("A refusal has status 409 and its reason, and is counted")
   void refusalHasItsReason() throws Exception {
-    answer = new SaleAnswer.PriceChanged(1_250);
+    answer = new CheckoutAnswer.PriceChanged(1_250);
     Counter count = metrics.counter("toystore.checkout.refusals", "reason", "price_changed");
     double before = count.count();
 
@@ -128,24 +129,25 @@ class CheckoutRoutesTest {
   @Test
   @DisplayName("An extension beyond the cap gets the leader's message, with the reason too_many")
   void extensionBeyondTheCap() throws Exception {
-    answer = new SaleAnswer.Failed(new ApiProblem(409, "no more"));
+    answer = new CheckoutAnswer.Failed(new ApiProblem(409, "no more"));
     String path = "/checkouts/" + UUID.randomUUID() + "/extend";
     assertThat(server.post(path, "{\"expires_in\":9}").body())
         .contains("\"code\":409", "no more", "\"reason\":\"too_many\"", "\"remaining\":0");
-    answer = new SaleAnswer.PriceChanged(1_250);
+    answer = new CheckoutAnswer.PriceChanged(1_250);
   }
 
   @Test
   @DisplayName("A purchase with a customer keeps its order id, and gets the errors of a basket")
   void purchaseGoesToTheJournal() {
-    answer = new SaleAnswer.NoProduct("Tix");
+    answer = new CheckoutAnswer.NoProduct("Tix");
     PurchaseRequest purchase = new PurchaseRequest(Uuids.fresh(), "Tix", 2, "shop");
 
     assertThatThrownBy(() -> new JournalPurchases(sender, refusals).buy(purchase, "ada"))
         .hasMessage("product not found: 'Tix'");
     assertThat(received.getLast())
         .isEqualTo(
-            new SaleRequest.Purchase(purchase.orderId(), new Basket.Line("Tix", 2), "ada", "shop"));
+            new CheckoutRequest.Purchase(
+                purchase.orderId(), new Basket.Line("Tix", 2), "ada", "shop"));
   }
 
   @Test
@@ -158,7 +160,7 @@ class CheckoutRoutesTest {
         new String(Json.toJson(basket.waiting().expiringIn(600)), StandardCharsets.UTF_8);
 
     assertThat(plain).doesNotContain("wait");
-    assertThat(((SaleRequest.Create) sent("/checkouts", waiting)).waits()).isTrue();
+    assertThat(((CheckoutRequest.Create) sent("/checkouts", waiting)).waits()).isTrue();
     assertThat(sent("/checkouts", "{\"wait\":false," + plain.substring(1), key))
         .isEqualTo(sent("/checkouts", plain, key));
   }
@@ -168,7 +170,7 @@ class CheckoutRoutesTest {
   void barredHasItsReason() throws Exception {
     for (Refusal.Reason reason : EnumSet.range(Refusal.Reason.NOT_OPEN, Refusal.Reason.WAITING)) {
       boolean early = reason == Refusal.Reason.NOT_OPEN;
-      answer = new SaleAnswer.Barred(reason, "Hall", early ? 1_000L : null);
+      answer = new CheckoutAnswer.Barred(reason, "Hall", early ? 1_000L : null);
 
       String body = server.post("/checkouts", BASKET).body();
 

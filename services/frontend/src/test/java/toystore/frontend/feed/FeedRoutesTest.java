@@ -20,8 +20,8 @@ import toystore.frontend.leader.OrderReader;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.StreamTestData;
 import toystore.node.http.NodeRoutes;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.NodeReply;
-import toystore.protocol.sale.SalePaths;
 import toystore.tests.http.EventReader;
 
 /**
@@ -45,7 +45,7 @@ class FeedRoutesTest {
   private static CompletableFuture<NodeReply> replica(String url) {
     String after = url.substring(url.indexOf("after=") + "after=".length());
     if (after.startsWith("mixed")) {
-      return error(SalePaths.NOT_UPGRADED, "catalog runs an older version", null);
+      return error(CheckoutPaths.NOT_UPGRADED, "catalog runs an older version", null);
     }
     if (url.contains("/full/events")) {
       return after.startsWith("old")

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;
 import toystore.node.http.CheapRead;

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.frontend.FrontendFixtures;

@@ -11,8 +11,8 @@ import toystore.frontend.FrontendFixtures;
 import toystore.node.http.NodeRoutes;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.ProductChanges;
-import toystore.protocol.sale.SalePaths;
 
 /** The route over a real connection, with a catalog leader from before pools. */
 class ProductChangesRouteTest {
@@ -26,7 +26,7 @@ class ProductChangesRouteTest {
         FrontendFixtures.orderLeader(
             ProductChanges.class,
             (path, _) -> {
-              if (path.equals(SalePaths.POOL_EDITS)) {
+              if (path.equals(CheckoutPaths.POOL_EDITS)) {
                 return FrontendFixtures.error(404, "no such message", null);
               }
               made.add(path);
@@ -45,7 +45,7 @@ class ProductChangesRouteTest {
           .contains("\"code\":413", "send fewer changes");
     }
 
-    assertThat(made).containsExactly(ApiPaths.PRODUCT_CHANGES, SalePaths.CHANGES);
+    assertThat(made).containsExactly(ApiPaths.PRODUCT_CHANGES, CheckoutPaths.CHANGES);
     assertThat(answers.subList(0, 2)).containsOnly("{\"data\":[]}");
     assertThat(answers.getLast()).contains("\"code\":503", "needs all replicas upgraded");
   }

@@ -21,8 +21,8 @@ import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.SaleAnswer;
 
 /** The route over a real connection. The name of the product chooses the leader's answer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -50,7 +50,7 @@ class PurchaseRouteTest {
                       (_, customer) -> {
                         throw ApiException.unavailable("the journal got " + customer);
                       },
-                      why -> new ApiException(((SaleAnswer.Barred) why).problem()),
+                      why -> new ApiException(((CheckoutAnswer.Barred) why).problem()),
                       ApiException::retired,
                       new PurchaseMetrics(registry),
                       1_000)));
@@ -62,7 +62,7 @@ class PurchaseRouteTest {
       case "scarce" -> new PurchaseRequest.OutOfStock(1);
       case "ended" ->
           new PurchaseRequest.OutOfStock(
-              0, new SaleAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null).toPurchase());
+              0, new CheckoutAnswer.Barred(Refusal.Reason.CLOSED, "Hall", null).toPurchase());
       case "reused" -> new PurchaseRequest.OrderIdReused(3);
       case "limited" -> new PurchaseRequest.NeedsCustomer();
       default -> new PurchaseRequest.UnknownProduct();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import toystore.node.limit.CostlyWork;
+import toystore.node.admission.Bulkhead;
 
 @Timeout(60)
 class PagedStreamTest {
@@ -49,7 +49,7 @@ class PagedStreamTest {
             memory,
             () -> {},
             new Semaphore(PagedStream.READS),
-            new CostlyWork(0, "pages"));
+            new Bulkhead(0, "pages"));
 
     pages.send(stream, pages.check("last"));
 
@@ -60,7 +60,7 @@ class PagedStreamTest {
   @DisplayName("A reader waits for memory without a turn, and reads only if memory is still free")
   void waitForMemoryHoldsNoTurn() throws Exception {
     AtomicInteger waits = new AtomicInteger();
-    CostlyWork oneTurn = new CostlyWork(1, "pages");
+    Bulkhead oneTurn = new Bulkhead(1, "pages");
     PagedStream others =
         new PagedStream(
             this::read, PAGE, memory, () -> {}, new Semaphore(PagedStream.READS), oneTurn);

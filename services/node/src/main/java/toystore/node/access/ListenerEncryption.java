@@ -5,7 +5,7 @@ import io.helidon.common.tls.TlsClientAuth;
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
 import javax.net.ssl.SSLContext;
-import toystore.client.http.OwnCertificate;
+import toystore.call.OwnCertificate;
 import toystore.config.ConfigException;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;

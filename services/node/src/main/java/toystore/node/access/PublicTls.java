@@ -15,6 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
+import toystore.node.admission.PacedEngine;
 import toystore.protocol.api.FailureText;
 import toystore.tls.ProcessCertificate;
 

@@ -3,7 +3,7 @@ package toystore.node.http;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.util.function.IntSupplier;
-import toystore.node.limit.CostlyWork;
+import toystore.node.admission.Bulkhead;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.codec.Json;
@@ -34,7 +34,7 @@ public final class CheapRead {
   /** Refuses a request of this form if it costs too many bytes. */
   public static void check(ServerRequest request, IntSupplier cost) {
     int bytes = request.query().contains(PARAMETER) ? cost.getAsInt() : 0;
-    if (bytes > CostlyWork.CHEAP_BYTES) {
+    if (bytes > Bulkhead.CHEAP_BYTES) {
       throw new ApiException(
           new ApiProblem(
               TOO_COSTLY, "this read must wait for its turn", Integer.toString(bytes), null));

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.client.cluster.NodeSettings;
+import toystore.cluster.NodeSettings;
 import toystore.config.StoreConfig;
 import toystore.node.access.Access;
 import toystore.protocol.api.ApiPaths;

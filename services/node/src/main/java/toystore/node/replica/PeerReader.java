@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.config.ConfigException;
 import toystore.config.StoreConfig;
 import toystore.protocol.message.NodeReply;

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.config.Role;
 import toystore.node.Node;
 import toystore.node.rpc.LeaderClient;

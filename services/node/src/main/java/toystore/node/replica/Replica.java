@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.client.http.SocketNodeCaller;
+import toystore.call.SocketNodeCaller;
 import toystore.config.EngineChange;
 import toystore.config.RecoveryFiles;
 import toystore.config.ReplicationSettings.Engine;

@@ -13,9 +13,9 @@ import toystore.node.access.Access;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.SalePaths;
 
 /** Holds requests back until the store has what they need, such as a {@link FeatureLevel}. */
 public final class UpgradeGate {
@@ -30,7 +30,7 @@ public final class UpgradeGate {
     Object known = requireNonNullElse(FeatureLevel.asAdded(FeatureLevel.NEWEST), true);
     return routes.get(
         Access.NODE,
-        SalePaths.KNOWN,
+        CheckoutPaths.KNOWN,
         (request, response) -> ApiResponses.sendJson(request, response, known));
   }
 
@@ -48,7 +48,7 @@ public final class UpgradeGate {
   public void await(BooleanSupplier upgraded, Supplier<String> obstacle)
       throws InterruptedException {
     if (!opens(upgraded)) {
-      throw new ApiException(SalePaths.NOT_UPGRADED, obstacle.get());
+      throw new ApiException(CheckoutPaths.NOT_UPGRADED, obstacle.get());
     }
   }
 

@@ -3,9 +3,9 @@ package toystore.node.rpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
-import toystore.node.limit.Cost;
-import toystore.node.limit.FairQueue;
-import toystore.protocol.sale.ByteBudget;
+import toystore.node.admission.Cost;
+import toystore.node.admission.FairQueue;
+import toystore.protocol.checkout.ByteBudget;
 
 /**
  * The waiting items of a {@link Batcher}. The queue decides when the next batch is due (must be

@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import toystore.call.NodeAddress;
+import toystore.call.NodeCaller;
+import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
-import toystore.client.http.NodeAddress;
-import toystore.client.http.NodeCaller;
-import toystore.client.http.SilentNodePolicy;
 import toystore.protocol.message.NodeReply;
 
 /**

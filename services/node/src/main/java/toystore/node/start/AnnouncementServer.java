@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.node.access.AccessControl;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.node.admission.PacedEngine;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
 import toystore.tls.EncryptedSockets;

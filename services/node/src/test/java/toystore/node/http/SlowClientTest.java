@@ -31,7 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
-import toystore.node.limit.MemoryBudget;
+import toystore.node.admission.ConnectionLimit;
+import toystore.node.admission.MemoryBudget;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
 

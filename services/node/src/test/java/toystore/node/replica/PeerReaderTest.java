@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.client.http.SocketNodeCaller;
+import toystore.call.SocketNodeCaller;
 import toystore.config.StoreConfig;
 
 class PeerReaderTest {

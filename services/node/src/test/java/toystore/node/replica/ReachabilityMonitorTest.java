@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.protocol.message.NodeReply;
 
 @Timeout(30)

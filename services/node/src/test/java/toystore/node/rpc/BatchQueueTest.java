@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.node.limit.Cost;
+import toystore.node.admission.Cost;
 
 /** Checks when a batch is due for a sender that prefers large batches. */
 class BatchQueueTest {

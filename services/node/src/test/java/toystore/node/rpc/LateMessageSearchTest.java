@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.client.http.NodeCaller;
+import toystore.call.NodeCaller;
 import toystore.protocol.message.NodeReply;
 
 /**

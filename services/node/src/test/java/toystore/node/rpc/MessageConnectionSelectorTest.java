@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import toystore.client.http.SocketNodeCaller;
+import toystore.call.SocketNodeCaller;
 import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
 import toystore.node.failure.MisdirectedException;

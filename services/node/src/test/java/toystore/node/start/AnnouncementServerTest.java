@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import toystore.client.http.SocketNodeCaller;
+import toystore.call.SocketNodeCaller;
 import toystore.config.StoreConfig;
 import toystore.node.FreePorts;
 

@@ -14,15 +14,15 @@ import toystore.client.Deadline;
 import toystore.node.replica.LeadershipListener;
 import toystore.node.rpc.LeaderClient;
 import toystore.order.journal.Journal;
-import toystore.order.log.HoldIds;
+import toystore.order.log.leader.HoldIds;
 import toystore.protocol.api.Basket;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.SalePaths;
-import toystore.protocol.sale.SaleStep;
-import toystore.protocol.sale.StockMove;
 
 /**
  * Tells the catalog what the journal has done to the stock, and asks it to hold baskets. Every call
@@ -83,13 +83,14 @@ public final class BasketClient implements LeadershipListener {
   }
 
   /** A granted hold for the log. */
-  public SaleStep.Held held(BasketHold hold, long askedAtMs, BasketHold.Granted granted) {
+  public CheckoutStep.Held held(BasketHold hold, long askedAtMs, BasketHold.Granted granted) {
 
-    return new SaleStep.Held(hold.holdId(), askedAtMs, secret(), granted.lines(), granted.pools());
+    return new CheckoutStep.Held(
+        hold.holdId(), askedAtMs, secret(), granted.lines(), granted.pools());
   }
 
   /** Releases a hold with the next call. No record may ever use it. */
-  public void release(SaleStep.Held held) {
+  public void release(CheckoutStep.Held held) {
     released.addAll(held.holds());
   }
 
@@ -135,7 +136,7 @@ public final class BasketClient implements LeadershipListener {
   }
 
   private BasketHold.Answers call(BasketHold.Batch batch, Deadline deadline) throws IOException {
-    NodeReply reply = catalog.call(SalePaths.HOLDS, MessageCodec.toCbor(batch), deadline);
+    NodeReply reply = catalog.call(CheckoutPaths.HOLDS, MessageCodec.toCbor(batch), deadline);
     if (!reply.ok()) {
       throw new IOException("the catalog responded with status " + reply.status());
     }

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import toystore.order.journal.Journal;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.SaleRequest;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
 
 /**
  * Chooses the requests for which a batch has room. A request of a few bytes can concern the largest
@@ -15,7 +15,7 @@ import toystore.protocol.sale.SaleRequest;
  */
 record BatchRoom(Journal.View journal) {
   /** The positions of the cheapest requests that fit into one {@link ByteBudget}: at least one. */
-  BitSet admit(List<SaleRequest> requests) {
+  BitSet admit(List<CheckoutRequest> requests) {
     int[] bytes = requests.stream().mapToInt(r -> requests.size() == 1 ? 0 : bytes(r)).toArray();
     ByteBudget budget = new ByteBudget();
     BitSet admitted = new BitSet();
@@ -27,14 +27,14 @@ record BatchRoom(Journal.View journal) {
     return admitted;
   }
 
-  private int bytes(SaleRequest request) {
+  private int bytes(CheckoutRequest request) {
     int bytes = request.bytes();
-    if (request instanceof SaleRequest.ToCheckout to) {
-      bytes = Math.max(bytes, journal.bytesOf(SaleIds.number(to.checkout())));
-    } else if (request instanceof SaleRequest.Cancel cancel) {
+    if (request instanceof CheckoutRequest.ToCheckout to) {
+      bytes = Math.max(bytes, journal.bytesOf(CheckoutIds.number(to.checkout())));
+    } else if (request instanceof CheckoutRequest.Cancel cancel) {
       bytes = Math.max(bytes, journal.bytesOfPlacing(cancel.order()));
     }
-    if (request instanceof SaleRequest.Keyed keyed) {
+    if (request instanceof CheckoutRequest.Keyed keyed) {
       for (long earlier : journal.list(keyed.keyId(), -1, 1)) {
         bytes = Math.max(bytes, journal.bytesOf(earlier));
       }

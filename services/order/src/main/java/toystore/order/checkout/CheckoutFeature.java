@@ -17,12 +17,12 @@ import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.SaleAnswer;
 
 /**
  * Checkouts and cancellations in one replica of the order log. As in the {@link Journal}, memory
@@ -45,12 +45,12 @@ public final class CheckoutFeature implements OrderFeature {
   }
 
   /** Reads checkouts on the thread that applies the log, or {@link OrderLog#betweenEntries}. */
-  public SaleBook bookForLog() {
+  public CheckoutBook bookForLog() {
     return forLog;
   }
 
   /** Reads checkouts on any other thread. */
-  public SaleBook book() {
+  public CheckoutBook book() {
     return forClients;
   }
 
@@ -60,12 +60,12 @@ public final class CheckoutFeature implements OrderFeature {
   }
 
   @Override
-  public List<SaleAnswer> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
+  public List<CheckoutAnswer> apply(OrderLogCommand.ToJournal command, JournalWriter writer) {
     if (!(command instanceof OrderLogCommand.Sell sell)) {
       return List.of();
     }
 
-    SaleRules rules = new SaleRules(forLog, writer);
+    CheckoutRules rules = new CheckoutRules(forLog, writer);
     rules.expire(sell.due());
     return sell.steps().stream().map(rules::decide).toList();
   }
@@ -76,7 +76,7 @@ public final class CheckoutFeature implements OrderFeature {
   @Override
   public void continueRestore(JournalWriter writer) {
     ByteBudget budget = new ByteBudget();
-    new SaleRules(forLog, writer)
+    new CheckoutRules(forLog, writer)
         .abandon(
             forClients.open(-1, 1_000).stream()
                 .takeWhile(row -> budget.admits(row.bytes()))
@@ -86,12 +86,12 @@ public final class CheckoutFeature implements OrderFeature {
 
   @Override
   public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
-    new SaleIndex(forLog).index(record, values, lists);
+    new CheckoutIndex(forLog).index(record, values, lists);
   }
 
   @Override
   public void add(JournalRecord record) {
-    latest.put(SaleIndex.firstNumber(record), record);
+    latest.put(CheckoutIndex.firstNumber(record), record);
     open.addAndGet(record.move().way().reserved());
   }
 
@@ -102,13 +102,13 @@ public final class CheckoutFeature implements OrderFeature {
 
   @Override
   public void committed(JournalRecord record) {
-    latest.remove(SaleIndex.firstNumber(record), record);
+    latest.remove(CheckoutIndex.firstNumber(record), record);
   }
 
   @Override
   public boolean reflects(Connection connection, JournalRecord record) throws SQLException {
     return !(record.entry() instanceof CheckoutEntry || record.entry() instanceof Extension)
-        || CheckoutTables.latest(connection, SaleIndex.firstNumber(record))
+        || CheckoutTables.latest(connection, CheckoutIndex.firstNumber(record))
             .filter(now -> now.number() >= record.number())
             .isPresent();
   }
@@ -121,7 +121,7 @@ public final class CheckoutFeature implements OrderFeature {
   }
 
   /** Reads checkouts. The methods that say "written" see only what H2 has committed. */
-  final class View implements SaleBook {
+  final class View implements CheckoutBook {
     private final Journal.View journal;
 
     private View(Journal.View journal) {
@@ -150,10 +150,10 @@ public final class CheckoutFeature implements OrderFeature {
               .toList();
       journal
           .read(c -> CheckoutTables.ofOpen(c, written))
-          .forEach(record -> found.put(SaleIndex.firstNumber(record), record));
+          .forEach(record -> found.put(CheckoutIndex.firstNumber(record), record));
       return numbers.stream()
           .filter(found::containsKey)
-          .map(number -> SaleBook.checkoutIn(whole(requireNonNull(found.get(number)))))
+          .map(number -> CheckoutBook.checkoutIn(whole(requireNonNull(found.get(number)))))
           .filter(checkout -> checkout.state() == Checkout.State.RESERVED)
           .toList();
     }

@@ -16,10 +16,10 @@ import toystore.db.storage.Database;
 import toystore.node.replica.RecordTable;
 import toystore.order.journal.JournalTables;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.sale.CheckoutRow;
 
 /** The SQL that finds the newest record of each checkout, and the reservations by deadline. */
 final class CheckoutTables {

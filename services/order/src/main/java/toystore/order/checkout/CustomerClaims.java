@@ -10,10 +10,10 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.PoolShare;
 
 /**
  * Tells the catalog what the customers of one batch have and want. Only the catalog knows the
@@ -23,14 +23,14 @@ import toystore.protocol.sale.PoolShare;
 final class CustomerClaims {
   private record Customer(ToLongFunction<String> owned, Map<String, Long> pending) {}
 
-  private final SaleBook book;
+  private final CheckoutBook book;
   private final Function<String, List<PoolUse>> uses;
   private final Map<String, Customer> customers = new HashMap<>();
 
   /** Keeps the call within a message. The log checks the limits of the other pools. */
   private final ByteBudget poolBytes = new ByteBudget();
 
-  CustomerClaims(SaleBook book, Function<String, List<PoolUse>> uses) {
+  CustomerClaims(CheckoutBook book, Function<String, List<PoolUse>> uses) {
     this.uses = uses;
     this.book = book;
   }

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.SaleIds;
 
 /**
  * A customer's reserved and bought units of each product and pool, less the cancelled ones. A place
@@ -24,14 +24,14 @@ import toystore.protocol.sale.SaleIds;
  *
  * @param name names the customer's list, and the value that says whether the sums are stored
  */
-public record CustomerUnits(SaleBook book, String customer, UUID name) {
+public record CustomerUnits(CheckoutBook book, String customer, UUID name) {
   private static final int MAX_ADDED_UP = 16;
 
   /** Bounds the sums that one small request can cause, and so the memory for an entry. */
   private static final int MAX_PRODUCTS = 32;
 
-  public CustomerUnits(SaleBook book, String customer) {
-    this(book, customer, SaleIndex.withCustomer(customer));
+  public CustomerUnits(CheckoutBook book, String customer) {
+    this(book, customer, CheckoutIndex.withCustomer(customer));
   }
 
   /** The name under which a customer has a place in a queue. No product has a control character. */
@@ -65,7 +65,7 @@ public record CustomerUnits(SaleBook book, String customer, UUID name) {
       change.forEach(
           (product, units) ->
               values.put(nameOf(product), book.journal().value(nameOf(product)) + units));
-    } else if (SaleIndex.isListed(record)) {
+    } else if (CheckoutIndex.isListed(record)) {
       List<Long> history = history();
       addUp(history).forEach((product, units) -> change.merge(product, units, Long::sum));
       if (history.size() == MAX_ADDED_UP || change.size() > MAX_PRODUCTS) {
@@ -102,7 +102,7 @@ public record CustomerUnits(SaleBook book, String customer, UUID name) {
       cancelled.shares().forEach(pool -> units.merge(pool.name(), (long) -pool.units(), Long::sum));
       return;
     }
-    CheckoutRow checkout = SaleBook.checkoutIn(record);
+    CheckoutRow checkout = CheckoutBook.checkoutIn(record);
     if (times != 0) {
       checkout
           .lines()
@@ -115,6 +115,6 @@ public record CustomerUnits(SaleBook book, String customer, UUID name) {
   }
 
   private UUID nameOf(String product) {
-    return SaleIds.of("units", customer, product);
+    return CheckoutIds.of("units", customer, product);
   }
 }

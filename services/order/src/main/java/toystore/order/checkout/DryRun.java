@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalWriter;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleStep;
 
-/** Applies the {@link SaleRules} without an entry, as long as they only read the journal. */
+/** Applies the {@link CheckoutRules} without an entry, as long as they only read the journal. */
 final class DryRun implements JournalWriter.Orders {
   private boolean needsEntry;
 
@@ -20,13 +20,14 @@ final class DryRun implements JournalWriter.Orders {
    *
    * @return null if the entry could change anything
    */
-  static @Nullable List<SaleAnswer> answers(SaleBook book, List<SaleStep> steps, long timeMs) {
+  static @Nullable List<CheckoutAnswer> answers(
+      CheckoutBook book, List<CheckoutStep> steps, long timeMs) {
     DryRun run = new DryRun();
-    SaleRules rules =
-        new SaleRules(
+    CheckoutRules rules =
+        new CheckoutRules(
             book, new JournalWriter(book.journal(), run, new JournalRecord.Stamp(0, timeMs, 0)));
-    List<SaleAnswer> answers = new ArrayList<>(steps.size());
-    for (SaleStep step : steps) {
+    List<CheckoutAnswer> answers = new ArrayList<>(steps.size());
+    for (CheckoutStep step : steps) {
       answers.add(rules.decide(step));
       if (run.needsEntry) {
         return null;

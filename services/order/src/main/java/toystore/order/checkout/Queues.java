@@ -11,10 +11,10 @@ public interface Queues {
   List<PoolUse> uses(String product);
 
   /** Whether a request that wants units is willing to wait, or has a product with a queue. */
-  boolean concern(SaleAttempt attempt);
+  boolean concern(CheckoutAttempt attempt);
 
   /** Gives each of these requests its answer. A refusal comes after all earlier entries. */
-  void decide(List<SaleAttempt> attempts, Deadline deadline) throws Exception;
+  void decide(List<CheckoutAttempt> attempts, Deadline deadline) throws Exception;
 
   /** Tells that the catalog knows a queue which {@link #concern} did not. */
   void outdated();

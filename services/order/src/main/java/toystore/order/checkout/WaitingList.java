@@ -2,7 +2,7 @@ package toystore.order.checkout;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.checkout.CheckoutRow;
 
 /** Reads the waiting checkouts of one replica. */
 public interface WaitingList {

@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.node.limit.CostlyWork;
+import toystore.node.admission.Bulkhead;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalTables;
 import toystore.order.log.FullOrders;
-import toystore.order.log.LogPrefix;
 import toystore.order.log.OrderLog;
+import toystore.order.log.table.LogPrefix;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullOrder;
+import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.ByteBudget;
 
 /**
  * Reads one page of the feed, which is not stored: it merges the orders and the journal. A place in
@@ -100,9 +100,7 @@ public final class FeedReader {
     Journal.View journal = log.journal();
     Stream<Long> read = LongStream.range(first - 1, last).mapToObj(n -> shownBy(journal, n));
     int bytes = journal.bytesOfPage(read) + orders * ByteBudget.FIXED;
-    for (long n = first;
-        view == FeedView.FULL && n < last && bytes <= CostlyWork.CHEAP_BYTES;
-        n++) {
+    for (long n = first; view == FeedView.FULL && n < last && bytes <= Bulkhead.CHEAP_BYTES; n++) {
       bytes += bytesOfPlacing(new FullOrders(journal), journal.entry(n));
     }
     return bytes;

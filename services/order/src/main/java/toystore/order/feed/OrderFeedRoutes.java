@@ -11,13 +11,13 @@ import toystore.node.http.RequestParameters;
 import toystore.node.replica.Replica;
 import toystore.order.journal.JournalBook;
 import toystore.order.log.JournalReads;
-import toystore.order.log.LevelUpgrade;
 import toystore.order.log.OrderLog;
+import toystore.order.log.leader.LevelUpgrade;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.SalePaths;
 
 /** The endpoints of an order replica for the feed, and for the restores that can interrupt it. */
 public record OrderFeedRoutes(
@@ -29,7 +29,7 @@ public record OrderFeedRoutes(
   public NodeRoutes addTo(NodeRoutes routes) {
     return routes
         .get(ApiPaths.EVENTS, reads.handler(request -> events(request, FeedView.PLAIN)))
-        .get(SalePaths.FULL + ApiPaths.EVENTS, reads.handler(this::fullEvents))
+        .get(CheckoutPaths.FULL + ApiPaths.EVENTS, reads.handler(this::fullEvents))
         .get(ApiPaths.RESTORES, this::restores);
   }
 

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.DatabaseWork;
-import toystore.node.limit.CostlyWork;
-import toystore.node.limit.KnownSizes;
+import toystore.node.admission.Bulkhead;
+import toystore.node.admission.KnownSizes;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.StockMove;
 
 /**
  * The journal of one replica. Memory contains only the records that H2 has not committed yet. Each
@@ -264,7 +264,7 @@ public final class Journal {
       int bytes = 0;
       for (Iterator<Long> next = numbers.iterator(); next.hasNext(); ) {
         bytes += bytesOf(next.next());
-        if (bytes > CostlyWork.CHEAP_BYTES) {
+        if (bytes > Bulkhead.CHEAP_BYTES) {
           return Math.max(bytes, ByteBudget.BYTES);
         }
       }

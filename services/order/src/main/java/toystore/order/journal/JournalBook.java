@@ -8,11 +8,11 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Restore;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.StockMove;
 
 /** Reads the journal, and its named values and lists. */
 public interface JournalBook {
@@ -91,6 +91,7 @@ public interface JournalBook {
     return holdId ->
         move != null
             && move.holdId() != null
-            && SaleIds.isLine(holdId, move.holdId(), move.lines().size() + move.shares().size());
+            && CheckoutIds.isLine(
+                holdId, move.holdId(), move.lines().size() + move.shares().size());
   }
 }

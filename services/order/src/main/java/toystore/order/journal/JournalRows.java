@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.SaleIds;
 
 /** A record, the named values that it sets, and the named lists that it joins. */
 public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
@@ -16,10 +16,10 @@ public record JournalRows(JournalRecord record, Map<UUID, Long> values, List<UUI
    * Names the number of the record of the last restore, and the list of all restores and of the
    * records with which the store began.
    */
-  static final UUID RESTORED = SaleIds.of("restored");
+  static final UUID RESTORED = CheckoutIds.of("restored");
 
   /** Names the feature level, once it is above that of checkouts. */
-  static final UUID LEVEL = SaleIds.of("level");
+  static final UUID LEVEL = CheckoutIds.of("level");
 
   /** Gives a feature values and lists without a table of its own. */
   @FunctionalInterface

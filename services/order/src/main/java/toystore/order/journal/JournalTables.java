@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.UUID;
 import toystore.db.storage.DamagedFileException;
 import toystore.node.replica.RecordTable;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.SaleChain;
-import toystore.protocol.sale.RequestKey;
 
 /** The SQL of the journal and of the tables that all features share. */
 public final class JournalTables {
@@ -114,8 +114,8 @@ public final class JournalTables {
   static long check(
       Connection connection, JournalLists lists, List<DerivedTables> features, long from, int count)
       throws SQLException {
-    SaleChain chain =
-        new SaleChain(
+    JournalChain chain =
+        new JournalChain(
             from, record(connection, from - 1).map(JournalRecord::hash).orElse(RunningHash.START));
     while (chain.next() < from + count) {
       List<JournalRecord> records = from(connection, chain.next());

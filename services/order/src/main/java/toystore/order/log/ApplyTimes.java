@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The wall-clock times at which this replica applied its newest entries with orders. They are for
  * people to read, and no decision depends on them.
  */
-final class ApplyTimes {
+public final class ApplyTimes {
   private static final int MAX_ENTRIES = 4_096;
 
   private final long[] indexes = new long[MAX_ENTRIES];
@@ -29,7 +29,7 @@ final class ApplyTimes {
    * When this replica applied the entry with this index, in milliseconds since 1970. Null if that
    * was too many entries ago, or if this process has not applied the entry.
    */
-  synchronized @Nullable Long of(long index) {
+  public synchronized @Nullable Long of(long index) {
     for (int i = 0; i < MAX_ENTRIES; i++) {
       if (indexes[i] == index) {
         return timesMs[i];

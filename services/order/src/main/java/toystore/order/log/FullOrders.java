@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import toystore.order.journal.Journal;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Price;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.SaleIds;
 
 /**
  * Makes the full views of orders. Consecutive orders of a checkout need one read. Not thread-safe.
@@ -32,7 +32,7 @@ public final class FullOrders {
   }
 
   public FullOrder withBuyer(LoggedOrder order) {
-    if (!SaleIds.isFromJournal(order.holdId())) {
+    if (!CheckoutIds.isFromJournal(order.holdId())) {
       return withoutBuyer(order);
     }
     CheckoutEntry placed = placing(order.number());
@@ -41,7 +41,7 @@ public final class FullOrders {
 
   /** Whether an order has taken units of a pool, whatever its product uses today. */
   public boolean hasTakenFrom(String pool, LoggedOrder order) {
-    if (!SaleIds.isFromJournal(order.holdId())) {
+    if (!CheckoutIds.isFromJournal(order.holdId())) {
       return false;
     }
     CheckoutRow checkout = placing(order.number()).checkout();
@@ -52,12 +52,12 @@ public final class FullOrders {
 
   /** The id of the checkout that has placed an order, or null if a purchase has. */
   public @Nullable String checkoutOf(OrdersSince.Sale order) {
-    return SaleIds.isFromJournal(order.holdId()) ? idOf(placing(order.number())) : null;
+    return CheckoutIds.isFromJournal(order.holdId()) ? idOf(placing(order.number())) : null;
   }
 
   /** About how many bytes {@link #checkoutOf} would read now. */
   public int bytesOfCheckout(OrdersSince.Sale order) {
-    return SaleIds.isFromJournal(order.holdId()) && !hasRead(order.number())
+    return CheckoutIds.isFromJournal(order.holdId()) && !hasRead(order.number())
         ? journal.bytesOfPlacing(order.number())
         : 0;
   }

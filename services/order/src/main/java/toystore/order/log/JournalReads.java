@@ -5,16 +5,16 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import toystore.node.admission.Bulkhead;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
-import toystore.node.limit.Bulkhead;
 import toystore.node.replica.ReadGuard;
 import toystore.node.replica.Replica;
 import toystore.order.journal.Journal;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.sale.SalePaths;
 
 /** Answers the queries of all features that read pages of the journal. */
 public final class JournalReads {
@@ -45,7 +45,7 @@ public final class JournalReads {
   }
 
   public NodeRoutes addTo(NodeRoutes routes) {
-    return routes.get(SalePaths.JOURNAL, this::records);
+    return routes.get(CheckoutPaths.JOURNAL, this::records);
   }
 
   /** Returns the records that this replica has now, so that replicas can be compared. */

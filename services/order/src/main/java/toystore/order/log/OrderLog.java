@@ -22,7 +22,21 @@ import toystore.node.replica.LogClock;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalWriter;
-import toystore.order.log.sums.SalesSums;
+import toystore.order.log.archive.ArchiveTables;
+import toystore.order.log.archive.ArchivedRange;
+import toystore.order.log.catchup.FetchedOrders;
+import toystore.order.log.catchup.JournalCatchUp;
+import toystore.order.log.catchup.OrderBackup;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.catchup.OrderPageInstall;
+import toystore.order.log.report.RevenueSums;
+import toystore.order.log.table.LogPrefix;
+import toystore.order.log.table.LogTerms;
+import toystore.order.log.table.OrderIds;
+import toystore.order.log.table.OrderLookup;
+import toystore.order.log.table.OrderRowChange;
+import toystore.order.log.table.OrderTables;
+import toystore.order.log.table.OrderVerification;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
@@ -46,7 +60,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   private final FetchedOrders fetched = new FetchedOrders();
   private final LogClock clock = new LogClock();
   private final ApplyTimes applyTimes = new ApplyTimes();
-  private final SalesSums sums;
+  private final RevenueSums sums;
   private final Journal journal;
   private final List<OrderFeature> features;
   private final IdIndex<PlacedOrder> orderIds;
@@ -74,7 +88,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     this.database = database;
     OrderVerification.verifyNewest(database);
     this.orderIds = OrderIds.open(database);
-    this.sums = SalesSums.open(database);
+    this.sums = RevenueSums.open(database);
     this.journal = new Journal(database);
     this.features = features.apply(journal);
     this.features.forEach(journal::register);
@@ -90,7 +104,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     this.fetcher = new MissedStateFetcher<>(otherReplicas);
   }
 
-  public SalesSums sums() {
+  public RevenueSums sums() {
     return sums;
   }
 
@@ -175,7 +189,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /** Records that changes after this position may have been lost. */
-  synchronized void markRestored(LogPosition position) {
+  public synchronized void markRestored(LogPosition position) {
     JournalRecord record = journal().last();
     JournalRecord.Stamp last = record == null ? new JournalRecord.Stamp(0, 0, 0) : record.stamp();
     List<OrderRowChange> changes = new ArrayList<>();
@@ -207,7 +221,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
    * The next page for a replica that missed orders. The replica first gets the records of the
    * journal that it lacks, then the archived orders, and then the other orders.
    */
-  OrderPage missedAfter(OrderPage.Key known, int limit) {
+  public OrderPage missedAfter(OrderPage.Key known, int limit) {
     long number = known.orders() - 1;
     LogPosition position;
     OrderRowChange.Time time;
@@ -279,7 +293,7 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return type.cast(features.stream().filter(type::isInstance).findFirst().orElseThrow());
   }
 
-  boolean isOutdated(UUID orderId) {
+  public boolean isOutdated(UUID orderId) {
     return state.isOutdated(orderId);
   }
 
@@ -348,29 +362,29 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
     return state.applied();
   }
 
-  /** Learns which member leads in each term, so that {@link OrderHistoryReader} can tell it. */
+  /** Learns which member leads in each term, so that {@code OrderHistoryReader} can tell it. */
   public LeadershipListener leaderObserver() {
     return state.terms();
   }
 
-  LogTerms terms() {
+  public LogTerms terms() {
     return state.terms();
   }
 
-  ApplyTimes applyTimes() {
+  public ApplyTimes applyTimes() {
     return applyTimes;
   }
 
   /** The latest time that a command of this log carries. */
-  long logTimeMs() {
+  public long logTimeMs() {
     return state.logTimeMs();
   }
 
-  LogClock clock() {
+  public LogClock clock() {
     return clock;
   }
 
-  synchronized int tombstones() {
+  public synchronized int tombstones() {
     return state.tombstones().size();
   }
 
@@ -380,12 +394,12 @@ public final class OrderLog implements ReplicatedState, LeadershipListener {
   }
 
   /** The orders that were fetched from other members since this process started. */
-  List<FetchedOrders.Range> fetched() {
+  public List<FetchedOrders.Range> fetched() {
     return fetched.ranges();
   }
 
   /** How many orders the file contained when it was opened. */
-  long ordersAtStart() {
+  public long ordersAtStart() {
     return ordersAtStart;
   }
 }

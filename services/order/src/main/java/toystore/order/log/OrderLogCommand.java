@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.codec.CborDecoder;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
@@ -17,8 +19,6 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.TokenChange;
 
 /**
@@ -161,12 +161,12 @@ public sealed interface OrderLogCommand extends CborRecord {
 
   /**
    * Decides requests about checkouts, and expires reservations. The result is a list with one
-   * {@link toystore.protocol.sale.SaleAnswer} for each step.
+   * {@link toystore.protocol.checkout.CheckoutAnswer} for each step.
    *
    * @param due the numbers of checkouts whose deadline has probably passed
    */
   @CborTag(8)
-  record Sell(long timeMs, long wallMs, List<SaleStep> steps, List<Long> due)
+  record Sell(long timeMs, long wallMs, List<CheckoutStep> steps, List<Long> due)
       implements ToJournal {}
 
   /** Changes the access tokens. It has no tag of its own; see {@link SellOrTokens}. */

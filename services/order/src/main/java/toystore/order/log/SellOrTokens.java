@@ -3,17 +3,17 @@ package toystore.order.log;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
-import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.TokenChange;
 
 /** The released encoding that two commands share. A command has tokens, or else steps and dues. */
 record SellOrTokens(
     long timeMs,
     long wallMs,
-    List<SaleStep> steps,
+    List<CheckoutStep> steps,
     List<Long> due,
     @Added @Nullable List<TokenChange> tokens)
     implements CborRecord {

@@ -1,4 +1,4 @@
-/** The replicated order log: its commands and rules, its state in memory, and its H2 tables. */
+/** The replicated order log: its commands and rules, and its state in memory. */
 @NullMarked
 package toystore.order.log;
 

@@ -4,26 +4,26 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import toystore.client.Deadline;
-import toystore.order.log.BatchDecider;
+import toystore.order.log.leader.BatchDecider;
 import toystore.protocol.api.Basket;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 
 /** Decides purchases of products with pools or sale times, each as a basket of one line. */
-record BasketPurchases(BatchDecider<SaleRequest, SaleAnswer> baskets) {
+record BasketPurchases(BatchDecider<CheckoutRequest, CheckoutAnswer> baskets) {
 
   /** Returns one answer for each purchase. A refusal may have missed an order with the same id. */
   List<PurchaseRequest.Answer> buy(List<PurchaseRequest> purchases, Deadline deadline) {
-    List<SaleRequest> requests =
+    List<CheckoutRequest> requests =
         purchases.stream()
-            .<SaleRequest>map(
+            .<CheckoutRequest>map(
                 each ->
-                    new SaleRequest.Purchase(
+                    new CheckoutRequest.Purchase(
                         each.orderId(), new Basket.Line(each.name(), each.quantity()), null))
             .toList();
     try {
-      List<SaleAnswer> answers = baskets.decide(requests, deadline);
+      List<CheckoutAnswer> answers = baskets.decide(requests, deadline);
       return IntStream.range(0, answers.size())
           .mapToObj(i -> answer(purchases.get(i), answers.get(i)))
           .toList();
@@ -32,20 +32,20 @@ record BasketPurchases(BatchDecider<SaleRequest, SaleAnswer> baskets) {
     }
   }
 
-  private static PurchaseRequest.Answer answer(PurchaseRequest purchase, SaleAnswer answer) {
+  private static PurchaseRequest.Answer answer(PurchaseRequest purchase, CheckoutAnswer answer) {
     return switch (answer) {
-      case SaleAnswer.Done done ->
+      case CheckoutAnswer.Done done ->
           new PurchaseRequest.Placed(
               done.checkout().firstOrder(),
               done.checkout().lines().getFirst().productVersion(),
               done.replayed());
-      case SaleAnswer.Undecided(String why) -> new PurchaseRequest.Undecided(why);
-      case SaleAnswer.NoRoom _ -> new PurchaseRequest.Undecided("too many purchases wait");
-      case SaleAnswer.NoProduct _ -> new PurchaseRequest.UnknownProduct();
-      case SaleAnswer.Failed(var problem)
+      case CheckoutAnswer.Undecided(String why) -> new PurchaseRequest.Undecided(why);
+      case CheckoutAnswer.NoRoom _ -> new PurchaseRequest.Undecided("too many purchases wait");
+      case CheckoutAnswer.NoProduct _ -> new PurchaseRequest.UnknownProduct();
+      case CheckoutAnswer.Failed(var problem)
           when problem.code() == 400 && problem.requested() != null ->
           new PurchaseRequest.NeedsCustomer();
-      case SaleAnswer.OutOfStock(var lines) ->
+      case CheckoutAnswer.OutOfStock(var lines) ->
           new PurchaseRequest.OutOfStock(
               lines.stream()
                   .mapToLong(line -> line.available() * purchase.quantity() / line.wanted())

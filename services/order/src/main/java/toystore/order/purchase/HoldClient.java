@@ -14,7 +14,7 @@ import toystore.node.replica.LogClock;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
-import toystore.order.log.HoldIds;
+import toystore.order.log.leader.HoldIds;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.TimeOrderedIds;
 import toystore.protocol.message.Hold;

@@ -9,7 +9,7 @@ import toystore.client.Deadline;
 import toystore.db.log.NotLeaderException;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.OrderNumbering;
-import toystore.order.log.OrderProposer;
+import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
 

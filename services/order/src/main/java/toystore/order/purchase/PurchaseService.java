@@ -15,16 +15,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import toystore.client.Deadline;
 import toystore.node.metrics.PurchaseStages;
-import toystore.order.log.BatchDecider;
-import toystore.order.log.OrderLookup;
 import toystore.order.log.OrderNumbering;
-import toystore.order.log.OrderProposer;
+import toystore.order.log.leader.BatchDecider;
+import toystore.order.log.leader.OrderProposer;
+import toystore.order.log.table.OrderLookup;
 import toystore.protocol.api.FailureText;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 
 /**
  * Decides purchases while this replica leads. The comments refer to the steps of a purchase in
@@ -57,7 +57,7 @@ public final class PurchaseService {
       OrderLookup orders,
       OrderProposer proposer,
       HoldClient catalog,
-      BatchDecider<SaleRequest, SaleAnswer> baskets,
+      BatchDecider<CheckoutRequest, CheckoutAnswer> baskets,
       MeterRegistry metrics) {
     this.baskets = new BasketPurchases(baskets);
     this.orders = orders;

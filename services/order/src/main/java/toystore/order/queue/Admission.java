@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import toystore.order.checkout.SaleAttempt;
+import toystore.order.checkout.CheckoutAttempt;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.Demand;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.QueueEntry;
 import toystore.protocol.pool.Article;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.Demand;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 
 /** Decides the new requests of a round, one after the other, behind everybody who already waits. */
 public final class Admission {
@@ -44,7 +44,7 @@ public final class Admission {
   static final int MAX_LINES = 250;
 
   static final Verdict CONTENDED =
-      new Refuse(new SaleAnswer.Undecided("purchases in progress hold the last units"));
+      new Refuse(new CheckoutAnswer.Undecided("purchases in progress hold the last units"));
 
   /** What becomes of a request. */
   public sealed interface Verdict {}
@@ -56,7 +56,7 @@ public final class Admission {
   public record Wait(QueueEntry entry, List<Long> prices) implements Verdict {}
 
   /** It gets nothing. */
-  public record Refuse(SaleAnswer why) implements Verdict {}
+  public record Refuse(CheckoutAnswer why) implements Verdict {}
 
   private final RoundPlanner plan;
   private final PlannedStock stock;
@@ -85,23 +85,23 @@ public final class Admission {
   }
 
   /** Decides a request that wants units. */
-  public Verdict decide(SaleAttempt attempt) {
+  public Verdict decide(CheckoutAttempt attempt) {
     BasketHold wanted = requireNonNull(attempt.wanted());
     Demand demand = stock.demand(wanted.lines(), wanted.hasCustomer());
-    SaleAnswer problem = demand.problem();
+    CheckoutAnswer problem = demand.problem();
     if (problem != null) {
       return new Refuse(problem);
     }
     if (!poolBytes.admits(PoolShare.bytes(demand.shares()))) {
-      return new Refuse(new SaleAnswer.NoRoom());
+      return new Refuse(new CheckoutAnswer.NoRoom());
     }
-    return attempt.request() instanceof SaleRequest.Create create && create.waits() != null
+    return attempt.request() instanceof CheckoutRequest.Create create && create.waits() != null
         ? enter(create, demand)
         : pass(wanted, attempt.customer(), demand);
   }
 
   private Verdict pass(BasketHold wanted, @Nullable String customer, Demand demand) {
-    SaleAnswer time = demand.outOfTime();
+    CheckoutAnswer time = demand.outOfTime();
     if (time != null) {
       return new Refuse(time);
     }
@@ -126,7 +126,7 @@ public final class Admission {
       return CONTENDED;
     }
     if (!shortage.isEmpty()) {
-      return stock.mayFit(demand) ? CONTENDED : new Refuse(new SaleAnswer.OutOfStock(shortage));
+      return stock.mayFit(demand) ? CONTENDED : new Refuse(new CheckoutAnswer.OutOfStock(shortage));
     }
     Verdict refused = byTerms(demand, wanted.expectedCents(), wanted.orLess() != null, customer);
     if (refused != null) {
@@ -143,13 +143,13 @@ public final class Admission {
   private @Nullable Verdict byTerms(
       Demand demand, @Nullable Long expectedCents, boolean orLess, @Nullable String customer) {
     if (demand.missesTotal(expectedCents, orLess)) {
-      return new Refuse(new SaleAnswer.PriceChanged(demand.totalCents()));
+      return new Refuse(new CheckoutAnswer.PriceChanged(demand.totalCents()));
     }
     List<Refusal.Line> over = stock.overLimit(demand, customer);
-    return over.isEmpty() ? null : new Refuse(new SaleAnswer.OverLimit(over));
+    return over.isEmpty() ? null : new Refuse(new CheckoutAnswer.OverLimit(over));
   }
 
-  private Verdict enter(SaleRequest.Create create, Demand demand) {
+  private Verdict enter(CheckoutRequest.Create create, Demand demand) {
     if (demand.queues().size() != 1
         || !plan.usesQueue(create.lines(), demand.queues().getFirst().name())) {
       return invalid(
@@ -162,7 +162,7 @@ public final class Admission {
     }
     Article pool = demand.queues().getFirst();
     String customer = requireNonNull(create.customer());
-    SaleAnswer.Barred time = demand.outOfTime();
+    CheckoutAnswer.Barred time = demand.outOfTime();
     if (time != null && !opensWith(pool, time)) {
       return new Refuse(time);
     }
@@ -198,7 +198,7 @@ public final class Admission {
   }
 
   /** Whether a basket that is not open will be when the pool of its queue opens. */
-  private static boolean opensWith(Article pool, SaleAnswer.Barred time) {
+  private static boolean opensWith(Article pool, CheckoutAnswer.Barred time) {
     return time.reason() == Refusal.Reason.NOT_OPEN
         && !pool.saleTerms().opened()
         && Objects.equals(time.opensAtMs(), pool.saleTerms().opensAtMs());
@@ -222,10 +222,10 @@ public final class Admission {
   }
 
   private static Verdict invalid(String message) {
-    return new Refuse(new SaleAnswer.Failed(new ApiProblem(400, message)));
+    return new Refuse(new CheckoutAnswer.Failed(new ApiProblem(400, message)));
   }
 
   private static Verdict barred(Refusal.Reason reason, Article pool) {
-    return new Refuse(new SaleAnswer.Barred(reason, pool.name(), null));
+    return new Refuse(new CheckoutAnswer.Barred(reason, pool.name(), null));
   }
 }

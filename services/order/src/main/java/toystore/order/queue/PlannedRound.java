@@ -10,15 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.order.checkout.BasketClient;
-import toystore.order.checkout.SaleAttempt;
-import toystore.order.checkout.SaleRules;
-import toystore.order.log.OrderProposer;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
+import toystore.order.checkout.CheckoutAttempt;
+import toystore.order.checkout.CheckoutRules;
+import toystore.order.log.leader.OrderProposer;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.QueueRound;
 
 /**
  * Carries out a plan: one call to the catalog for all holds, and then one entry of the log, unless
@@ -26,17 +26,20 @@ import toystore.protocol.sale.SaleStep;
  */
 final class PlannedRound {
 
-  private static final SaleAnswer REPLAN =
-      new SaleAnswer.Undecided("the queue or the stock has changed meanwhile");
+  private static final CheckoutAnswer REPLAN =
+      new CheckoutAnswer.Undecided("the queue or the stock has changed meanwhile");
 
   private final RoundPlanner plan;
   private final BasketClient catalog;
   private final OrderProposer proposer;
-  private final Map<SaleAttempt, Admission.Verdict> verdicts = new LinkedHashMap<>();
+  private final Map<CheckoutAttempt, Admission.Verdict> verdicts = new LinkedHashMap<>();
 
   /** Decides the new requests behind the turns of a plan. */
   PlannedRound(
-      RoundPlanner plan, List<SaleAttempt> attempts, BasketClient catalog, OrderProposer proposer) {
+      RoundPlanner plan,
+      List<CheckoutAttempt> attempts,
+      BasketClient catalog,
+      OrderProposer proposer) {
     this.plan = plan;
     this.catalog = catalog;
     this.proposer = proposer;
@@ -59,25 +62,25 @@ final class PlannedRound {
     if (verdicts.isEmpty() && plan.turns().isEmpty() && plan.ends().isEmpty()) {
       return true;
     }
-    List<SaleStep.@Nullable Held> holds = hold(deadline);
-    Iterator<SaleStep.@Nullable Held> nextHold = holds.iterator();
+    List<CheckoutStep.@Nullable Held> holds = hold(deadline);
+    Iterator<CheckoutStep.@Nullable Held> nextHold = holds.iterator();
     // Each step counts on all before it, so the entry ends before the first one without a hold.
     boolean complete = true;
     List<QueueRound.Step> steps = new ArrayList<>();
     for (CheckoutRow checkout : plan.turns()) {
-      SaleStep.Held held = nextHold.next();
+      CheckoutStep.Held held = nextHold.next();
       complete &= held != null;
       if (complete) {
         steps.add(new QueueRound.Turn(checkout.number(), requireNonNull(held)));
       }
     }
     int turns = steps.size();
-    List<SaleAttempt> logged = new ArrayList<>();
-    for (Map.Entry<SaleAttempt, Admission.Verdict> each : verdicts.entrySet()) {
-      SaleAttempt attempt = each.getKey();
+    List<CheckoutAttempt> logged = new ArrayList<>();
+    for (Map.Entry<CheckoutAttempt, Admission.Verdict> each : verdicts.entrySet()) {
+      CheckoutAttempt attempt = each.getKey();
       attempt.answer(REPLAN);
       if (each.getValue() instanceof Admission.Serve) {
-        SaleStep.Held held = nextHold.next();
+        CheckoutStep.Held held = nextHold.next();
         complete &= held != null;
         if (held != null) {
           attempt.grant(held);
@@ -96,11 +99,12 @@ final class PlannedRound {
             ? confirm(term, deadline)
             : proposer.serve(
                 new QueueRound(plan.revision(), List.of(), ends, steps), deadline.timeLimit());
-    List<SaleAnswer> answers = outcome.answers();
+    List<CheckoutAnswer> answers = outcome.answers();
     for (int i = 0; i < plan.turns().size(); i++) {
-      SaleStep.Held held = holds.get(i);
+      CheckoutStep.Held held = holds.get(i);
       if (held != null
-          && (i >= Math.min(turns, answers.size()) || SaleRules.releases(held, answers.get(i)))) {
+          && (i >= Math.min(turns, answers.size())
+              || CheckoutRules.releases(held, answers.get(i)))) {
         catalog.release(held);
       }
     }
@@ -124,7 +128,7 @@ final class PlannedRound {
   }
 
   /** The holds of the turns and then of the served requests, with null for each denied one. */
-  private List<SaleStep.@Nullable Held> hold(Deadline deadline) throws Exception {
+  private List<CheckoutStep.@Nullable Held> hold(Deadline deadline) throws Exception {
     List<BasketHold> wanted = new ArrayList<>();
     for (CheckoutRow checkout : plan.turns()) {
       Long expectedCents = requireNonNull(checkout.entry()).expectedCents();
@@ -145,7 +149,7 @@ final class PlannedRound {
           }
         });
     long askedAtMs = proposer.reachedTimeMs();
-    List<SaleStep.@Nullable Held> holds = new ArrayList<>();
+    List<CheckoutStep.@Nullable Held> holds = new ArrayList<>();
     for (BasketHold.Answer answer :
         wanted.isEmpty() ? List.<BasketHold.Answer>of() : catalog.hold(wanted, deadline)) {
       holds.add(
@@ -157,19 +161,20 @@ final class PlannedRound {
   }
 
   /** The step of a request, or null if the log need not decide it. */
-  private static QueueRound.@Nullable Step step(SaleAttempt attempt, Admission.Verdict verdict) {
+  private static QueueRound.@Nullable Step step(
+      CheckoutAttempt attempt, Admission.Verdict verdict) {
     return switch (verdict) {
       case Admission.Serve serve ->
           new QueueRound.Pass(requireNonNull(attempt.step()), serve.entry());
       case Admission.Wait wait ->
           new QueueRound.Enter(
-              (SaleRequest.Create) attempt.request(),
+              (CheckoutRequest.Create) attempt.request(),
               BasketClient.secret(),
               wait.prices(),
               wait.entry());
       case Admission.Refuse refuse -> {
         attempt.deny(refuse.why());
-        SaleStep closing = attempt.step();
+        CheckoutStep closing = attempt.step();
         yield closing == null ? null : new QueueRound.Pass(closing, null);
       }
     };

@@ -6,24 +6,24 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CustomerUnits;
-import toystore.order.checkout.SaleBook;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.Demand;
 import toystore.protocol.pool.Article;
-import toystore.protocol.sale.Demand;
 
 /** The stock and the customers' units as they will be after the part of a round that is planned. */
 final class PlannedStock {
 
   private record Customer(ToLongFunction<String> logged, Map<String, Long> planned) {}
 
-  private final SaleBook book;
+  private final CheckoutBook book;
   private final Function<String, @Nullable Article> rows;
   private final Map<String, Long> taken = new HashMap<>();
   private final Map<String, Customer> customers = new HashMap<>();
 
-  PlannedStock(SaleBook book, Function<String, @Nullable Article> rows) {
+  PlannedStock(CheckoutBook book, Function<String, @Nullable Article> rows) {
     this.book = book;
     this.rows = rows;
   }

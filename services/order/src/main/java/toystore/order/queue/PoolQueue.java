@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Draw;
-import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.checkout.CheckoutRow;
 
 /**
  * The checkouts that wait for one pool. A million of them must fit into a small heap, so each has

@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import toystore.node.replica.RecordTable;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
-import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleIndex;
+import toystore.order.checkout.CheckoutIndex;
 import toystore.order.journal.Journal;
 import toystore.order.journal.JournalTables;
 import toystore.order.journal.JournalWriter;
 import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
+import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolDrawn;
-import toystore.protocol.sale.QueueRound;
 
 /** The queues in one replica of the order log. H2 has only the numbers of the waiting checkouts. */
 public final class QueueFeature implements OrderFeature {
@@ -39,7 +39,7 @@ public final class QueueFeature implements OrderFeature {
   private static final RecordTable<Row> WAITING = new RecordTable<>("waiting_checkouts", Row.class);
 
   private final WaitingRoom room = new WaitingRoom();
-  private final SaleBook book;
+  private final CheckoutBook book;
   private final JoinedDraws joined;
 
   /** Rebuilds the queues as they were after the last record in the file. */
@@ -136,7 +136,7 @@ public final class QueueFeature implements OrderFeature {
         if (entry instanceof CheckoutEntry.Waiting) {
           entered.add(new Row(record.number()));
         } else if (entry instanceof CheckoutEntry.Turn || entry instanceof CheckoutEntry.Left) {
-          long number = SaleIndex.firstNumber(record);
+          long number = CheckoutIndex.firstNumber(record);
           if (!entered.remove(new Row(number))) {
             delete.setLong(1, number);
             delete.addBatch();

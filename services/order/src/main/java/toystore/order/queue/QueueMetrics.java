@@ -5,9 +5,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import toystore.node.metrics.Meters;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.PoolDrawn;
-import toystore.protocol.sale.CheckoutRow;
 
 /** The metrics of the queues on an order replica. */
 public final class QueueMetrics {

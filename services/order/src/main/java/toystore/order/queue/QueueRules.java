@@ -7,23 +7,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleRules;
+import toystore.order.checkout.CheckoutBook;
+import toystore.order.checkout.CheckoutRules;
 import toystore.order.journal.JournalWriter;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.QueueRound;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.PoolDrawn;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
 
 /**
  * Decides one round in the order log (docs/internals/design/pools.md). The leader has chosen who is
@@ -32,27 +32,28 @@ import toystore.protocol.sale.SaleStep;
  */
 public final class QueueRules {
 
-  private static final SaleAnswer NO_TURN = new SaleAnswer.Undecided("the turn has not come about");
+  private static final CheckoutAnswer NO_TURN =
+      new CheckoutAnswer.Undecided("the turn has not come about");
 
-  private final SaleBook book;
+  private final CheckoutBook book;
   private final WaitingRoom room;
   private final JournalWriter writer;
-  private final SaleRules sales;
+  private final CheckoutRules sales;
 
-  public QueueRules(SaleBook book, WaitingRoom room, JournalWriter writer) {
+  public QueueRules(CheckoutBook book, WaitingRoom room, JournalWriter writer) {
     this.book = book;
     this.room = room;
     this.writer = writer;
-    this.sales = new SaleRules(book, writer);
+    this.sales = new CheckoutRules(book, writer);
   }
 
   /** The key of a checkout's turn, through which a doubtful hold is found. */
   public static UUID turnKey(UUID checkout) {
-    return SaleIds.of("turn", checkout.toString());
+    return CheckoutIds.of("turn", checkout.toString());
   }
 
   /** The checkout with this number, or null if it waits no more. */
-  static @Nullable CheckoutRow waiting(SaleBook book, long number) {
+  static @Nullable CheckoutRow waiting(CheckoutBook book, long number) {
     return requireNonNull(book.lastChange(number)).entry() instanceof CheckoutEntry.Waiting first
         ? first.checkout()
         : null;
@@ -64,9 +65,9 @@ public final class QueueRules {
     }
     round.draws().forEach(this::draw);
 
-    List<SaleAnswer> answers = new ArrayList<>();
+    List<CheckoutAnswer> answers = new ArrayList<>();
     for (QueueRound.Step step : round.steps()) {
-      SaleAnswer answer =
+      CheckoutAnswer answer =
           switch (step) {
             case QueueRound.Turn turn -> turn(turn);
             case QueueRound.Enter enter ->
@@ -75,11 +76,11 @@ public final class QueueRules {
             case QueueRound.Pass pass -> sales.decide(pass.step(), pass.entry());
           };
       answers.add(answer);
-      SaleStep.Held held =
+      CheckoutStep.Held held =
           step instanceof QueueRound.Turn turn
               ? turn.held()
               : step instanceof QueueRound.Pass pass ? pass.step().held() : null;
-      if (held != null && SaleRules.releases(held, answer)) {
+      if (held != null && CheckoutRules.releases(held, answer)) {
         // A checkout that the leader has passed over may fit now.
         return new QueueRound.Outcome(false, answers);
       }
@@ -109,16 +110,16 @@ public final class QueueRules {
     }
   }
 
-  private SaleAnswer turn(QueueRound.Turn turn) {
+  private CheckoutAnswer turn(QueueRound.Turn turn) {
     CheckoutRow before = waiting(book, turn.number());
-    SaleStep.Held held = turn.held();
+    CheckoutStep.Held held = turn.held();
     if (before == null || sales.isVoid(held) || !sales.overLimit(before, held).isEmpty()) {
       return NO_TURN;
     }
     QueueEntry entry = requireNonNull(before.entry());
     UUID key = turnKey(before.id());
     var basket =
-        new SaleRequest.Create(
+        new CheckoutRequest.Create(
             key,
             before.basket(),
             before.customer(),
@@ -131,8 +132,8 @@ public final class QueueRules {
             new RequestKey(key, held.holdId()), sales.reserved(before.id(), basket, held, entry)));
   }
 
-  private SaleAnswer enter(QueueRound.Enter enter) {
-    SaleRequest.Create create = enter.request();
+  private CheckoutAnswer enter(QueueRound.Enter enter) {
+    CheckoutRequest.Create create = enter.request();
     List<CheckoutRow.Line> lines = new ArrayList<>();
     for (Basket.Line line : create.lines()) {
       lines.add(
@@ -140,7 +141,7 @@ public final class QueueRules {
     }
     CheckoutRow checkout =
         new CheckoutRow(
-            SaleIds.checkout(enter.random(), book.journal().count()),
+            CheckoutIds.checkout(enter.random(), book.journal().count()),
             CheckoutRow.NO_HOLD,
             Checkout.State.WAITING,
             false,
@@ -156,8 +157,8 @@ public final class QueueRules {
     return done(new CheckoutEntry.Waiting(create.key(), checkout));
   }
 
-  private SaleAnswer done(CheckoutEntry entry) {
+  private CheckoutAnswer done(CheckoutEntry entry) {
     writer.append(entry);
-    return new SaleAnswer.Done(entry.checkout(), writer.timeMs(), false);
+    return new CheckoutAnswer.Done(entry.checkout(), writer.timeMs(), false);
   }
 }

@@ -14,23 +14,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.order.checkout.BasketClient;
+import toystore.order.checkout.CheckoutAttempt;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
 import toystore.order.checkout.Queues;
-import toystore.order.checkout.SaleAttempt;
-import toystore.order.checkout.SaleBook;
-import toystore.order.log.LeaderTasks;
-import toystore.order.log.LevelUpgrade;
 import toystore.order.log.OrderLog;
-import toystore.order.log.OrderProposer;
+import toystore.order.log.leader.LeaderTasks;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.pool.Article;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 
 /**
  * Serves the queues while this replica leads (docs/internals/design/pools.md). One round runs at a
@@ -51,10 +51,11 @@ public final class QueueService implements Queues {
   /** A follower leaves the processor to the leader at an opening, in case they share one. */
   private static final Duration FOLLOWER_SORTS_AFTER = Duration.ofSeconds(10);
 
-  private static final SaleAnswer SORTING = new SaleAnswer.Undecided("a draw is being sorted");
+  private static final CheckoutAnswer SORTING =
+      new CheckoutAnswer.Undecided("a draw is being sorted");
 
   private final WaitingRoom room;
-  private final SaleBook book;
+  private final CheckoutBook book;
   private final OrderProposer proposer;
   private final BasketClient catalog;
   private final SharedRows rows;
@@ -127,8 +128,8 @@ public final class QueueService implements Queues {
   }
 
   @Override
-  public boolean concern(SaleAttempt attempt) {
-    return (attempt.request() instanceof SaleRequest.Create create && create.waits() != null)
+  public boolean concern(CheckoutAttempt attempt) {
+    return (attempt.request() instanceof CheckoutRequest.Create create && create.waits() != null)
         || requireNonNull(attempt.wanted()).lines().stream()
             .anyMatch(line -> rows.hasQueue(line.name()));
   }
@@ -139,11 +140,11 @@ public final class QueueService implements Queues {
   }
 
   @Override
-  public void decide(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
+  public void decide(List<CheckoutAttempt> attempts, Deadline deadline) throws Exception {
     if (!upgrade.reaches(FeatureLevel.POOLS)) {
       var problem =
           new ApiProblem(503, "this request needs all replicas upgraded: " + upgrade.obstacle());
-      attempts.forEach(attempt -> attempt.answer(new SaleAnswer.Failed(problem)));
+      attempts.forEach(attempt -> attempt.answer(new CheckoutAnswer.Failed(problem)));
       return;
     }
     lock(deadline);
@@ -196,7 +197,7 @@ public final class QueueService implements Queues {
     }
   }
 
-  private void round(List<SaleAttempt> attempts, Deadline deadline) throws Exception {
+  private void round(List<CheckoutAttempt> attempts, Deadline deadline) throws Exception {
     plannedRevision = -1;
     if (awaitsSorting(attempts)) {
       return;
@@ -227,7 +228,7 @@ public final class QueueService implements Queues {
   }
 
   /** Leaves a large draw to the next {@link #poll}, and the requests to the front ends' retries. */
-  private boolean awaitsSorting(List<SaleAttempt> attempts) {
+  private boolean awaitsSorting(List<CheckoutAttempt> attempts) {
     if (room.unsortedLots() <= MAX_SORTED_IN_ROUND) {
       return false;
     }
@@ -237,8 +238,8 @@ public final class QueueService implements Queues {
   }
 
   /** The shared rows, and the other products of these requests, in one state of the catalog. */
-  private Function<String, @Nullable Article> current(List<SaleAttempt> attempts, Deadline deadline)
-      throws IOException {
+  private Function<String, @Nullable Article> current(
+      List<CheckoutAttempt> attempts, Deadline deadline) throws IOException {
     List<String> names =
         attempts.stream()
             .flatMap(attempt -> requireNonNull(attempt.wanted()).lines().stream())

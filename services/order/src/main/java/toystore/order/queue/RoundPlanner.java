@@ -16,15 +16,15 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import toystore.order.checkout.SaleBook;
+import toystore.order.checkout.CheckoutBook;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.Demand;
+import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.pool.Article;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.Demand;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.SaleAnswer;
 
 /**
  * Plans who leaves the queues in one round, and whose turn it is, from one state of the catalog
@@ -48,7 +48,7 @@ public final class RoundPlanner {
   }
 
   private final WaitingRoom room;
-  private final SaleBook book;
+  private final CheckoutBook book;
   private final PlannedStock stock;
   private final Object terms;
   private final Pace pace;
@@ -71,7 +71,7 @@ public final class RoundPlanner {
    */
   public RoundPlanner(
       WaitingRoom room,
-      SaleBook book,
+      CheckoutBook book,
       Function<String, @Nullable Article> rows,
       Object terms,
       Pace pace,
@@ -169,7 +169,7 @@ public final class RoundPlanner {
     if (demand.problem() != null || !usesQueue(wish.lines(), pool)) {
       return Wish.Prospect.ENDS;
     }
-    SaleAnswer.Barred time = demand.outOfTime();
+    CheckoutAnswer.Barred time = demand.outOfTime();
     if (time == null) {
       return Wish.Prospect.OPEN;
     }

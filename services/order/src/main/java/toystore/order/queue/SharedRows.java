@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Article;
 import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.SalePaths;
 
 /**
  * The order leader's copy of the pools and their products ({@link PoolChanges}). One thread at a
@@ -63,7 +63,8 @@ public final class SharedRows {
   /** Reads the changes from the catalog of a store. */
   public static Source from(LeaderClient catalog) {
     return (since, deadline) -> {
-      NodeReply reply = catalog.call(SalePaths.POOL_CHANGES, MessageCodec.toCbor(since), deadline);
+      NodeReply reply =
+          catalog.call(CheckoutPaths.POOL_CHANGES, MessageCodec.toCbor(since), deadline);
       if (!reply.ok()) {
         throw new IOException("the catalog responded with status " + reply.status());
       }

@@ -13,11 +13,11 @@ import toystore.order.checkout.WaitingList;
 import toystore.order.journal.JournalRows;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolDrawn;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.SaleIds;
 
 /**
  * All queues of one replica. They follow from the journal alone, so every replica has the same
@@ -26,22 +26,22 @@ import toystore.protocol.sale.SaleIds;
 public final class WaitingRoom implements WaitingList, JournalRows.Index {
 
   /** Names the number of the last record that has added a checkout, a turn or a draw. */
-  static final UUID REVISION = SaleIds.of("queue revision");
+  static final UUID REVISION = CheckoutIds.of("queue revision");
 
   /** Names the list of all draws. */
-  static final UUID DRAWS = SaleIds.of("draws");
+  static final UUID DRAWS = CheckoutIds.of("draws");
 
   /** Only the queues in which somebody waits. */
   private final Map<String, PoolQueue> queues = new ConcurrentHashMap<>();
 
   /** Names the time of the log at the last turn in a queue. */
   static UUID lastTurnIn(String pool) {
-    return SaleIds.of("last turn", pool);
+    return CheckoutIds.of("last turn", pool);
   }
 
   /** Names the number of the last opening of a pool that has had its draw. */
   static UUID drawnOpeningsOf(String pool) {
-    return SaleIds.of("openings", pool);
+    return CheckoutIds.of("openings", pool);
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import toystore.client.Deadline;
-import toystore.order.log.OrderLookup;
+import toystore.order.log.table.OrderLookup;
 import toystore.protocol.message.LoggedOrder;
 
 /**

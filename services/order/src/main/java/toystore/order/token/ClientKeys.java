@@ -7,10 +7,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import toystore.node.replica.UpgradeGate;
 import toystore.order.log.OrderLog;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.KeyIds;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.token.TokenTable;
 
 /**
@@ -58,20 +58,22 @@ public final class ClientKeys {
         new PurchaseRequest.Undecided(AGAIN));
   }
 
-  public List<SaleAnswer> sell(List<SaleRequest> batch, Service<SaleRequest, SaleAnswer> service)
+  public List<CheckoutAnswer> sell(
+      List<CheckoutRequest> batch, Service<CheckoutRequest, CheckoutAnswer> service)
       throws Exception {
     TokenTable before = table();
     return decide(
         before,
         batch,
         request ->
-            request instanceof SaleRequest.Purchase p
-                ? new SaleRequest.Purchase(
+            request instanceof CheckoutRequest.Purchase p
+                ? new CheckoutRequest.Purchase(
                     orderId(before, p.keyId(), p.client()), p.line(), p.customer())
                 : request,
         service,
-        answer -> answer instanceof SaleAnswer.Done || answer instanceof SaleAnswer.Cancelled,
-        new SaleAnswer.Undecided(AGAIN));
+        answer ->
+            answer instanceof CheckoutAnswer.Done || answer instanceof CheckoutAnswer.Cancelled,
+        new CheckoutAnswer.Undecided(AGAIN));
   }
 
   /** The first purchases of a new store wait for the takeover, so that it has no shared keys. */

@@ -10,17 +10,17 @@ import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalWriter;
 import toystore.order.log.OrderFeature;
 import toystore.order.log.OrderLogCommand;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.TokensChanged;
-import toystore.protocol.sale.KeyIds;
-import toystore.protocol.sale.SaleIds;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenTable;
 
 /** The access tokens in one replica of the order log. */
 public final class TokenFeature implements OrderFeature {
   /** Names the list of all changes. */
-  private static final UUID CHANGES = SaleIds.of("tokens");
+  private static final UUID CHANGES = CheckoutIds.of("tokens");
 
   private final JournalBook journal;
   private volatile TokenTable table;

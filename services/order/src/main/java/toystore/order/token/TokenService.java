@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import toystore.order.journal.JournalBook;
 import toystore.order.log.OrderLog;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.SaleIds;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
@@ -33,7 +33,7 @@ import toystore.protocol.token.TokenTable;
  */
 public final class TokenService {
   private static final System.Logger LOG = System.getLogger(TokenService.class.getName());
-  private static final UUID TAKEOVER = SaleIds.of("takeover");
+  private static final UUID TAKEOVER = CheckoutIds.of("takeover");
 
   /** Allows for clocks that run at different speeds. */
   private static final long LEASE_NANOS =

@@ -13,7 +13,7 @@ import toystore.order.journal.JournalWriter;
 import toystore.protocol.journal.JournalRecord;
 
 /** A journal in a list, for the rules alone. */
-final class MemoryJournal implements SaleBook, JournalBook, JournalWriter.Orders {
+final class MemoryJournal implements CheckoutBook, JournalBook, JournalWriter.Orders {
   final Set<UUID> voidHolds = new HashSet<>();
   final Set<UUID> orderIds = new HashSet<>();
   final Set<UUID> outdatedIds = new HashSet<>();
@@ -41,7 +41,7 @@ final class MemoryJournal implements SaleBook, JournalBook, JournalWriter.Orders
   @Override
   public @Nullable JournalRecord lastChange(long number) {
     return records()
-        .filter(record -> SaleIndex.firstNumber(record) == number)
+        .filter(record -> CheckoutIndex.firstNumber(record) == number)
         .reduce((_, later) -> later)
         .orElse(null);
   }
@@ -85,6 +85,6 @@ final class MemoryJournal implements SaleBook, JournalBook, JournalWriter.Orders
 
   @Override
   public void append(JournalRecord record) {
-    rows.add(JournalRows.of(record, List.of(new SaleIndex(this))));
+    rows.add(JournalRows.of(record, List.of(new CheckoutIndex(this))));
   }
 }

@@ -16,10 +16,10 @@ import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutStep;
 
 /** The journal has the feature level of older releases, which do not limit extensions. */
 class FeedGapsTest {
@@ -31,11 +31,11 @@ class FeedGapsTest {
     log = new InstantLog(directory);
     gaps = new FeedGaps(log.state().journal());
     var lines = List.of(new Basket.Line("Tux", 1));
-    var create = new SaleRequest.Create(Uuids.fresh(), lines, null, null, 60, null, false);
+    var create = new CheckoutRequest.Create(Uuids.fresh(), lines, null, null, 60, null, false);
     var terms = List.of(new BasketHold.Terms(100, 1, 0));
-    var held = new SaleStep.Held(Uuids.fresh(), 0, UUID.randomUUID(), terms);
-    Object answer = sell(List.of(new SaleStep(create, held, null))).getFirst();
-    checkout = ((SaleAnswer.Done) answer).checkout().id();
+    var held = new CheckoutStep.Held(Uuids.fresh(), 0, UUID.randomUUID(), terms);
+    Object answer = sell(List.of(new CheckoutStep(create, held, null))).getFirst();
+    checkout = ((CheckoutAnswer.Done) answer).checkout().id();
   }
 
   @AfterEach
@@ -44,16 +44,16 @@ class FeedGapsTest {
     log.close();
   }
 
-  private List<?> sell(List<SaleStep> steps) {
+  private List<?> sell(List<CheckoutStep> steps) {
     return (List<?>)
         log.submit(new OrderLogCommand.Sell(1, 1, steps, List.of()).encode()).join().result();
   }
 
   private void extend(int times, int seconds) {
     sell(
-        Stream.generate(() -> new SaleRequest.Extend(Uuids.fresh(), checkout, seconds))
+        Stream.generate(() -> new CheckoutRequest.Extend(Uuids.fresh(), checkout, seconds))
             .limit(times)
-            .map(request -> new SaleStep(request, null, null))
+            .map(request -> new CheckoutStep(request, null, null))
             .toList());
   }
 

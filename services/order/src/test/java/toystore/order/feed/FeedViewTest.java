@@ -22,14 +22,14 @@ import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullCancellation;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.journal.PoolDrawn;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.RequestKey;
 
 /** The journal gets its entries from the test, not from the rules. */
 class FeedViewTest {

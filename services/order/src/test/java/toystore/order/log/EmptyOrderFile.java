@@ -1,6 +1,7 @@
 package toystore.order.log;
 
 import toystore.db.storage.Database;
+import toystore.order.log.table.OrderTables;
 import toystore.tests.disk.FileTemplate;
 
 /** Spares each test the scripts of the schema, in which every statement commits. */

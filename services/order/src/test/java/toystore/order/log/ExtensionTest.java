@@ -23,14 +23,14 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
 
 /** What extensions store in a real file, and what readers make of it. */
 class ExtensionTest {
@@ -61,35 +61,35 @@ class ExtensionTest {
         .join();
   }
 
-  private List<?> sell(List<SaleStep> steps, Long... due) {
+  private List<?> sell(List<CheckoutStep> steps, Long... due) {
     var command = new OrderLogCommand.Sell(timeMs, NOW, steps, List.of(due));
     return (List<?>) log.submit(command.encode()).join().result();
   }
 
-  private Object decide(SaleRequest request) {
-    return sell(List.of(new SaleStep(request, null, null))).getFirst();
+  private Object decide(CheckoutRequest request) {
+    return sell(List.of(new CheckoutStep(request, null, null))).getFirst();
   }
 
   private static CheckoutRow done(Object answer) {
-    return ((SaleAnswer.Done) answer).checkout();
+    return ((CheckoutAnswer.Done) answer).checkout();
   }
 
   /** Asks for one unit of each product for a minute. Ann may have one of each. */
   private Object basket(int lines) {
     var wanted = IntStream.range(0, lines).mapToObj(i -> new Basket.Line("toy " + i, 1)).toList();
     var terms = Collections.nCopies(lines, new BasketHold.Terms(100, 1, 1));
-    var create = new SaleRequest.Create(Uuids.fresh(), wanted, "ann", null, 60, null, false);
-    var held = new SaleStep.Held(Uuids.fresh(), NOW, UUID.randomUUID(), terms);
-    return sell(List.of(new SaleStep(create, held, null))).getFirst();
+    var create = new CheckoutRequest.Create(Uuids.fresh(), wanted, "ann", null, 60, null, false);
+    var held = new CheckoutStep.Held(Uuids.fresh(), NOW, UUID.randomUUID(), terms);
+    return sell(List.of(new CheckoutStep(create, held, null))).getFirst();
   }
 
-  private static SaleRequest extension(CheckoutRow checkout, int seconds) {
-    return new SaleRequest.Extend(Uuids.fresh(), checkout.id(), seconds);
+  private static CheckoutRequest extension(CheckoutRow checkout, int seconds) {
+    return new CheckoutRequest.Extend(Uuids.fresh(), checkout.id(), seconds);
   }
 
   private void extendWithoutEffect(CheckoutRow checkout, int times) {
     sell(
-        Stream.generate(() -> new SaleStep(extension(checkout, 1), null, null))
+        Stream.generate(() -> new CheckoutStep(extension(checkout, 1), null, null))
             .limit(times)
             .toList());
   }
@@ -118,7 +118,7 @@ class ExtensionTest {
     assertThat(stored.getFirst()).as("in the form of older replicas").isGreaterThan(1_000);
     assertThat(stored.subList(1, 4)).allMatch(bytes -> bytes < 160);
 
-    done(decide(new SaleRequest.Release(checkout.id())));
+    done(decide(new CheckoutRequest.Release(checkout.id())));
     restart();
     assertThat(feed().subList(0, 4)).map(FeedEvent::data).isEqualTo(told);
     assertThat(feed())
@@ -132,12 +132,12 @@ class ExtensionTest {
   void expiresAtTheNewDeadline() {
     upgrade();
     CheckoutRow checkout = done(basket(3));
-    SaleRequest longer = extension(checkout, 100);
+    CheckoutRequest longer = extension(checkout, 100);
     decide(longer);
     restart();
     decide(extension(checkout, 200));
     decide(extension(checkout, 1));
-    assertThat(basket(1)).isInstanceOf(SaleAnswer.OverLimit.class);
+    assertThat(basket(1)).isInstanceOf(CheckoutAnswer.OverLimit.class);
     restart();
     assertThat(column("deadline_ms")).isEqualTo(NOW + 200_000);
     assertThat(column("bytes")).isEqualTo(checkout.bytes());
@@ -145,11 +145,11 @@ class ExtensionTest {
     timeMs = NOW + 199_999;
     sell(List.of(), checkout.number());
     assertThat(decide(longer))
-        .isEqualTo(new SaleAnswer.Done(checkout.until(NOW + 200_000), timeMs, true));
+        .isEqualTo(new CheckoutAnswer.Done(checkout.until(NOW + 200_000), timeMs, true));
     timeMs++;
     sell(List.of(), checkout.number());
     assertThat(feed().getLast().type()).isEqualTo("checkout.expired");
-    assertThat(basket(1)).isInstanceOf(SaleAnswer.Done.class);
+    assertThat(basket(1)).isInstanceOf(CheckoutAnswer.Done.class);
   }
 
   private long column(String name) {
@@ -165,8 +165,8 @@ class ExtensionTest {
     decide(extension(checkout, 100));
     log.state().persist().join();
     log.state().markRestored(log.state().applied());
-    assertThat(decide(new SaleRequest.Confirm(checkout.id(), true)))
-        .isEqualTo(new SaleAnswer.Ended(Checkout.State.EXPIRED));
+    assertThat(decide(new CheckoutRequest.Confirm(checkout.id(), true)))
+        .isEqualTo(new CheckoutAnswer.Ended(Checkout.State.EXPIRED));
   }
 
   @Test
@@ -175,16 +175,18 @@ class ExtensionTest {
     upgrade();
     CheckoutRow checkout = done(basket(1));
     extendWithoutEffect(checkout, 1_999);
-    SaleRequest last = extension(checkout, 100);
+    CheckoutRequest last = extension(checkout, 100);
     CheckoutRow extended = done(decide(last));
     restart();
     long records = log.state().journal().count();
 
     assertThat(decide(extension(checkout, 200)))
         .isInstanceOfSatisfying(
-            SaleAnswer.Failed.class, failed -> assertThat(failed.problem().code()).isEqualTo(409));
-    assertThat(decide(last)).isEqualTo(new SaleAnswer.Done(extended, NOW, true));
+            CheckoutAnswer.Failed.class,
+            failed -> assertThat(failed.problem().code()).isEqualTo(409));
+    assertThat(decide(last)).isEqualTo(new CheckoutAnswer.Done(extended, NOW, true));
     assertThat(log.state().journal().count()).isEqualTo(records);
-    assertThat(done(decide(new SaleRequest.Confirm(checkout.id(), false))).firstOrder()).isZero();
+    assertThat(done(decide(new CheckoutRequest.Confirm(checkout.id(), false))).firstOrder())
+        .isZero();
   }
 }

@@ -28,6 +28,11 @@ import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.OrderMain;
 import toystore.order.journal.Journal;
+import toystore.order.log.catchup.OrderBackup;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.catchup.OrderPageCodec;
+import toystore.order.log.leader.OrderProposer;
+import toystore.order.log.table.OrderTables;
 
 /** An order log in a real file, whose leader commits each entry at once. */
 public final class InstantLog implements ReplicatedLog {

@@ -34,29 +34,33 @@ import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.node.replica.MissedStateFetcher;
 import toystore.order.OrderMain;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
-import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleIndex;
+import toystore.order.checkout.CheckoutIndex;
 import toystore.order.feed.FeedGaps;
 import toystore.order.feed.FeedReader;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.catchup.OrderPageCodec;
+import toystore.order.log.recovery.OrderRecovery;
+import toystore.order.log.table.OrderTables;
 import toystore.order.queue.QueueFeature;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
 
 /** Applies checkouts to real files. The test itself is the replicated log. */
 @Timeout(120)
@@ -101,15 +105,15 @@ class JournalReplicaTest {
     return log.apply(new LogPosition(1, entries.size()), entries.getLast());
   }
 
-  private Object sell(OrderLog log, long ms, SaleStep... steps) {
+  private Object sell(OrderLog log, long ms, CheckoutStep... steps) {
     return ((List<?>)
             commit(log, new OrderLogCommand.Sell(NOW + ms, NOW, List.of(steps), List.of())))
         .getFirst();
   }
 
-  private static SaleStep basket(int lines, int seconds, String customer) {
+  private static CheckoutStep basket(int lines, int seconds, String customer) {
     var request =
-        new SaleRequest.Create(
+        new CheckoutRequest.Create(
             UUID.randomUUID(),
             IntStream.range(0, lines)
                 .mapToObj(i -> new Basket.Line("x".repeat(60) + i, 1))
@@ -119,9 +123,9 @@ class JournalReplicaTest {
             seconds,
             null,
             false);
-    return new SaleStep(
+    return new CheckoutStep(
         request,
-        new SaleStep.Held(
+        new CheckoutStep.Held(
             Uuids.fresh(),
             NOW,
             UUID.randomUUID(),
@@ -129,8 +133,8 @@ class JournalReplicaTest {
         null);
   }
 
-  private static SaleStep step(SaleRequest request) {
-    return new SaleStep(request, null, null);
+  private static CheckoutStep step(CheckoutRequest request) {
+    return new CheckoutStep(request, null, null);
   }
 
   @Test
@@ -139,7 +143,7 @@ class JournalReplicaTest {
     OrderLog old = leader();
     List<Long> numbers = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      var done = (SaleAnswer.Done) sell(old, 0, basket(1, 60, "a"), basket(1, 60, "b"));
+      var done = (CheckoutAnswer.Done) sell(old, 0, basket(1, 60, "a"), basket(1, 60, "b"));
       numbers.add(done.checkout().number());
     }
     old.persist().join();
@@ -160,7 +164,7 @@ class JournalReplicaTest {
 
     OrderLog log = leader();
     for (boolean written : List.of(true, false)) {
-      numbers.add(((SaleAnswer.Done) sell(log, 0, basket(1, 60, "a"))).checkout().number());
+      numbers.add(((CheckoutAnswer.Done) sell(log, 0, basket(1, 60, "a"))).checkout().number());
       if (written) {
         log.persist().join();
       }
@@ -168,7 +172,7 @@ class JournalReplicaTest {
 
     for (long number = -1; number <= log.journal().count(); number++) {
       long after = number;
-      assertThat(log.journal().list(SaleIndex.withCustomer("a"), after, 3))
+      assertThat(log.journal().list(CheckoutIndex.withCustomer("a"), after, 3))
           .isEqualTo(numbers.stream().filter(next -> next > after).limit(3).toList());
     }
     assertThat(log.verification().scrubJournal(0, 1_000)).isZero();
@@ -202,16 +206,17 @@ class JournalReplicaTest {
               ms,
               basket(1 + random.nextInt(20), 1 + random.nextInt(3), "c" + random.nextInt(30)),
               basket(1, 9, "same"))
-          instanceof SaleAnswer.Done done) {
+          instanceof CheckoutAnswer.Done done) {
         UUID id = done.checkout().id();
-        sell(leader, ms, step(new SaleRequest.Extend(Uuids.fresh(), id, 1 + random.nextInt(3))));
+        sell(
+            leader, ms, step(new CheckoutRequest.Extend(Uuids.fresh(), id, 1 + random.nextInt(3))));
         sell(
             leader,
             ms + 1_000,
             step(
                 random.nextInt(4) == 0
-                    ? new SaleRequest.Release(id)
-                    : new SaleRequest.Confirm(id, false)));
+                    ? new CheckoutRequest.Release(id)
+                    : new CheckoutRequest.Confirm(id, false)));
       }
       commit(
           leader,
@@ -255,7 +260,7 @@ class JournalReplicaTest {
   }
 
   /** Commits a round that rests on the newest record, which must be one of a queue. */
-  private List<SaleAnswer> serve(
+  private List<CheckoutAnswer> serve(
       OrderLog log, List<QueueRound.Opening> draws, List<QueueRound.Step> steps) {
     JournalRecord last = requireNonNull(log.journal().last());
     long revision = last.entry() instanceof JournalEntry.LevelRaised ? 0 : last.number();
@@ -271,14 +276,14 @@ class JournalReplicaTest {
     for (int i = 0; i < count; i++) {
       UUID key = UUID.randomUUID();
       var create =
-          new SaleRequest.Create(
+          new CheckoutRequest.Create(
               key, List.of(new Basket.Line("Family", 1)), "c" + key, null, 600, null, false, true);
       steps.add(
           new QueueRound.Enter(
               create, UUID.randomUUID(), List.of(100L), new QueueEntry("Hall", 600, null, early)));
     }
     return serve(log, List.of(), steps).stream()
-        .map(answer -> ((SaleAnswer.Done) answer).checkout())
+        .map(answer -> ((CheckoutAnswer.Done) answer).checkout())
         .toList();
   }
 
@@ -293,7 +298,7 @@ class JournalReplicaTest {
     waiting.addAll(enter(log, 10, false));
     var places = new PoolShare("Hall", 4, List.of(new PoolShare.Part(0, 4)));
     var held =
-        new SaleStep.Held(
+        new CheckoutStep.Held(
             Uuids.fresh(),
             NOW,
             UUID.randomUUID(),
@@ -305,8 +310,8 @@ class JournalReplicaTest {
     sell(
         log,
         0,
-        step(new SaleRequest.Confirm(served.id(), false)),
-        step(new SaleRequest.Release(waiting.remove(3).id())));
+        step(new CheckoutRequest.Confirm(served.id(), false)),
+        step(new CheckoutRequest.Release(waiting.remove(3).id())));
     return waiting;
   }
 
@@ -361,7 +366,7 @@ class JournalReplicaTest {
               "Family", uses -> assertThat(uses.pools()).containsExactly(new PoolUse("Hall", 4)));
       assertThat(files.effects().waiting()).isEqualTo(waiting.size());
     }
-    SaleBook book = log.feature(CheckoutFeature.class).book();
+    CheckoutBook book = log.feature(CheckoutFeature.class).book();
     assertThat(waiting)
         .map(each -> requireNonNull(book.checkout(each.id())))
         .allMatch(now -> now.state() == Checkout.State.EXPIRED && now.closed());
@@ -371,16 +376,16 @@ class JournalReplicaTest {
   @DisplayName("An extension never shortens a reservation, and ends 24 hours after its start")
   void extendsWithinItsBounds() {
     OrderLog log = leader();
-    UUID id = ((SaleAnswer.Done) sell(log, 0, basket(1, 600, "ann"))).checkout().id();
+    UUID id = ((CheckoutAnswer.Done) sell(log, 0, basket(1, 600, "ann"))).checkout().id();
     for (int[] seconds : new int[][] {{5, 600}, {700, 800}, {86_400, 86_400}}) {
-      SaleStep extend = step(new SaleRequest.Extend(UUID.randomUUID(), id, seconds[0]));
-      var done = (SaleAnswer.Done) sell(log, 100_000, extend);
+      CheckoutStep extend = step(new CheckoutRequest.Extend(UUID.randomUUID(), id, seconds[0]));
+      var done = (CheckoutAnswer.Done) sell(log, 100_000, extend);
       assertThat(sell(log, 100_000, extend))
-          .isEqualTo(new SaleAnswer.Done(done.checkout(), done.nowMs(), true));
+          .isEqualTo(new CheckoutAnswer.Done(done.checkout(), done.nowMs(), true));
       assertThat(done.checkout().deadlineMs()).isEqualTo(NOW + seconds[1] * 1_000L);
     }
-    assertThat(sell(log, 86_400_000, step(new SaleRequest.Extend(UUID.randomUUID(), id, 5))))
-        .isEqualTo(new SaleAnswer.Ended(Checkout.State.EXPIRED));
+    assertThat(sell(log, 86_400_000, step(new CheckoutRequest.Extend(UUID.randomUUID(), id, 5))))
+        .isEqualTo(new CheckoutAnswer.Ended(Checkout.State.EXPIRED));
   }
 
   @Test
@@ -420,24 +425,25 @@ class JournalReplicaTest {
     sell(
         log, 0, basket(1, 9, "ann"), basket(2, 9, "ann"), basket(1, 9, "ann"), basket(1, 9, "ann"));
     for (int round = 0; round < 20; round++) {
-      UUID fifth = ((SaleAnswer.Done) sell(log, 0, basket(1, 9, "ann"))).checkout().id();
+      UUID fifth = ((CheckoutAnswer.Done) sell(log, 0, basket(1, 9, "ann"))).checkout().id();
       assertThat(sell(log, 0, basket(2, 9, "ann")))
-          .isEqualTo(new SaleAnswer.OverLimit(List.of(new Refusal.Line("x".repeat(60) + 0, 1, 0))));
+          .isEqualTo(
+              new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("x".repeat(60) + 0, 1, 0))));
       if (round % 3 == 0) {
-        sell(log, 0, step(new SaleRequest.Release(fifth)));
+        sell(log, 0, step(new CheckoutRequest.Release(fifth)));
         log.persist().join();
         log = leader();
       } else {
         long order =
-            ((SaleAnswer.Done) sell(log, 0, step(new SaleRequest.Confirm(fifth, false))))
+            ((CheckoutAnswer.Done) sell(log, 0, step(new CheckoutRequest.Confirm(fifth, false))))
                 .checkout()
                 .firstOrder();
         var bought = new BoughtOrder(requireNonNull(log.lookup().byNumber(order)).sale(), "ann");
         sell(
             log,
             0,
-            new SaleStep(
-                new SaleRequest.Cancel(UUID.randomUUID(), order, 1, round % 2 == 0, null),
+            new CheckoutStep(
+                new CheckoutRequest.Cancel(UUID.randomUUID(), order, 1, round % 2 == 0, null),
                 null,
                 bought));
       }
@@ -451,9 +457,9 @@ class JournalReplicaTest {
     sell(log, 0, basket(200, 9, "ann"));
     for (int round = 0; round < 20; round++) {
       log.persist().join();
-      UUID id = ((SaleAnswer.Done) sell(log, 0, basket(1, 9, "ann"))).checkout().id();
+      UUID id = ((CheckoutAnswer.Done) sell(log, 0, basket(1, 9, "ann"))).checkout().id();
       assertThat(log.pendingRows()).isLessThan(20);
-      sell(log, 0, step(new SaleRequest.Release(id)));
+      sell(log, 0, step(new CheckoutRequest.Release(id)));
     }
   }
 }

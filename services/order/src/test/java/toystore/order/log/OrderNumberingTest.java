@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import toystore.order.log.catchup.FetchedOrders;
+import toystore.order.log.recovery.CatchUpReport;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.Hold;

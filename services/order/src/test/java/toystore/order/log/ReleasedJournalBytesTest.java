@@ -22,19 +22,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.order.feed.FeedGaps;
 import toystore.order.feed.FeedReader;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.catchup.OrderPageCodec;
 import toystore.protocol.api.Basket;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.JournalFile;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.MessageCodec;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 
@@ -88,7 +90,7 @@ class ReleasedJournalBytesTest {
     lines.addAll(replicated.database().read(ReleasedJournalBytesTest::rows));
 
     BackupManifest.Journal stated =
-        JournalFile.write(directory, count, _ -> records, new SaleChain());
+        JournalFile.write(directory, count, _ -> records, new JournalChain());
     try (InputStream in =
             new GZIPInputStream(Files.newInputStream(directory.resolve(stated.name())));
         JournalFile file = new JournalFile(directory, stated)) {
@@ -101,24 +103,24 @@ class ReleasedJournalBytesTest {
   private void makeEveryKindOfRecord() {
     expire();
     UUID paid = reserve("ann", "cart 1");
-    sell(new SaleRequest.Extend(id(), paid, 90), null);
-    sell(new SaleRequest.Extend(id(), paid, 1), null);
-    sell(new SaleRequest.Confirm(paid, false), null);
-    sell(new SaleRequest.Release(reserve(null, null)), null);
+    sell(new CheckoutRequest.Extend(id(), paid, 90), null);
+    sell(new CheckoutRequest.Extend(id(), paid, 1), null);
+    sell(new CheckoutRequest.Confirm(paid, false), null);
+    sell(new CheckoutRequest.Release(reserve(null, null)), null);
     UUID late = reserve("bob", null);
     UUID refunded = reserve(null, "cart 2");
     timeMs += 60_000;
     expire(7L, 8L);
-    sell(new SaleRequest.Retake(late), held(2));
-    sell(new SaleRequest.Confirm(refunded, false), null);
-    sell(new SaleRequest.Purchase(id(), LINES.getLast(), "ann"), held(1));
+    sell(new CheckoutRequest.Retake(late), held(2));
+    sell(new CheckoutRequest.Confirm(refunded, false), null);
+    sell(new CheckoutRequest.Purchase(id(), LINES.getLast(), "ann"), held(1));
     for (boolean restock : List.of(true, false)) {
       var bought =
           new BoughtOrder(requireNonNull(log.lookup().byNumber(0)).sale(), restock ? "ann" : null);
-      var cancel = new SaleRequest.Cancel(id(), 0, 1, restock, restock ? null : "broken");
+      var cancel = new CheckoutRequest.Cancel(id(), 0, 1, restock, restock ? null : "broken");
       commit(
           new OrderLogCommand.Sell(
-              timeMs, NOW + 7, List.of(new SaleStep(cancel, null, bought)), List.of()));
+              timeMs, NOW + 7, List.of(new CheckoutStep(cancel, null, bought)), List.of()));
     }
     var token = new StoredToken("shop", "sell", "2026-12-24", "0f".repeat(32), null);
     var changes =
@@ -136,24 +138,24 @@ class ReleasedJournalBytesTest {
     return new UUID(0x01a216e7597e7001L, 0x8203040506070000L + 256 * ++ids);
   }
 
-  private SaleStep.Held held(int count) {
+  private CheckoutStep.Held held(int count) {
     var terms = List.of(new BasketHold.Terms(1599, ids, 9), new BasketHold.Terms(5, 2, 0));
-    return new SaleStep.Held(id(), NOW, id(), terms.subList(0, count));
+    return new CheckoutStep.Held(id(), NOW, id(), terms.subList(0, count));
   }
 
   private UUID reserve(@Nullable String customer, @Nullable String reference) {
-    var create = new SaleRequest.Create(id(), LINES, customer, reference, 60, 4802L, false);
-    return ((SaleAnswer.Done) sell(create, held(2)).getFirst()).checkout().id();
+    var create = new CheckoutRequest.Create(id(), LINES, customer, reference, 60, 4802L, false);
+    return ((CheckoutAnswer.Done) sell(create, held(2)).getFirst()).checkout().id();
   }
 
   private void expire(Long... due) {
     commit(new OrderLogCommand.Sell(timeMs, NOW + 7, List.of(), List.of(due)));
   }
 
-  private List<?> sell(SaleRequest request, SaleStep.@Nullable Held held) {
+  private List<?> sell(CheckoutRequest request, CheckoutStep.@Nullable Held held) {
     return commit(
         new OrderLogCommand.Sell(
-            timeMs, NOW + 7, List.of(new SaleStep(request, held, null)), List.of()));
+            timeMs, NOW + 7, List.of(new CheckoutStep(request, held, null)), List.of()));
   }
 
   private List<?> commit(OrderLogCommand command) {

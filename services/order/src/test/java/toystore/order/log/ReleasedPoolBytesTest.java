@@ -18,6 +18,18 @@ import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.QueueRound;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.checkout.RevenuePage;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.journal.CheckoutEntry;
@@ -31,18 +43,6 @@ import toystore.protocol.message.OrdersSince;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
-import toystore.protocol.sale.SalesPage;
 
 /**
  * The classes of release 1.1.0 wrote {@code released-pools.txt} from these values, which have the
@@ -61,10 +61,10 @@ class ReleasedPoolBytesTest {
   private static final PoolShare SHARE =
       new PoolShare("Hall", 8, List.of(new PoolShare.Part(0, 4)));
   private static final QueueEntry ENTRY = new QueueEntry("Hall", 60, 3198L, true);
-  private static final SaleRequest.Create WAITS =
-      new SaleRequest.Create(A, List.of(LINE), "ann", "cart", 60, 3198L, false, true);
-  private static final SaleStep.Held HELD =
-      new SaleStep.Held(
+  private static final CheckoutRequest.Create WAITS =
+      new CheckoutRequest.Create(A, List.of(LINE), "ann", "cart", 60, 3198L, false, true);
+  private static final CheckoutStep.Held HELD =
+      new CheckoutStep.Held(
           A,
           NOW,
           B,
@@ -80,9 +80,10 @@ class ReleasedPoolBytesTest {
               NOW,
               NOW + 1,
               List.of(
-                  new SaleStep(new SaleRequest.Purchase(A, LINE, null, "shop"), HELD, null),
-                  new SaleStep(new SaleRequest.Cancel(A, 1, 2, true, null), null, BOUGHT),
-                  new SaleStep(new SaleRequest.Retake(A), null, null, Refusal.Reason.CLOSED)),
+                  new CheckoutStep(new CheckoutRequest.Purchase(A, LINE, null, "shop"), HELD, null),
+                  new CheckoutStep(new CheckoutRequest.Cancel(A, 1, 2, true, null), null, BOUGHT),
+                  new CheckoutStep(
+                      new CheckoutRequest.Retake(A), null, null, Refusal.Reason.CLOSED)),
               List.of()),
           new OrderLogCommand.Serve(
               NOW,
@@ -94,7 +95,7 @@ class ReleasedPoolBytesTest {
                   List.of(
                       new QueueRound.Turn(7, HELD),
                       new QueueRound.Enter(WAITS, B, List.of(1599L), ENTRY),
-                      new QueueRound.Pass(new SaleStep(WAITS, HELD, null), ENTRY)))));
+                      new QueueRound.Pass(new CheckoutStep(WAITS, HELD, null), ENTRY)))));
 
   private static final List<JournalEntry> ENTRIES =
       List.of(
@@ -121,13 +122,13 @@ class ReleasedPoolBytesTest {
                           NAME,
                           NOW,
                           null)))),
-          new SaleRequest.Batch(900, List.of(WAITS)),
-          new SaleAnswer.Batch(
+          new CheckoutRequest.Batch(900, List.of(WAITS)),
+          new CheckoutAnswer.Batch(
               List.of(
-                  new SaleAnswer.Done(checkout(Checkout.State.WAITING), NOW, true, 5L),
-                  new SaleAnswer.Ended(Checkout.State.EXPIRED, Refusal.Reason.RETIRED),
-                  new SaleAnswer.NoRoom(),
-                  new SaleAnswer.Barred(Refusal.Reason.QUEUE_FULL, "Hall", NOW))),
+                  new CheckoutAnswer.Done(checkout(Checkout.State.WAITING), NOW, true, 5L),
+                  new CheckoutAnswer.Ended(Checkout.State.EXPIRED, Refusal.Reason.RETIRED),
+                  new CheckoutAnswer.NoRoom(),
+                  new CheckoutAnswer.Barred(Refusal.Reason.QUEUE_FULL, "Hall", NOW))),
           new BasketHold.Answers(
               NOW, 1, List.of(new BasketHold.Granted(HELD.terms(), HELD.pools()))),
           new PoolChanges.Since(
@@ -152,8 +153,8 @@ class ReleasedPoolBytesTest {
                       6L,
                       new SaleTerms(false, USES, NOW, NOW + 1, true, false, true, 600, 2, 7L))),
               List.of()),
-          new SalesPage(
-              true, List.of(new SalesPage.Line(1, NAME, 2, 3, 4)), "5-6-0f", false, null));
+          new RevenuePage(
+              true, List.of(new RevenuePage.Line(1, NAME, 2, 3, 4)), "5-6-0f", false, null));
 
   private static CheckoutRow checkout(Checkout.State state) {
     boolean expired = state == Checkout.State.EXPIRED;

@@ -12,20 +12,20 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.order.log.HoldIds;
+import toystore.order.log.leader.HoldIds;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.Demand;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.Demand;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.StockMove;
 
 /** A catalog in maps, with a pool {@code Hall} that the products Adult (1) and Family (4) use. */
 final class PlayedCatalog implements SharedRows.Source, HoldIds {
@@ -175,7 +175,7 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
       move.shares().forEach(share -> row(share.name()).onHand += share.units());
     } else if (move.way().taken() > 0) {
       for (int i = 0; i < move.lines().size() + move.shares().size(); i++) {
-        requireNonNull(holds.remove(SaleIds.line(requireNonNull(move.holdId()), i)));
+        requireNonNull(holds.remove(CheckoutIds.line(requireNonNull(move.holdId()), i)));
       }
     }
   }
@@ -186,7 +186,7 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
       return BasketHold.NOT_IN_TURN;
     }
     if (!demand.shortage().isEmpty()) {
-      return new BasketHold.Denied(new SaleAnswer.OutOfStock(demand.shortage()));
+      return new BasketHold.Denied(new CheckoutAnswer.OutOfStock(demand.shortage()));
     }
     List<BasketHold.Terms> lines = new ArrayList<>();
     List<BasketHold.PoolTerms> pools = new ArrayList<>();
@@ -194,7 +194,7 @@ final class PlayedCatalog implements SharedRows.Source, HoldIds {
       Row row = row(need.article().name());
       row.onHand -= need.units();
       holds.put(
-          SaleIds.line(basket.holdId(), lines.size() + pools.size()),
+          CheckoutIds.line(basket.holdId(), lines.size() + pools.size()),
           new Basket.Line(need.article().name(), need.units()));
       if (row.pool) {
         pools.add(new BasketHold.PoolTerms(demand.shares().get(pools.size()), row.limit));

@@ -4,26 +4,26 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.List;
+import toystore.call.NodeCaller;
 import toystore.client.Deadline;
-import toystore.client.http.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.node.replica.PeerReader;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.order.checkout.BasketClient;
-import toystore.order.checkout.SaleService;
+import toystore.order.checkout.CheckoutService;
 import toystore.order.log.InstantLog;
-import toystore.order.log.LevelUpgrade;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
+import toystore.order.log.leader.LevelUpgrade;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
 
 /** The services of a new order leader, without threads, between a log and a played catalog. */
 final class PlayedLeader {
   private static final StoreConfig CONFIG = StoreConfig.load(null);
 
   private final BasketClient baskets;
-  private final SaleService sales;
+  private final CheckoutService sales;
   final QueueService queues;
 
   PlayedLeader(InstantLog log, PlayedCatalog catalog) {
@@ -41,7 +41,7 @@ final class PlayedLeader {
             () -> CONFIG);
     queues =
         new QueueService(log.state(), log.proposer(), baskets, new SharedRows(catalog), upgrade);
-    sales = new SaleService(log.state(), log.proposer(), baskets, queues);
+    sales = new CheckoutService(log.state(), log.proposer(), baskets, queues);
   }
 
   /** Does the leader's periodic work until nothing is left. */
@@ -53,7 +53,7 @@ final class PlayedLeader {
     }
   }
 
-  List<SaleAnswer> decide(SaleRequest... requests) throws Exception {
+  List<CheckoutAnswer> decide(CheckoutRequest... requests) throws Exception {
     return sales.decide(List.of(requests), Deadline.in(Duration.ofMinutes(1)));
   }
 }

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.SaleIds;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.QueueEntry;
 
 /** One queue against a plain list. */
 class PoolQueueTest {
 
   private static CheckoutRow waiting(Random random, long number, boolean early) {
-    UUID id = SaleIds.checkout(new UUID(random.nextLong(), random.nextLong()), number);
+    UUID id = CheckoutIds.checkout(new UUID(random.nextLong(), random.nextLong()), number);
     var line = new CheckoutRow.Line("Adult", 1 + random.nextInt(3), 100, 0);
     return new CheckoutRow(
         id,

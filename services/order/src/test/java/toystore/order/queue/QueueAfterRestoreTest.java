@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.order.queue.RandomHistory.Step;
 import toystore.protocol.api.Draw;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.PoolDrawn;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.SaleAnswer;
 
 /**
  * Holds histories with restores, paces, pauses and reopenings against a model of the queue: two
@@ -74,7 +74,7 @@ class QueueAfterRestoreTest {
     /** A free unit goes to the queue within the slowest pace, or else to whoever asks. */
     private void assertMoves() throws Exception {
       if (fitting().isEmpty()) {
-        assertThat(history.decide(history.basket(1, null))).isInstanceOf(SaleAnswer.Done.class);
+        assertThat(history.decide(history.basket(1, null))).isInstanceOf(CheckoutAnswer.Done.class);
         followJournal();
       } else {
         CheckoutRow first = fitting().getFirst();

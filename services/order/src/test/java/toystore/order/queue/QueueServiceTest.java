@@ -31,9 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.Deadline;
 import toystore.db.log.NotLeaderException;
+import toystore.order.checkout.CheckoutAttempt;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
-import toystore.order.checkout.SaleAttempt;
-import toystore.order.checkout.SaleBook;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.protocol.api.Basket;
@@ -42,6 +42,16 @@ import toystore.protocol.api.Draw;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.QueueRound;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolDrawn;
@@ -49,23 +59,13 @@ import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.Article;
 import toystore.protocol.pool.SaleTerms;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolChanges;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
 
 /** The rules of the queue, between a catalog that the test plays and a real order log. */
 class QueueServiceTest {
 
   private final PlayedCatalog catalog = new PlayedCatalog();
   private final InstantLog log;
-  private final SaleBook book;
+  private final CheckoutBook book;
   private final WaitingRoom room;
   private final PlayedLeader leader;
   private final QueueService queues;
@@ -89,25 +89,25 @@ class QueueServiceTest {
     leader.settle();
   }
 
-  private List<SaleAnswer> decide(SaleRequest... requests) throws Exception {
+  private List<CheckoutAnswer> decide(CheckoutRequest... requests) throws Exception {
     return leader.decide(requests);
   }
 
-  private CheckoutRow done(SaleRequest request) throws Exception {
-    return ((SaleAnswer.Done) decide(request).getFirst()).checkout();
+  private CheckoutRow done(CheckoutRequest request) throws Exception {
+    return ((CheckoutAnswer.Done) decide(request).getFirst()).checkout();
   }
 
-  private Refusal.Reason barred(SaleRequest request) throws Exception {
-    return ((SaleAnswer.Barred) decide(request).getFirst()).reason();
+  private Refusal.Reason barred(CheckoutRequest request) throws Exception {
+    return ((CheckoutAnswer.Barred) decide(request).getFirst()).reason();
   }
 
-  private static SaleRequest.Create waits(String customer, String product, int units) {
+  private static CheckoutRequest.Create waits(String customer, String product, int units) {
     return waits(customer, product, units, null);
   }
 
-  private static SaleRequest.Create waits(
+  private static CheckoutRequest.Create waits(
       String customer, String product, int units, @Nullable Long cents) {
-    return new SaleRequest.Create(
+    return new CheckoutRequest.Create(
         Uuids.fresh(),
         List.of(new Basket.Line(product, units)),
         customer,
@@ -118,8 +118,8 @@ class QueueServiceTest {
         true);
   }
 
-  private static SaleRequest buys(String customer, String product, int units) {
-    return new SaleRequest.Create(
+  private static CheckoutRequest buys(String customer, String product, int units) {
+    return new CheckoutRequest.Create(
         Uuids.fresh(), List.of(new Basket.Line(product, units)), customer, null, 600, null, false);
   }
 
@@ -145,9 +145,9 @@ class QueueServiceTest {
     return decide(
             IntStream.range(0, count)
                 .mapToObj(i -> waits(prefix + i, "Adult", 1))
-                .toArray(SaleRequest[]::new))
+                .toArray(CheckoutRequest[]::new))
         .stream()
-        .map(answer -> ((SaleAnswer.Done) answer).checkout())
+        .map(answer -> ((CheckoutAnswer.Done) answer).checkout())
         .toList();
   }
 
@@ -210,7 +210,7 @@ class QueueServiceTest {
     catalog.open();
     catalog.row("Shirt").priceCents = 5;
     assertThat(decide(waits("late", "Adult", 1), buys("ann", "Shirt", 1)))
-        .hasExactlyElementsOfTypes(SaleAnswer.Undecided.class, SaleAnswer.Done.class);
+        .hasExactlyElementsOfTypes(CheckoutAnswer.Undecided.class, CheckoutAnswer.Done.class);
     assertThat(room.unsortedLots()).isEqualTo(room.length());
     settle();
     assertThat(room.ahead(done(waits("late", "Adult", 1)))).isEqualTo(room.length() - 1);
@@ -261,14 +261,14 @@ class QueueServiceTest {
               new QueueRound.Enter(
                   waits(customer, "Adult", 1), Uuids.fresh(), List.of(100L), entry)));
     }
-    done(new SaleRequest.Release(first.id()));
+    done(new CheckoutRequest.Release(first.id()));
     return joined;
   }
 
   private CheckoutRow serve(QueueRound.Step step) throws Exception {
     long revision = book.journal().value(WaitingRoom.REVISION);
     var round = new QueueRound(revision, List.of(), List.of(), List.of(step));
-    return ((SaleAnswer.Done)
+    return ((CheckoutAnswer.Done)
             log.proposer().serve(round, Duration.ofMinutes(1)).answers().getFirst())
         .checkout();
   }
@@ -283,7 +283,7 @@ class QueueServiceTest {
       assertThat(new JoinedDraws(log.state().journal()).areKnown()).isEqualTo(start != 1);
       if (start == 0) {
         log.execute(
-            "DROP TABLE joined_draws; RUNSCRIPT FROM 'classpath:/toystore/order/log/V10__joined_draws.sql'");
+            "DROP TABLE joined_draws; RUNSCRIPT FROM 'classpath:/toystore/order/log/table/V10__joined_draws.sql'");
       } else {
         log.submit(new OrderLogCommand.RaiseLevel(1, 1, 100 + start).encode()).join();
       }
@@ -303,7 +303,7 @@ class QueueServiceTest {
   void turnShowsThatNobodyAwaitsADraw() throws Exception {
     List<CheckoutRow> joined = joinADraw();
     var held =
-        new SaleStep.Held(
+        new CheckoutStep.Held(
             Uuids.fresh(), Long.MAX_VALUE, Uuids.fresh(), List.of(new BasketHold.Terms(100, 1, 0)));
 
     serve(new QueueRound.Turn(joined.getFirst().number(), held));
@@ -333,7 +333,7 @@ class QueueServiceTest {
     log.submit(new OrderLogCommand.Fence(1_000_000).encode()).join();
     CheckoutRow lapsed =
         done(
-            new SaleRequest.Create(
+            new CheckoutRequest.Create(
                 Uuids.fresh(), List.of(new Basket.Line("Adult", 1)), "ann", null, 0, null, false));
     done(waits("greedy", "Adult", 5_000));
 
@@ -341,19 +341,19 @@ class QueueServiceTest {
       assertThat(done(buys("c" + i, "Adult", 1)).state()).isEqualTo(RESERVED);
     }
     assertThat(done(waits("bob", "Adult", 1)).state()).isEqualTo(RESERVED);
-    decide(new SaleRequest.Confirm(lapsed.id(), true));
-    assertThat(done(new SaleRequest.Retake(lapsed.id())).state())
+    decide(new CheckoutRequest.Confirm(lapsed.id(), true));
+    assertThat(done(new CheckoutRequest.Retake(lapsed.id())).state())
         .isEqualTo(Checkout.State.CONFIRMED);
   }
 
-  private SaleRequest.Create waitsForSeats(String customer, int seats, int units) {
+  private CheckoutRequest.Create waitsForSeats(String customer, int seats, int units) {
     List<Basket.Line> lines = new ArrayList<>();
     for (int i = 0; i < seats; i++) {
       catalog.row("Seat " + i).uses = List.of(new PoolUse("Hall", 1));
       catalog.row("Seat " + i).onHand = 1;
       lines.add(new Basket.Line("Seat " + i, i == seats - 1 ? units : 1));
     }
-    return new SaleRequest.Create(Uuids.fresh(), lines, customer, null, 600, null, false, true);
+    return new CheckoutRequest.Create(Uuids.fresh(), lines, customer, null, 600, null, false, true);
   }
 
   @Test
@@ -363,7 +363,7 @@ class QueueServiceTest {
     assertThat(decide(waitsForSeats("bob", Admission.MAX_LINES + 1, 2)))
         .singleElement()
         .isInstanceOfSatisfying(
-            SaleAnswer.Failed.class,
+            CheckoutAnswer.Failed.class,
             failed -> assertThat(failed.problem().message()).contains("at most 250 lines"));
   }
 
@@ -419,8 +419,9 @@ class QueueServiceTest {
         .containsExactly(RESERVED, WAITING, RESERVED, WAITING);
     assertThat(barred(buys("ed", "Adult", 1))).isEqualTo(Refusal.Reason.OTHERS_WAITING);
 
-    done(new SaleRequest.Release(first.id()));
-    assertThat(barred(new SaleRequest.Purchase(Uuids.fresh(), new Basket.Line("Adult", 1), null)))
+    done(new CheckoutRequest.Release(first.id()));
+    assertThat(
+            barred(new CheckoutRequest.Purchase(Uuids.fresh(), new Basket.Line("Adult", 1), null)))
         .isEqualTo(Refusal.Reason.OTHERS_WAITING);
     assertThat(states(family, pair)).containsExactly(WAITING, RESERVED);
   }
@@ -457,18 +458,19 @@ class QueueServiceTest {
                 waits("ann", "Adult", 5),
                 waits("ann", "Adult", 1, 101L)))
         .containsExactly(
-            new SaleAnswer.Barred(Refusal.Reason.NOT_OPEN, "Family", 6L),
-            new SaleAnswer.Barred(Refusal.Reason.NOT_OPEN, "Hall", 5L),
-            new SaleAnswer.OverLimit(List.of(new Refusal.Line("Hall", 5, 4))),
-            new SaleAnswer.PriceChanged(100));
+            new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, "Family", 6L),
+            new CheckoutAnswer.Barred(Refusal.Reason.NOT_OPEN, "Hall", 5L),
+            new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("Hall", 5, 4))),
+            new CheckoutAnswer.PriceChanged(100));
     assertThat(decide(waits("ann", "Shirt", 1)))
         .singleElement()
         .isInstanceOfSatisfying(
-            SaleAnswer.Failed.class, failed -> assertThat(failed.problem().code()).isEqualTo(400));
+            CheckoutAnswer.Failed.class,
+            failed -> assertThat(failed.problem().code()).isEqualTo(400));
 
-    SaleRequest entry = waits("ann", "Adult", 1);
+    CheckoutRequest entry = waits("ann", "Adult", 1);
     assertThat(decide(entry, waits("ann", "Adult", 2)))
-        .hasExactlyElementsOfTypes(SaleAnswer.Done.class, SaleAnswer.Barred.class);
+        .hasExactlyElementsOfTypes(CheckoutAnswer.Done.class, CheckoutAnswer.Barred.class);
     assertThat(barred(waits("ann", "Adult", 2))).isEqualTo(Refusal.Reason.ALREADY_WAITING);
     assertThat(done(entry).state()).as("a repetition").isEqualTo(WAITING);
     catalog.hall.closed = true;
@@ -482,11 +484,11 @@ class QueueServiceTest {
     for (int i = 0; i < 20; i++) {
       CheckoutRow waiting = done(waits("ann", "Adult", 1));
       assertThat(barred(waits("ann", "Adult", 1))).isEqualTo(Refusal.Reason.ALREADY_WAITING);
-      assertThat(barred(new SaleRequest.Confirm(waiting.id(), true)))
+      assertThat(barred(new CheckoutRequest.Confirm(waiting.id(), true)))
           .isEqualTo(Refusal.Reason.WAITING);
-      assertThat(barred(new SaleRequest.Extend(Uuids.fresh(), waiting.id(), 5)))
+      assertThat(barred(new CheckoutRequest.Extend(Uuids.fresh(), waiting.id(), 5)))
           .isEqualTo(Refusal.Reason.WAITING);
-      assertThat(done(new SaleRequest.Release(waiting.id())).state()).isEqualTo(RELEASED);
+      assertThat(done(new CheckoutRequest.Release(waiting.id())).state()).isEqualTo(RELEASED);
     }
     assertThat(room.queues()).isEmpty();
   }
@@ -509,8 +511,8 @@ class QueueServiceTest {
         .containsExactly(EXPIRED, EXPIRED, RESERVED, RESERVED);
     assertThat(List.of(now(cheaper).totalCents(), now(any).totalCents()))
         .containsExactly(99L, 101L);
-    assertThat(decide(new SaleRequest.Confirm(dearer.id(), true)))
-        .containsExactly(new SaleAnswer.Ended(EXPIRED));
+    assertThat(decide(new CheckoutRequest.Confirm(dearer.id(), true)))
+        .containsExactly(new CheckoutAnswer.Ended(EXPIRED));
   }
 
   @ParameterizedTest
@@ -583,7 +585,7 @@ class QueueServiceTest {
     catalog.hall.onHand = 1;
     catalog.hall.pace = 1;
     RoundPlanner plan = plan(0);
-    done(new SaleRequest.Release(leaving.id()));
+    done(new CheckoutRequest.Release(leaving.id()));
     assertThat(new Admission(plan).decide(attempt(buys("cy", "Adult", 1))))
         .isInstanceOf(Admission.Refuse.class);
   }
@@ -604,13 +606,13 @@ class QueueServiceTest {
               catalog.row(use.name()).onHand = 0;
             });
     settle();
-    List<SaleAnswer> answers =
+    List<CheckoutAnswer> answers =
         decide(
             IntStream.range(0, 500)
                 .mapToObj(i -> buys("c" + i, "Adult", 1))
-                .toArray(SaleRequest[]::new));
-    assertThat(answers.getFirst()).isInstanceOf(SaleAnswer.OutOfStock.class);
-    assertThat(answers.getLast()).isInstanceOf(SaleAnswer.NoRoom.class);
+                .toArray(CheckoutRequest[]::new));
+    assertThat(answers.getFirst()).isInstanceOf(CheckoutAnswer.OutOfStock.class);
+    assertThat(answers.getLast()).isInstanceOf(CheckoutAnswer.NoRoom.class);
   }
 
   @ParameterizedTest
@@ -632,7 +634,7 @@ class QueueServiceTest {
       var entry = new QueueEntry(bound.equals("queues") ? "other " + i : "Hall", 60, null, true);
       var checkout =
           new CheckoutRow(
-              SaleIds.checkout(random, i),
+              CheckoutIds.checkout(random, i),
               CheckoutRow.NO_HOLD,
               WAITING,
               false,
@@ -671,7 +673,7 @@ class QueueServiceTest {
             admission.decide(attempt(own ? waits("bob", "Family", 1) : waits("bob", "Guest", 1))))
         .isEqualTo(
             new Admission.Refuse(
-                new SaleAnswer.Barred(Refusal.Reason.QUEUE_FULL, own ? "Hall" : "Club", null)));
+                new CheckoutAnswer.Barred(Refusal.Reason.QUEUE_FULL, own ? "Hall" : "Club", null)));
     if (own) {
       assertThat(List.of(waits("cy", "Guest", 1), waits("di", "Adult", 2)))
           .as("another queue, and a basket that waits already")
@@ -689,9 +691,9 @@ class QueueServiceTest {
     return plan;
   }
 
-  private static SaleAttempt attempt(SaleRequest request) {
-    SaleRequest.Create create = (SaleRequest.Create) request;
-    SaleAttempt attempt = new SaleAttempt(create);
+  private static CheckoutAttempt attempt(CheckoutRequest request) {
+    CheckoutRequest.Create create = (CheckoutRequest.Create) request;
+    CheckoutAttempt attempt = new CheckoutAttempt(create);
     attempt.want(
         new BasketHold(Uuids.fresh(), create.keyId(), create.lines(), true, null),
         create.customer());
@@ -709,7 +711,7 @@ class QueueServiceTest {
     settle();
     assertThat(decide(buys("cy", "Adult", 1)))
         .singleElement()
-        .isInstanceOf(SaleAnswer.Undecided.class);
+        .isInstanceOf(CheckoutAnswer.Undecided.class);
     assertThat(catalog.asked.getLast().contended()).isTrue();
     catalog.release(hold);
     settle();
@@ -730,7 +732,7 @@ class QueueServiceTest {
         new OrderLogCommand.Sell(
             1,
             1,
-            List.of(new SaleStep(new SaleRequest.Release(first.id()), null, null)),
+            List.of(new CheckoutStep(new CheckoutRequest.Release(first.id()), null, null)),
             List.of());
     catalog.beforeHolds =
         inTheLog
@@ -738,7 +740,7 @@ class QueueServiceTest {
             : () -> catalog.row("Family").onHand = 0;
     assertThat(decide(buys("di", "Adult", 1)))
         .singleElement()
-        .isInstanceOf(SaleAnswer.Undecided.class);
+        .isInstanceOf(CheckoutAnswer.Undecided.class);
     settle();
     assertThat(states(second, third)).containsExactly(RESERVED, WAITING);
     assertThat(catalog.openHolds()).isZero();
@@ -760,7 +762,7 @@ class QueueServiceTest {
     catalog.beforeHolds = () -> log.submit(earlier.encode()).join();
     assertThat(decide(buys("bob", "Adult", 1)))
         .singleElement()
-        .isInstanceOf(SaleAnswer.Undecided.class);
+        .isInstanceOf(CheckoutAnswer.Undecided.class);
     settle();
     assertThat(entries(CheckoutEntry.Turn.class))
         .map(turn -> turn.checkout().customer())
@@ -774,12 +776,12 @@ class QueueServiceTest {
     int commands = log.commands().size();
     assertThat(decide(buys("ann", "Adult", 1)))
         .singleElement()
-        .isInstanceOf(SaleAnswer.OutOfStock.class);
+        .isInstanceOf(CheckoutAnswer.OutOfStock.class);
     CheckoutRow waiting = done(waits("bob", "Adult", 1));
 
     assertThat(barred(buys("cy", "Adult", 1))).isEqualTo(Refusal.Reason.OTHERS_WAITING);
     assertThat(barred(waits("bob", "Adult", 1))).isEqualTo(Refusal.Reason.ALREADY_WAITING);
-    assertThat(barred(new SaleRequest.Confirm(waiting.id(), false)))
+    assertThat(barred(new CheckoutRequest.Confirm(waiting.id(), false)))
         .isEqualTo(Refusal.Reason.WAITING);
 
     assertThat(log.commands()).hasSize(commands + 1);
@@ -804,7 +806,7 @@ class QueueServiceTest {
     log.atBarrier(() -> log.submit(earlier.encode()).join());
     assertThat(decide(buys("bob", "Adult", 1)))
         .singleElement()
-        .isInstanceOf(SaleAnswer.Undecided.class);
+        .isInstanceOf(CheckoutAnswer.Undecided.class);
   }
 
   @Test
@@ -813,14 +815,14 @@ class QueueServiceTest {
     catalog.hall.onHand = 1;
     CheckoutRow lapsed =
         done(
-            new SaleRequest.Create(
+            new CheckoutRequest.Create(
                 Uuids.fresh(), List.of(new Basket.Line("Adult", 1)), "ann", null, 0, null, false));
     CheckoutRow waiting = done(waits("bob", "Adult", 1));
-    decide(new SaleRequest.Confirm(lapsed.id(), true));
-    var refused = new SaleAnswer.Ended(EXPIRED, Refusal.Reason.OTHERS_WAITING);
+    decide(new CheckoutRequest.Confirm(lapsed.id(), true));
+    var refused = new CheckoutAnswer.Ended(EXPIRED, Refusal.Reason.OTHERS_WAITING);
     done(waits("cy", "Adult", 1));
-    assertThat(decide(new SaleRequest.Retake(lapsed.id()))).containsExactly(refused);
-    assertThat(decide(new SaleRequest.Confirm(lapsed.id(), true))).containsExactly(refused);
+    assertThat(decide(new CheckoutRequest.Retake(lapsed.id()))).containsExactly(refused);
+    assertThat(decide(new CheckoutRequest.Confirm(lapsed.id(), true))).containsExactly(refused);
     assertThat(states(waiting)).containsExactly(RESERVED);
   }
 
@@ -831,11 +833,12 @@ class QueueServiceTest {
     catalog.hall.onHand = 10;
     catalog.hall.limit = 8;
     settle();
-    CheckoutRow paid = done(new SaleRequest.Confirm(done(buys("ann", "Family", 2)).id(), false));
+    CheckoutRow paid =
+        done(new CheckoutRequest.Confirm(done(buys("ann", "Family", 2)).id(), false));
     assertThat(decide(buys("ann", "Adult", 1)))
-        .containsExactly(new SaleAnswer.OverLimit(List.of(new Refusal.Line("Hall", 1, 0))));
+        .containsExactly(new CheckoutAnswer.OverLimit(List.of(new Refusal.Line("Hall", 1, 0))));
     catalog.row("Family").uses = List.of();
-    decide(new SaleRequest.Cancel(Uuids.fresh(), paid.firstOrder(), 1, true, null));
+    decide(new CheckoutRequest.Cancel(Uuids.fresh(), paid.firstOrder(), 1, true, null));
     assertThat(catalog.hall.onHand).isEqualTo(6);
     assertThat(done(buys("ann", "Adult", 4)).state()).isEqualTo(RESERVED);
   }

@@ -13,12 +13,12 @@ import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.config.RecoveryFiles;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
-import toystore.order.checkout.SaleBook;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
-import toystore.order.log.OrderRecovery;
+import toystore.order.log.recovery.OrderRecovery;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
@@ -27,16 +27,16 @@ import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.QueueEntry;
+import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.codec.RunningHash;
-import toystore.protocol.journal.SaleChain;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.QueueEntry;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 
@@ -122,7 +122,7 @@ final class RandomHistory implements AutoCloseable {
     return log.state();
   }
 
-  SaleBook book() {
+  CheckoutBook book() {
     return state().feature(CheckoutFeature.class).book();
   }
 
@@ -143,15 +143,15 @@ final class RandomHistory implements AutoCloseable {
       case BUY -> decide(basket(1, null));
       case CONFIRM -> {
         UUID id = checkout();
-        if (decide(new SaleRequest.Confirm(id, true)) instanceof SaleAnswer.Lapsed) {
-          decide(new SaleRequest.Retake(id));
+        if (decide(new CheckoutRequest.Confirm(id, true)) instanceof CheckoutAnswer.Lapsed) {
+          decide(new CheckoutRequest.Retake(id));
         }
       }
-      case RELEASE -> decide(new SaleRequest.Release(checkout()));
-      case EXTEND -> decide(new SaleRequest.Extend(Uuids.fresh(), checkout(), 900));
+      case RELEASE -> decide(new CheckoutRequest.Release(checkout()));
+      case EXTEND -> decide(new CheckoutRequest.Extend(Uuids.fresh(), checkout(), 900));
       case CANCEL -> {
         long order = random.nextInt(orders.size() + 1);
-        decide(new SaleRequest.Cancel(Uuids.fresh(), order, 1, false, null));
+        decide(new CheckoutRequest.Cancel(Uuids.fresh(), order, 1, false, null));
       }
       case PURCHASE -> {
         var entry =
@@ -217,18 +217,19 @@ final class RandomHistory implements AutoCloseable {
     return log.submit(command.encode()).join().result();
   }
 
-  SaleRequest.Create basket(int units, @Nullable Boolean waits) {
+  CheckoutRequest.Create basket(int units, @Nullable Boolean waits) {
     List<Basket.Line> lines = List.of(new Basket.Line("Adult", units));
     String customer = "c" + random.nextInt(CUSTOMERS);
-    return new SaleRequest.Create(Uuids.fresh(), lines, customer, null, 600, null, false, waits);
+    return new CheckoutRequest.Create(
+        Uuids.fresh(), lines, customer, null, 600, null, false, waits);
   }
 
-  SaleAnswer decide(SaleRequest request) throws Exception {
+  CheckoutAnswer decide(CheckoutRequest request) throws Exception {
     return noted(leader.decide(request).getFirst());
   }
 
-  private SaleAnswer noted(SaleAnswer answer) {
-    if (answer instanceof SaleAnswer.Done done) {
+  private CheckoutAnswer noted(CheckoutAnswer answer) {
+    if (answer instanceof CheckoutAnswer.Done done) {
       checkouts.add(done.checkout());
     }
     return answer;
@@ -252,7 +253,7 @@ final class RandomHistory implements AutoCloseable {
   private void enterWithoutDraw() throws Exception {
     List<Basket.Line> lines = List.of(new Basket.Line("Adult", 1));
     var create =
-        new SaleRequest.Create(
+        new CheckoutRequest.Create(
             Uuids.fresh(), lines, "old " + taken.size(), null, 600, null, false, true);
     var entry = new QueueEntry("Hall", 600, null, false);
     var round =
@@ -291,7 +292,7 @@ final class RandomHistory implements AutoCloseable {
             BackupFiles.writeProducts(files, List.of(), 0),
             ChangesFile.write(files, _ -> List.of()),
             JournalFile.write(
-                files, records, from -> state().journal().page(from, records), new SaleChain()),
+                files, records, from -> state().journal().page(from, records), new JournalChain()),
             null));
     log.close();
     log = new InstantLog(newDirectory());

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
 import toystore.order.checkout.CustomerUnits;
-import toystore.order.checkout.SaleBook;
 import toystore.order.feed.FeedGaps;
 import toystore.order.feed.FeedReader;
 import toystore.order.feed.FeedView;
@@ -93,7 +93,7 @@ class ReplicaAgreementTest {
     facts.put("time and tombstones", replica.unhashed());
     facts.put("tokens", log.feature(TokenFeature.class).table());
     facts.put("reserved", log.feature(CheckoutFeature.class).openCount());
-    SaleBook book = log.feature(CheckoutFeature.class).book();
+    CheckoutBook book = log.feature(CheckoutFeature.class).book();
     for (int i = 0; i < RandomHistory.CUSTOMERS; i++) {
       ToLongFunction<String> units = new CustomerUnits(book, "c" + i).read();
       facts.put(

@@ -26,14 +26,14 @@ import toystore.client.Deadline;
 import toystore.order.log.AppendingFeature;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLogCommand;
-import toystore.order.log.sums.TableSums;
+import toystore.order.log.report.TableSums;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.SalesQuery;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.checkout.RevenuePage;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.OrderCancelled;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.SalesPage;
 
 /**
  * Opens an order replica's file of each release, with the stored sums of one block of orders and
@@ -108,15 +108,15 @@ class ReleasedSumsTest {
       SalesQuery query = SalesQuery.parse(name -> name.equals("zone") ? ZONE : null);
 
       // The page has one step, which takes a whole block only from its sums.
-      SalesPage page = new SalesScan(log.state(), query).page(null, Deadline.in(Duration.ZERO));
+      RevenuePage page = new RevenueScan(log.state(), query).page(null, Deadline.in(Duration.ZERO));
 
       long day = LocalDate.of(2027, 1, 8).toEpochDay();
       assertThat(page.place()).startsWith("4096-4096-");
       assertThat(page.lines())
           .containsExactlyInAnyOrder(
-              new SalesPage.Line(day, NAME, 1599, 3 * HALF, 0),
-              new SalesPage.Line(day + 1, NAME, 1599, 0, 2),
-              new SalesPage.Line(day + 1, "Tux", 5, 2 * HALF, 0));
+              new RevenuePage.Line(day, NAME, 1599, 3 * HALF, 0),
+              new RevenuePage.Line(day + 1, NAME, 1599, 0, 2),
+              new RevenuePage.Line(day + 1, "Tux", 5, 2 * HALF, 0));
     }
   }
 }

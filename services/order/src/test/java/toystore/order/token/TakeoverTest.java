@@ -22,16 +22,16 @@ import toystore.order.log.EmptyOrderFile;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.OrderNumbering;
-import toystore.order.log.OrderTables;
+import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.KeyIds;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
@@ -259,14 +259,14 @@ class TakeoverTest {
 
     assertThat(place(purchase("late", null))).isInstanceOf(PurchaseRequest.Undecided.class);
     var step =
-        new SaleStep(
-            new SaleRequest.Purchase(
+        new CheckoutStep(
+            new CheckoutRequest.Purchase(
                 Uuids.fromIdempotencyKey("late"), new Basket.Line("Tux", 1), "ann"),
-            new SaleStep.Held(
+            new CheckoutStep.Held(
                 Uuids.fresh(), NOW, UUID.randomUUID(), List.of(new BasketHold.Terms(100, 1, 0))),
             null);
     assertThat(commit(new OrderLogCommand.Sell(NOW, NOW, List.of(step), List.of())).getFirst())
-        .isInstanceOf(SaleAnswer.Undecided.class);
+        .isInstanceOf(CheckoutAnswer.Undecided.class);
     assertThat(log.head().orders()).isEqualTo(2);
   }
 }

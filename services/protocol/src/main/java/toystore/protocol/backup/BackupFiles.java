@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Json;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.RestoreEffects;
-import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
 
 /** The directory of one complete backup. Its file {@code README.txt} describes the format. */
@@ -133,7 +133,7 @@ public final class BackupFiles {
   }
 
   /** Reads and checks the whole journal, and returns its units by product and pool. */
-  public Map<String, SaleChain.Units> journalUnits() throws IOException {
+  public Map<String, JournalChain.Units> journalUnits() throws IOException {
     BackupManifest.Journal stated = manifest.journal();
     if (stated == null) {
       return Map.of();

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.SaleChain;
-import toystore.protocol.sale.ByteBudget;
 
 /** The file of a backup with the journal: one record on each line, as JSON, compressed by gzip. */
 public final class JournalFile implements Closeable {
@@ -35,7 +35,7 @@ public final class JournalFile implements Closeable {
   private final Path file;
   private final BackupManifest.Journal stated;
   private final BufferedReader lines;
-  private final SaleChain chain = new SaleChain();
+  private final JournalChain chain = new JournalChain();
 
   /** Opens the file for reading. */
   public JournalFile(Path directory, BackupManifest.Journal stated) throws IOException {
@@ -71,7 +71,7 @@ public final class JournalFile implements Closeable {
    * @param chain an empty chain, which receives the records
    */
   public static BackupManifest.Journal write(
-      Path directory, long count, Pages pages, SaleChain chain)
+      Path directory, long count, Pages pages, JournalChain chain)
       throws IOException, InterruptedException {
     MessageDigest digest = BackupFiles.sha256();
     try (OutputStream file = Files.newOutputStream(directory.resolve(NAME));
@@ -120,7 +120,7 @@ public final class JournalFile implements Closeable {
   }
 
   /** Reads and checks the rest of the file, and returns the units in all records. */
-  public Map<String, SaleChain.Units> units() throws IOException {
+  public Map<String, JournalChain.Units> units() throws IOException {
     while (!nextPage().isEmpty()) {
       // Reading adds up the units.
     }

@@ -3,11 +3,11 @@ package toystore.protocol.journal;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.StockMove;
 
 /** A change of a checkout. */
 public sealed interface CheckoutEntry extends JournalEntry {

@@ -1,8 +1,8 @@
 package toystore.protocol.journal;
 
 import java.util.function.LongFunction;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.CborTag;
-import toystore.protocol.sale.RequestKey;
 
 /**
  * An extension of a reserved checkout. It has only the deadline, because a small request must not

@@ -1,6 +1,6 @@
 package toystore.protocol.journal;
 
-import toystore.protocol.sale.RequestKey;
+import toystore.protocol.checkout.RequestKey;
 
 /**
  * An extension of a checkout has had no effect. Its repetition must have none either. Once all

@@ -6,11 +6,11 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.CborTag;
 import toystore.protocol.message.FeatureLevel;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.StockMove;
 
 /**
  * What a record of the journal says, and what this means for the stock and the feed. An entry that

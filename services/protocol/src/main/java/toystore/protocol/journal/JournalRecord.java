@@ -9,6 +9,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborValue;
@@ -16,10 +20,6 @@ import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.Json;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.StockMove;
 
 /**
  * One record of the journal, which the order replicas keep beside the orders. A record never
@@ -94,13 +94,13 @@ public record JournalRecord(long number, Stamp stamp, long orders, JournalEntry 
     int index = (int) (orderNumber - orders);
     StockMove move = move();
     CheckoutRow.Line line = move.lines().get(index);
-    UUID hold = SaleIds.line(requireNonNull(move.holdId()), index);
+    UUID hold = CheckoutIds.line(requireNonNull(move.holdId()), index);
     Function<String, LoggedOrder> withHash =
         own ->
             new LoggedOrder(
                 orderNumber,
                 entry.orderId(hold),
-                SaleIds.inOrder(hold),
+                CheckoutIds.inOrder(hold),
                 line.name(),
                 line.quantity(),
                 line.unitPriceCents(),

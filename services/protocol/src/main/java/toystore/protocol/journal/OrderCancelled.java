@@ -9,13 +9,13 @@ import toystore.protocol.api.FeedEvent;
 import toystore.protocol.api.FullCancellation;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.RequestKey;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.RequestKey;
-import toystore.protocol.sale.StockMove;
 
 /** A cancellation with its order, which may be archived later. */
 public record OrderCancelled(RequestKey key, BoughtOrder from, Cancellation cancellation)

@@ -2,8 +2,8 @@ package toystore.protocol.journal;
 
 import toystore.protocol.api.Draw;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.codec.CborTag;
-import toystore.protocol.sale.ByteBudget;
 
 /**
  * A draw has given the early checkouts of a queue their places.

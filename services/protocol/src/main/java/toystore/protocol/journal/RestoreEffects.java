@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.sale.CheckoutRow;
+import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenTable;
 

@@ -3,13 +3,13 @@ package toystore.protocol.journal;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Cancellation;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.Coded;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.RequestKey;
 import toystore.protocol.token.TokenChange;
 
 /**

@@ -1,7 +1,7 @@
 package toystore.protocol.journal;
 
-import toystore.protocol.sale.ByteBudget;
-import toystore.protocol.sale.RequestKey;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenTable;
 

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
-import toystore.protocol.sale.RequestKey;
 
 /** {@code ReleasedJournalBytesTest} has the bytes of the kinds of entries without a tag. */
 class JournalRecordTest {

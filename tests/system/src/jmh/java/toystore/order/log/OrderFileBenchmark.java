@@ -17,6 +17,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import toystore.db.storage.Database;
+import toystore.order.log.table.OrderRowChange;
+import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;

@@ -11,12 +11,17 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.BasketRules;
+import toystore.catalog.hold.HoldRow;
+import toystore.catalog.hold.HoldRules;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.times.Terms;
 import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.Hold;
 import toystore.protocol.pool.Article;
 import toystore.protocol.pool.TermsChange;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.StockMove;
 
 /**
  * Products and a pool under the catalog's production rules, in memory, for a model in another

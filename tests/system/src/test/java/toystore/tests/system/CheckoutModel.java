@@ -19,29 +19,29 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.state.ModelStock;
-import toystore.order.checkout.SaleRules;
+import toystore.order.checkout.CheckoutRules;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.OrdersSince;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.BoughtOrder;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.PoolShare;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleIds;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
-import toystore.protocol.sale.StockMove;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.models.ModelState;
 
 /**
- * One state of the protocol of checkouts. {@link SaleRules} and the catalog's rules make every
+ * One state of the protocol of checkouts. {@link CheckoutRules} and the catalog's rules make every
  * decision. One customer wants one unit with each basket. In a setup with a pool, the keys want
  * different products of it, and the stock and the limit are the pool's.
  *
@@ -127,7 +127,7 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
 
   private static final long FIRST_NUMBER = 2;
   private static final UUID RANDOM = new UUID(1, 2);
-  private static final UUID FIRST = SaleIds.checkout(RANDOM, FIRST_NUMBER);
+  private static final UUID FIRST = CheckoutIds.checkout(RANDOM, FIRST_NUMBER);
 
   private static final UUID AWAITED_KEY = new UUID(8, 'A');
   private static final UUID ORDER_HOLD = Uuids.fromIdempotencyKey("from the journal");
@@ -208,20 +208,20 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
     }
     if (setup.attempts().contains("a")) {
       // One way for the units to return is enough here. The other setups have all ways.
-      SaleStep release = new SaleStep(new SaleRequest.Release(FIRST), null, null);
+      CheckoutStep release = new CheckoutStep(new CheckoutRequest.Release(FIRST), null, null);
       may.accept("Release", next -> next.decide(release));
       return;
     }
     may.accept("the deadline passes", next -> next.timeMs = 1_000);
     may.accept("expiry", next -> next.rules().expire(List.of(FIRST_NUMBER)));
-    for (SaleRequest request :
+    for (CheckoutRequest request :
         List.of(
-            new SaleRequest.Confirm(FIRST, false),
-            new SaleRequest.Confirm(FIRST, true),
-            new SaleRequest.Release(FIRST))) {
+            new CheckoutRequest.Confirm(FIRST, false),
+            new CheckoutRequest.Confirm(FIRST, true),
+            new CheckoutRequest.Release(FIRST))) {
       may.accept(
           request.getClass().getSimpleName(),
-          next -> next.decide(new SaleStep(request, null, null)));
+          next -> next.decide(new CheckoutStep(request, null, null)));
     }
     for (int key = 0; key < 2 && log.nextNumber() > 0; key++) {
       var bought =
@@ -229,8 +229,9 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
               new OrdersSince.Sale(0, ORDER_HOLD, first.lines().getFirst().name(), 1, 100, 1),
               "ann",
               first.shares().isEmpty() ? null : PoolShare.usesOf(first.shares(), 0));
-      SaleStep cancel =
-          new SaleStep(new SaleRequest.Cancel(new UUID(9, key), 0, 1, true, null), null, bought);
+      CheckoutStep cancel =
+          new CheckoutStep(
+              new CheckoutRequest.Cancel(new UUID(9, key), 0, 1, true, null), null, bought);
       may.accept("cancel with key " + key, next -> next.decide(cancel));
     }
   }
@@ -267,14 +268,14 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
           if (answer instanceof BasketHold.Granted granted) {
             next.grants.put(attempt, granted);
             next.phases.set(attempt, Phase.GRANTED);
-          } else if (awaited && answer instanceof BasketHold.Denied(SaleAnswer.OutOfStock _)) {
+          } else if (awaited && answer instanceof BasketHold.Denied(CheckoutAnswer.OutOfStock _)) {
             next.phases.set(attempt, Phase.DENIED);
           }
         });
-    SaleRequest request =
+    CheckoutRequest request =
         late
-            ? new SaleRequest.Retake(FIRST)
-            : new SaleRequest.Create(hold.keyId(), hold.lines(), "ann", null, 1, null, false);
+            ? new CheckoutRequest.Retake(FIRST)
+            : new CheckoutRequest.Create(hold.keyId(), hold.lines(), "ann", null, 1, null, false);
     if (phases.get(attempt) == Phase.DENIED) {
       may.accept(
           "the leader has awaited the entries before the refusal of attempt " + attempt,
@@ -289,14 +290,14 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
       BasketHold.Granted granted = requireNonNull(grants.get(attempt));
       // No decision depends on a version, and each would make further states.
       var terms = List.of(new BasketHold.Terms(100, 1, granted.lines().getFirst().limit()));
-      var held = new SaleStep.Held(hold.holdId(), 0, RANDOM, terms, granted.pools());
+      var held = new CheckoutStep.Held(hold.holdId(), 0, RANDOM, terms, granted.pools());
       may.accept(
           "the log decides attempt " + attempt,
           next -> {
             next.phases.set(attempt, Phase.LOGGED);
-            SaleAnswer answer = next.decide(new SaleStep(request, held, null));
-            next.refused |= awaited && answer instanceof SaleAnswer.OverLimit;
-            if (SaleRules.releases(held, answer)) {
+            CheckoutAnswer answer = next.decide(new CheckoutStep(request, held, null));
+            next.refused |= awaited && answer instanceof CheckoutAnswer.OverLimit;
+            if (CheckoutRules.releases(held, answer)) {
               next.log.releases.addAll(held.holds());
             }
           });
@@ -328,16 +329,16 @@ final class CheckoutModel implements ModelState<CheckoutModel> {
         null);
   }
 
-  private SaleRules rules() {
-    return new SaleRules(log, log.writer(timeMs));
+  private CheckoutRules rules() {
+    return new CheckoutRules(log, log.writer(timeMs));
   }
 
-  private SaleAnswer decide(SaleStep entry) {
-    SaleAnswer answer = rules().decide(entry);
-    if (answer instanceof SaleAnswer.Ended ended) {
+  private CheckoutAnswer decide(CheckoutStep entry) {
+    CheckoutAnswer answer = rules().decide(entry);
+    if (answer instanceof CheckoutAnswer.Ended ended) {
       told.add(ended.state());
-    } else if (answer instanceof SaleAnswer.Done done
-        && entry.request() instanceof SaleRequest.ToCheckout) {
+    } else if (answer instanceof CheckoutAnswer.Done done
+        && entry.request() instanceof CheckoutRequest.ToCheckout) {
       told.add(done.checkout().state());
     }
     return answer;

@@ -24,8 +24,8 @@ import toystore.tests.simulation.ReplacingLoader;
 
 /** Explores every state of the {@link CheckoutModel}, with and without planted faults. */
 class CheckoutProtocolTest {
-  private static final String RULES = "order/checkout/SaleRules.java";
-  private static final String DEMAND = "protocol/sale/Demand.java";
+  private static final String RULES = "order/checkout/CheckoutRules.java";
+  private static final String DEMAND = "protocol/checkout/Demand.java";
   private static final String STOCK = "catalog/state/BasketRules.java";
 
   @Test

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import toystore.toyctl.chaos.faults.PreloadedLibrary;
+import toystore.lab.faults.PreloadedLibrary;
 
 /**
  * A shared library ({@code clock.c}) that sets the wall clock of each node of a store forward or

@@ -34,7 +34,7 @@ class ConventionsTest {
   private static final String TOYCTL = "toystore.toyctl..";
 
   private static final DescribedPredicate<JavaClass> SIMULATION =
-      resideInAPackage("toystore.db.raft.model..");
+      resideInAPackage("toystore.lab.simulation..");
 
   private static JavaClasses store;
 
@@ -346,7 +346,7 @@ class ConventionsTest {
         .resideInAPackage("toystore.toyctl.cluster..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("toystore.toyctl.chaos..")
+        .resideInAPackage("toystore.lab.chaos..")
         .because("operating a cluster does not need fault injection")
         .check(store);
     noClasses()
@@ -410,7 +410,9 @@ class ConventionsTest {
         .ignoreDependency(
             resideInAPackage("toystore.order.queue.."),
             resideInAPackage("toystore.order.checkout..")
-                .and(DescribedPredicate.not(named("SaleRoutes", "SaleService", "CheckoutTables"))))
+                .and(
+                    DescribedPredicate.not(
+                        named("LeaderCheckoutRoutes", "CheckoutService", "CheckoutTables"))))
         .because("features share the log and the journal, and meet through their interfaces")
         .check(store);
   }
@@ -439,12 +441,12 @@ class ConventionsTest {
                 "CatalogState",
                 "CatalogStateMachine",
                 "CommandInventory",
-                "SaleRules",
+                "CheckoutRules",
                 "Journal",
                 "JournalRows",
                 "JournalWriter",
                 "CheckoutFeature",
-                "SaleIndex",
+                "CheckoutIndex",
                 "QueueFeature",
                 "QueueRules",
                 "WaitingRoom",

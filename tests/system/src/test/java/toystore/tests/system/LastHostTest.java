@@ -448,7 +448,7 @@ class LastHostTest {
       assertThat(recovered.get("warnings").toString()).contains("the pool Hall", "Ticket uses");
       Concert.assertVerified(on(SURVIVOR, "verify", "-o", "json").succeeded().json(), 0, 2);
       concert.assertQueue(List.of());
-      RandomSalesTest.expect("409 closed", () -> client.buy("Ticket", 1));
+      RandomCheckoutsTest.expect("409 closed", () -> client.buy("Ticket", 1));
     }
   }
 

@@ -16,15 +16,15 @@ import toystore.client.Deadline;
 import toystore.client.Sales;
 import toystore.client.StoreClient;
 import toystore.config.Role;
+import toystore.lab.faults.Fault;
+import toystore.lab.faults.FaultyNetwork;
+import toystore.lab.faults.LinkConditions;
+import toystore.lab.faults.NetworkFault;
+import toystore.lab.faults.PauseFault;
+import toystore.lab.store.ThrowawayStore;
+import toystore.lab.store.ThrowawayStorePlan;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
-import toystore.toyctl.chaos.faults.Fault;
-import toystore.toyctl.chaos.faults.FaultyNetwork;
-import toystore.toyctl.chaos.faults.LinkConditions;
-import toystore.toyctl.chaos.faults.NetworkFault;
-import toystore.toyctl.chaos.faults.PauseFault;
-import toystore.toyctl.chaos.store.ThrowawayStore;
-import toystore.toyctl.chaos.store.ThrowawayStorePlan;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.toyctl.chaos.faults.LoopDisk;
+import toystore.lab.faults.LoopDisk;
 
 /** Runs {@code toyctl demo broken}. */
 @Tag("long")

@@ -11,22 +11,22 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.state.ModelStock;
-import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleIndex;
+import toystore.order.checkout.CheckoutBook;
+import toystore.order.checkout.CheckoutIndex;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalRows;
 import toystore.order.journal.JournalWriter;
 import toystore.order.queue.WaitingRoom;
+import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
-import toystore.protocol.sale.StockMove;
 
 /**
  * The order log of a model, in memory: its journal, its tombstones, and the holds that it gave up.
  */
-final class ModelJournal implements SaleBook, JournalBook, JournalWriter.Orders {
+final class ModelJournal implements CheckoutBook, JournalBook, JournalWriter.Orders {
   private final List<JournalRows> journal = new ArrayList<>();
   private final Set<UUID> tombstones = new TreeSet<>();
 
@@ -110,7 +110,7 @@ final class ModelJournal implements SaleBook, JournalBook, JournalWriter.Orders 
   @Override
   public @Nullable JournalRecord lastChange(long number) {
     return records()
-        .filter(r -> SaleIndex.firstNumber(r) == number)
+        .filter(r -> CheckoutIndex.firstNumber(r) == number)
         .reduce((_, later) -> later)
         .orElse(record(number));
   }
@@ -151,7 +151,7 @@ final class ModelJournal implements SaleBook, JournalBook, JournalWriter.Orders 
 
   @Override
   public void append(JournalRecord record) {
-    journal.add(JournalRows.of(record, List.of(new SaleIndex(this), new WaitingRoom())));
+    journal.add(JournalRows.of(record, List.of(new CheckoutIndex(this), new WaitingRoom())));
   }
 
   @Override

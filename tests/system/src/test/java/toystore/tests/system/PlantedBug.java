@@ -53,7 +53,7 @@ enum PlantedBug {
       PlantedFault.in("order/queue/DrawOrder.java", "order[at] = index;", "order[i] = i;")),
 
   /** Units can be taken before the opening. */
-  IGNORED_OPENING(PlantedFault.in("protocol/sale/Demand.java", "return last;", "return null;"));
+  IGNORED_OPENING(PlantedFault.in("protocol/checkout/Demand.java", "return last;", "return null;"));
 
   @SuppressWarnings("ImmutableEnumChecker") // A PlantedFault is immutable.
   private final PlantedFault fault;

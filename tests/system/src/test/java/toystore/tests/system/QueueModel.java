@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.catalog.state.ModelStock;
-import toystore.order.checkout.SaleAttempt;
-import toystore.order.checkout.SaleBook;
-import toystore.order.checkout.SaleRules;
+import toystore.order.checkout.CheckoutAttempt;
+import toystore.order.checkout.CheckoutBook;
+import toystore.order.checkout.CheckoutRules;
 import toystore.order.queue.Admission;
 import toystore.order.queue.Pace;
 import toystore.order.queue.QueueRules;
@@ -29,17 +29,17 @@ import toystore.order.queue.WaitingRoom;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Draw;
+import toystore.protocol.checkout.BasketHold;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.CheckoutStep;
+import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.PoolDrawn;
 import toystore.protocol.message.Hold;
-import toystore.protocol.sale.BasketHold;
-import toystore.protocol.sale.CheckoutRow;
-import toystore.protocol.sale.QueueRound;
-import toystore.protocol.sale.SaleAnswer;
-import toystore.protocol.sale.SaleRequest;
-import toystore.protocol.sale.SaleStep;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.models.ModelState;
 
@@ -106,7 +106,7 @@ final class QueueModel implements ModelState<QueueModel> {
   private record Planned(
       String name,
       @Nullable BasketHold wanted,
-      Function<SaleStep.@Nullable Held, QueueRound.Step> step) {
+      Function<CheckoutStep.@Nullable Held, QueueRound.Step> step) {
     @Override
     public String toString() {
       return name;
@@ -121,7 +121,7 @@ final class QueueModel implements ModelState<QueueModel> {
    * @param holds the holds that the catalog has granted
    */
   private record Round(
-      QueueRound entry, long returned, List<Planned> unheld, List<SaleStep.Held> holds) {}
+      QueueRound entry, long returned, List<Planned> unheld, List<CheckoutStep.Held> holds) {}
 
   private static final UUID RANDOM = new UUID(1, 2);
 
@@ -217,11 +217,12 @@ final class QueueModel implements ModelState<QueueModel> {
     for (char customer : setup.before().toCharArray()) {
       JournalRecord first = requireNonNull(log.byKey(new UUID(8, customer)));
       var release =
-          new SaleStep(new SaleRequest.Release(SaleBook.checkoutIn(first).id()), null, null);
+          new CheckoutStep(
+              new CheckoutRequest.Release(CheckoutBook.checkoutIn(first).id()), null, null);
       may.accept(
           customer + " releases",
           next -> {
-            var _ = new SaleRules(next.log, next.log.writer(0)).decide(release);
+            var _ = new CheckoutRules(next.log, next.log.writer(0)).decide(release);
             next.checkRecords(log.count(), 0);
           });
     }
@@ -272,7 +273,7 @@ final class QueueModel implements ModelState<QueueModel> {
 
   private void admit(RoundPlanner plan, String customer, List<Planned> steps) {
     var create =
-        new SaleRequest.Create(
+        new CheckoutRequest.Create(
             new UUID(8, customer.charAt(0)),
             List.of(
                 new Basket.Line(
@@ -284,7 +285,7 @@ final class QueueModel implements ModelState<QueueModel> {
             null,
             false,
             customer.equals("p") ? null : true);
-    SaleAttempt attempt = new SaleAttempt(create);
+    CheckoutAttempt attempt = new CheckoutAttempt(create);
     attempt.want(wanted(steps.size(), create.keyId(), create.lines()), customer);
     switch (new Admission(plan).decide(attempt)) {
       case Admission.Serve serve ->
@@ -292,7 +293,8 @@ final class QueueModel implements ModelState<QueueModel> {
               new Planned(
                   "the basket of " + customer,
                   attempt.wanted(),
-                  held -> new QueueRound.Pass(new SaleStep(create, held, null), serve.entry())));
+                  held ->
+                      new QueueRound.Pass(new CheckoutStep(create, held, null), serve.entry())));
       case Admission.Wait wait ->
           steps.add(
               new Planned(
@@ -307,14 +309,14 @@ final class QueueModel implements ModelState<QueueModel> {
   private void hold(int index) {
     Round round = rounds.get(index);
     List<QueueRound.Step> steps = new ArrayList<>();
-    List<SaleStep.Held> holds = new ArrayList<>();
+    List<CheckoutStep.Held> holds = new ArrayList<>();
     boolean complete = true;
     for (Planned planned : round.unheld()) {
       BasketHold wanted = planned.wanted();
-      SaleStep.Held held = null;
+      CheckoutStep.Held held = null;
       if (wanted != null && stock.hold(wanted) instanceof BasketHold.Granted granted) {
         var terms = List.of(new BasketHold.Terms(100, 1, 0));
-        held = new SaleStep.Held(wanted.holdId(), 0, RANDOM, terms, granted.pools());
+        held = new CheckoutStep.Held(wanted.holdId(), 0, RANDOM, terms, granted.pools());
         holds.add(held);
       }
       boolean ready = wanted == null || held != null;
@@ -335,10 +337,10 @@ final class QueueModel implements ModelState<QueueModel> {
         rounds.get(index).entry().draws().isEmpty() ? rounds.remove(index) : rounds.get(index);
     long from = log.count();
     WaitingRoom room = room();
-    List<SaleAnswer> answers =
+    List<CheckoutAnswer> answers =
         new QueueRules(log, room, log.writer(0)).decide(round.entry()).answers();
     round.holds().stream()
-        .filter(held -> answers.stream().allMatch(answer -> SaleRules.releases(held, answer)))
+        .filter(held -> answers.stream().allMatch(answer -> CheckoutRules.releases(held, answer)))
         .forEach(held -> log.releases.addAll(held.holds()));
     checkRecords(from, round.returned());
   }

@@ -76,13 +76,13 @@ class QueueProtocolTest {
         Arguments.of(PlantedFault.in(RULES, revision, "false"), "has passed"),
         Arguments.of(PlantedFault.in(RULES, "|| sales.isVoid(held)", ""), "Hall exists twice"),
         Arguments.of(
-            PlantedFault.in(RULES, "held != null && SaleRules.releases(held, answer)", "false"),
+            PlantedFault.in(RULES, "held != null && CheckoutRules.releases(held, answer)", "false"),
             "has passed"),
         Arguments.of(
             PlantedFault.in(
                 RULES,
                 "waiting(book, turn.number())",
-                "SaleBook.checkoutIn(book.journal().record(turn.number()))"),
+                "CheckoutBook.checkoutIn(book.journal().record(turn.number()))"),
             "waits no more"),
         Arguments.of(
             PlantedFault.in(PLANNER, "openings > drawn", "openings >= drawn"), "about the draw"),

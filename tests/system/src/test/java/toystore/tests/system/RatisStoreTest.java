@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import toystore.toyctl.chaos.recorded.RecordedCase;
+import toystore.lab.recorded.RecordedCase;
 
 /** A store whose replicas use Apache Ratis. */
 @Order(4)

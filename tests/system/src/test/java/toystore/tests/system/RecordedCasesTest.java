@@ -13,10 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.client.ApiHttpClient;
 import toystore.config.StoreConfig;
+import toystore.lab.recorded.CaseClient;
+import toystore.lab.recorded.RecordedCase;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.PurchaseRequest;
-import toystore.toyctl.chaos.recorded.CaseClient;
-import toystore.toyctl.chaos.recorded.RecordedCase;
 
 /**
  * The test cases of the reference system, whose behaviour this store reproduces. {@link

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import toystore.toyctl.chaos.check.AcknowledgementTimes.Step;
-import toystore.toyctl.chaos.report.LineChart;
-import toystore.toyctl.chaos.report.PurchaseChart;
-import toystore.toyctl.chaos.report.ReportPage;
+import toystore.lab.check.AcknowledgementTimes.Step;
+import toystore.lab.report.LineChart;
+import toystore.lab.report.PurchaseChart;
+import toystore.lab.report.ReportPage;
 
 /** The charts of a report in a real browser, opened as a file. */
 @Tag("long")

@@ -1,7 +1,7 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.system.RandomSalesTest.expect;
+import static toystore.tests.system.RandomCheckoutsTest.expect;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package toystore.tests.system;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static toystore.tests.system.RandomSalesTest.expect;
-import static toystore.tests.system.RandomSalesTest.feed;
+import static toystore.tests.system.RandomCheckoutsTest.expect;
+import static toystore.tests.system.RandomCheckoutsTest.feed;
 
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sets the wall clocks of running nodes forward and back while clients buy (P2, P3, P6). */
 @EnabledIf(
-    value = "toystore.toyctl.chaos.faults.PreloadedLibrary#isSupported",
+    value = "toystore.lab.faults.PreloadedLibrary#isSupported",
     disabledReason = "needs Linux with gcc")
 @Tag("long")
 class WrongClockTest {

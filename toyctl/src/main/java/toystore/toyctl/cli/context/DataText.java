@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import toystore.config.CsvForm;
-import toystore.config.SpreadsheetText;
+import toystore.productfile.CsvForm;
+import toystore.productfile.SpreadsheetText;
 import toystore.protocol.codec.Json;
 
 /** Writes data in the formats for programs. */

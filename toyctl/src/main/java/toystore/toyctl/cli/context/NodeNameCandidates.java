@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.toyctl.chaos.CrashDemo;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** The names of the nodes of a store with the shipped settings, which shells complete. */
@@ -35,14 +34,6 @@ public final class NodeNameCandidates implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
       return Stream.concat(names(true), Stream.of(RunFiles.SUPERVISOR)).iterator();
-    }
-  }
-
-  /** The nodes, and the word for whichever leads. */
-  public static final class WithLeader implements Iterable<String> {
-    @Override
-    public Iterator<String> iterator() {
-      return Stream.concat(names(true), Stream.of(CrashDemo.LEADER)).iterator();
     }
   }
 }

@@ -8,14 +8,18 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import toystore.config.ConfigException;
+import toystore.config.EngineChange;
+import toystore.config.ReplicationSettings.Engine;
 import toystore.config.StoreConfig;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Hints;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.HostChecks;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
+import toystore.toyctl.cluster.process.AotCaches;
 import toystore.toyctl.cluster.status.StatusReader;
 
 /** {@code toyctl doctor} */
@@ -24,9 +28,11 @@ import toystore.toyctl.cluster.status.StatusReader;
     description = {
       "Checks whether this host and the settings are suitable for the store.",
       "Checks Java, ports, disk space, the time of a sync, limits, time zones, clocks,"
-          + " certificates, and settings that work against each other. The exit code is 1 if there is a problem."
+          + " certificates, start-up caches, and settings that work against each other. The exit code is 1 if there is a problem."
     })
 public final class DoctorCommand implements Callable<Integer> {
+  private static final String CACHES = "start-up caches";
+
   private final CommandContext context;
 
   public DoctorCommand(CommandContext context) {
@@ -45,6 +51,7 @@ public final class DoctorCommand implements Callable<Integer> {
             inspection.report().wrongClocks().lines().toList(),
             inspection.report().comparedClocks()));
     findings.add(settings(SettingsChecks.differences(config, inspection.running())));
+    findings.add(caches(config.replication().engine()));
     findings.addAll(inspection.certificates());
     if (config.security().encrypted() && inspection.certificates().isEmpty()) {
       findings.add(
@@ -57,6 +64,22 @@ public final class DoctorCommand implements Callable<Integer> {
     return findings.stream().anyMatch(finding -> finding.result() == Finding.Result.PROBLEM)
         ? ExitCode.FAILED
         : ExitCode.OK;
+  }
+
+  private Finding caches(Engine engine) {
+    AotCaches caches = context.distribution().aotCaches(engine);
+    if (caches.haveProfiles()) {
+      return new Finding(CACHES, Finding.Result.OK, "trained under load");
+    }
+    String lack =
+        caches.areCurrent()
+            ? "they have only the short training, so nodes reach their full speed later"
+            : "none fit the engine " + EngineChange.name(engine) + ", so nodes start slowly";
+    String train = engine == Engine.BUILTIN ? "train" : "--config FILE train";
+    return new Finding(
+        CACHES,
+        Finding.Result.WARNING,
+        lack + "; before a sale, run " + Hints.program() + " " + train);
   }
 
   private Finding settings(List<String> differences) {

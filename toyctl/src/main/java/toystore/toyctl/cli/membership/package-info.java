@@ -1,4 +1,4 @@
-/** The commands that change which replicas a running store has. */
+/** The commands that change which replicas a store has, or their engine. */
 @NullMarked
 package toystore.toyctl.cli.membership;
 

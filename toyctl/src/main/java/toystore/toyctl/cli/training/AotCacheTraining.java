@@ -9,16 +9,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.ProbeResult;
 import toystore.config.EngineChange;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.db.log.files.DurableFiles;
+import toystore.toyctl.cli.extension.Laboratory;
+import toystore.toyctl.cli.extension.TrainingLoad;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
@@ -32,8 +35,9 @@ import toystore.toyctl.cluster.process.NodeProcess;
 
 /**
  * Creates the AOT caches (ahead-of-time caches of the JVM) of the distribution. This class runs a
- * small store under load. The processes of this store write their AOT caches when they end. The new
- * caches then replace the earlier caches of the distribution.
+ * small store, whose processes write their caches when they end. The new caches then replace the
+ * earlier ones. The short training only starts one node of each role and runs some commands, which
+ * gives the classes. The long one also puts the store under load, which gives the profiles.
  */
 public final class AotCacheTraining {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -45,21 +49,29 @@ public final class AotCacheTraining {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration POLL = Duration.ofMillis(50);
 
+  /** The main class of the process that runs typical commands; it accepts the arguments of up. */
+  private static final String COMMANDS_MAIN = "toystore.toyctl.cli.TrainCommand$TypicalCommands";
+
   private static final String SETTINGS =
       """
       cluster: training
+      raft:
+        caught-up-for: 1s
       nodes:
         - {name: catalog,  role: catalog,  id: 1, host: 127.0.0.1, port-offset: 1}
         - {name: order-1,  role: order,    id: 1, host: 127.0.0.1, port-offset: 2}
         - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
+      """;
+
+  private static final String MORE_REPLICAS =
+      """
         - {name: order-2,  role: order,    id: 2, host: 127.0.0.1, port-offset: 4}
         - {name: order-3,  role: order,    id: 3, host: 127.0.0.1, port-offset: 5}
-      raft:
-        caught-up-for: 1s
       """;
 
   private final Distribution distribution;
-  private final @Nullable String commandsMain;
+  private final boolean builtin;
+  private final @Nullable TrainingLoad load;
   private final StoreConfig config;
   private final Path settings;
   private final Path data;
@@ -72,16 +84,19 @@ public final class AotCacheTraining {
   private AotCacheTraining(
       Distribution distribution,
       Engine engine,
-      @Nullable String commandsMain,
+      @Nullable TrainingLoad load,
       Path directory,
       ApiHttpClient http)
       throws IOException {
     this.distribution = distribution;
-    this.commandsMain = commandsMain;
+    this.builtin = engine == Engine.BUILTIN;
+    this.load = load;
     this.settings =
         Files.writeString(
             directory.resolve("training.yaml"),
-            SETTINGS + engineSettings(engine, directory.resolve("certificates")),
+            SETTINGS
+                + (load == null ? "" : MORE_REPLICAS)
+                + engineSettings(engine, directory.resolve("certificates")),
             UTF_8);
     this.config = NodePorts.withFreePorts(StoreConfig.loadOnly(settings));
     this.data = directory.resolve("data");
@@ -104,28 +119,31 @@ public final class AotCacheTraining {
     return choice + "catalog: {replicas: 3}\nsecurity: {certificates: '" + directory + "'}\n";
   }
 
-  /** Creates the AOT caches of the replicas that use an engine other than the built-in one. */
-  public static void run(Distribution distribution, Engine engine)
-      throws IOException, InterruptedException {
-    run(distribution, engine, null);
+  /** Creates the caches of toyctl and of the nodes with the built-in engine, without profiles. */
+  public static void runShort(Distribution distribution) throws IOException, InterruptedException {
+    run(distribution, Engine.BUILTIN, null);
   }
 
-  /**
-   * Creates all AOT caches of a distribution for the built-in engine.
-   *
-   * @param commandsMain the main class of a process that runs a typical command. The class accepts
-   *     the same arguments as {@code toyctl up}.
-   */
-  public static void run(Distribution distribution, String commandsMain)
+  /** Creates the caches of the nodes with this engine, and for the built-in one that of toyctl. */
+  public static void runLong(Distribution distribution, Engine engine)
       throws IOException, InterruptedException {
-    run(distribution, Engine.BUILTIN, commandsMain);
+    Laboratory laboratory =
+        Laboratory.find()
+            .orElseThrow(
+                () ->
+                    new ToyctlException(
+                        ExitCode.FAILED,
+                        "training",
+                        "this distribution lacks the laboratory, which makes the load",
+                        "toyctl build"));
+    run(distribution, engine, laboratory.trainingLoad());
   }
 
-  private static void run(Distribution distribution, Engine engine, @Nullable String commandsMain)
+  private static void run(Distribution distribution, Engine engine, @Nullable TrainingLoad load)
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("toystore-training");
     try (ApiHttpClient http = new ApiHttpClient()) {
-      new AotCacheTraining(distribution, engine, commandsMain, directory, http).createCaches();
+      new AotCacheTraining(distribution, engine, load, directory, http).createCaches();
     } finally {
       DurableFiles.deleteTree(directory);
     }
@@ -133,7 +151,7 @@ public final class AotCacheTraining {
 
   private void createCaches() throws IOException, InterruptedException {
     Files.createDirectories(caches.directory());
-    if (commandsMain != null) {
+    if (builtin) {
       distribution.writeClassPathJar();
     }
     String stamp = caches.stamp();
@@ -141,7 +159,7 @@ public final class AotCacheTraining {
     for (Role role : Role.values()) {
       names.add(NodeLauncher.roleName(role));
     }
-    if (commandsMain != null) {
+    if (builtin) {
       names.add(AotCaches.TOYCTL);
     }
     caches.deleteWritten(names);
@@ -154,13 +172,42 @@ public final class AotCacheTraining {
     for (String name : names) {
       caches.adopt(name);
     }
+    caches.markProfiles(load != null);
     caches.writeStamp(stamp);
   }
 
   private void runStore() throws IOException, InterruptedException {
     Cluster training = cluster(caches.training());
+    var _ =
+        Files.writeString(
+            products,
+            TrainingLoad.PRODUCTS.stream()
+                .map(name -> name + ",9.99,1000000000\n")
+                .collect(Collectors.joining("", "name,price,quantity\n", "")),
+            UTF_8);
+    try {
+      if (load == null) {
+        List<NodeProcess> started = training.launch(config.nodes(), products, deadline);
+        var _ = training.awaitReady(config.nodes(), started, deadline);
+      } else {
+        runUnder(load, training);
+      }
+      if (builtin) {
+        runCommands();
+      }
+      // Each process writes its AOT cache when it ends, which takes longer than the load. Therefore
+      // all processes end at the same time.
+      var _ = training.stop(names(), false, deadline);
+    } finally {
+      // After a failure or an interruption, kill the nodes, because their caches are not needed.
+      var _ = training.stop(names(), true, Deadline.in(KILL_TIMEOUT));
+    }
+  }
+
+  private void runUnder(TrainingLoad load, Cluster training)
+      throws IOException, InterruptedException {
     // The caches of the built-in engine are complete before those of another engine are created.
-    Cluster plain = cluster(commandsMain == null ? distribution.aotCaches() : caches.none());
+    Cluster plain = cluster(builtin ? caches.none() : distribution.aotCaches());
     // The replicas of a group share one AOT cache, so only one of them may write it. This replica
     // starts last, so that it first catches up as a follower and then becomes the leader.
     Node trainedReplica = config.nodes(Role.ORDER).getFirst();
@@ -170,39 +217,30 @@ public final class AotCacheTraining {
             ? List.of(trainedReplica)
             : List.of(trainedReplica, catalogs.getFirst());
     List<Node> early = config.nodes().stream().filter(node -> !late.contains(node)).toList();
-    var _ = Files.writeString(products, TrainingLoad.PRODUCTS, UTF_8);
     List<NodeProcess> started = new ArrayList<>();
-    try {
-      for (Node node : early) {
-        boolean writesCache =
-            node.role() == Role.FRONTEND || (commandsMain != null && node.role() == Role.CATALOG);
-        started.addAll((writesCache ? training : plain).launch(List.of(node), products, deadline));
-      }
-      Node frontEnd = config.nodes(Role.FRONTEND).getFirst();
-      var _ = training.awaitReady(List.of(frontEnd), started, deadline);
-      TrainingLoad.run(
-          config.url(frontEnd),
-          REQUEST_TIMEOUT,
-          () -> {
-            started.addAll(training.launch(late, products, deadline));
-            for (Node replica : late) {
-              awaitLeading(replica);
-            }
-          });
-      checkOrders(trainedReplica);
-      for (Node node : config.nodes()) {
-        var _ = http.get(config.observeUrl(node) + "/metrics", REQUEST_TIMEOUT);
-      }
-      if (commandsMain != null) {
-        var _ = plain.stop(List.of("order-1"), false, deadline);
-        runCommands(commandsMain);
-      }
-      // Each process writes its AOT cache when it ends, which takes longer than the load. Therefore
-      // all processes end at the same time.
-      var _ = training.stop(names(), false, deadline);
-    } finally {
-      // After a failure or an interruption, kill the nodes, because their caches are not needed.
-      var _ = training.stop(names(), true, Deadline.in(KILL_TIMEOUT));
+    for (Node node : early) {
+      boolean writesCache =
+          node.role() == Role.FRONTEND || (builtin && node.role() == Role.CATALOG);
+      started.addAll((writesCache ? training : plain).launch(List.of(node), products, deadline));
+    }
+    Node frontEnd = config.nodes(Role.FRONTEND).getFirst();
+    var _ = training.awaitReady(List.of(frontEnd), started, deadline);
+    load.run(
+        config.url(frontEnd),
+        REQUEST_TIMEOUT,
+        () -> {
+          started.addAll(training.launch(late, products, deadline));
+          for (Node replica : late) {
+            awaitLeading(replica);
+          }
+        });
+    checkOrders(trainedReplica);
+    for (Node node : config.nodes()) {
+      var _ = http.get(config.observeUrl(node) + "/metrics", REQUEST_TIMEOUT);
+    }
+    if (builtin) {
+      // The commands then start a node.
+      var _ = plain.stop(List.of("order-1"), false, deadline);
     }
   }
 
@@ -245,9 +283,9 @@ public final class AotCacheTraining {
   }
 
   /** Runs the process that writes the AOT cache for {@code toyctl}. */
-  private void runCommands(String commandsMain) throws IOException, InterruptedException {
+  private void runCommands() throws IOException, InterruptedException {
     List<String> command = distribution.toyctlJvm(caches.training());
-    command.add(commandsMain);
+    command.add(COMMANDS_MAIN);
     command.addAll(List.of("--config", settings.toString(), "--data", data.toString()));
     command.addAll(List.of("--port-base", Integer.toString(config.portBase())));
     command.addAll(List.of("up", "--catalog", products.toString()));

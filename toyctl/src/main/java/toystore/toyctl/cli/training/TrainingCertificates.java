@@ -5,7 +5,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import toystore.client.http.OwnCertificate;
+import toystore.call.OwnCertificate;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.tls.CertificateAuthority;

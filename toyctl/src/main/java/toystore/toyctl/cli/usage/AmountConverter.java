@@ -3,7 +3,7 @@ package toystore.toyctl.cli.usage;
 import java.math.BigDecimal;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
-import toystore.config.NumberNotation;
+import toystore.productfile.NumberNotation;
 
 /** Parses prices and totals in all the forms that a product file may have. */
 final class AmountConverter implements ITypeConverter<BigDecimal> {

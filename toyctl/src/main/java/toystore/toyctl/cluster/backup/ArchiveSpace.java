@@ -3,7 +3,7 @@ package toystore.toyctl.cluster.backup;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.ProbeResult;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeDetails.Storage;
 import toystore.toyctl.cluster.ExitCode;

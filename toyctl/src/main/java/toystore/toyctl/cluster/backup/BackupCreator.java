@@ -23,8 +23,8 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.SaleChain;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
@@ -128,7 +128,7 @@ public final class BackupCreator {
               + " orders"
               + (base == null ? "" : "; the others are in " + BackupDirectory.name(base)));
       copy.copyUpTo(fence.orders());
-      SaleChain sales = new SaleChain();
+      JournalChain sales = new JournalChain();
       BackupManifest.Journal journal =
           fence.records() == 0
               ? null
@@ -263,14 +263,14 @@ public final class BackupCreator {
   static List<Stock> afterOrders(
       List<Stock> stock,
       Map<String, Long> sold,
-      Map<String, SaleChain.Units> journal,
+      Map<String, JournalChain.Units> journal,
       boolean ahead) {
     Set<String> unknown = new TreeSet<>(sold.keySet());
     unknown.addAll(journal.keySet());
     List<Stock> after = new ArrayList<>();
     for (Stock product : stock) {
       unknown.remove(product.name());
-      SaleChain.Units units = journal.getOrDefault(product.name(), SaleChain.Units.NONE);
+      JournalChain.Units units = journal.getOrDefault(product.name(), JournalChain.Units.NONE);
       long ordered =
           product.saleTerms().pool() ? units.ordered() : sold.getOrDefault(product.name(), 0L);
       long quantity = ordered - units.returned();

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.ProbeResult;
 import toystore.config.RememberedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;

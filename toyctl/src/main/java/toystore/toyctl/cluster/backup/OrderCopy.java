@@ -22,7 +22,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.backup.OrderFileWriter;
-import toystore.protocol.journal.SaleChain;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.Stock;
@@ -112,12 +112,13 @@ final class OrderCopy implements Closeable {
       files.add(file);
       next += file.count();
     }
-    Map<String, SaleChain.Units> journal = base.journalUnits();
+    Map<String, JournalChain.Units> journal = base.journalUnits();
     for (Stock product : base.products()) {
       if (!product.saleTerms().pool()) {
         sold.put(
             product.name(),
-            product.sold() + journal.getOrDefault(product.name(), SaleChain.Units.NONE).returned());
+            product.sold()
+                + journal.getOrDefault(product.name(), JournalChain.Units.NONE).returned());
       }
     }
     this.archived = archived;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import toystore.client.ApiHttpClient;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.ProbeResult;
 import toystore.config.NodeChanges;
 import toystore.config.Role;
 import toystore.config.StoreConfig;

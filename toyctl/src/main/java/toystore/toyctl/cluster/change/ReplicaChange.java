@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.ProbeResult;
 import toystore.config.NodeChanges;
 import toystore.config.Role;
 import toystore.config.StoreConfig;

@@ -24,7 +24,7 @@ public record StoreEvent(
       Set.of(
           "toystore.node.Node",
           "toystore.node.replica.ReplicaEvents",
-          "toystore.order.log.CatchUpReport",
+          "toystore.order.log.recovery.CatchUpReport",
           "toystore.catalog.CatalogOpening",
           "toystore.frontend.PurchaseReadiness");
 

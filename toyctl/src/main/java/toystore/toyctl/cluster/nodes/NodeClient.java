@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import toystore.call.NodeCaller;
+import toystore.call.SilentNodePolicy;
 import toystore.client.ApiHttpClient;
-import toystore.client.cluster.ProbeResult;
-import toystore.client.cluster.StatusClient;
-import toystore.client.http.NodeCaller;
-import toystore.client.http.SilentNodePolicy;
+import toystore.cluster.ProbeResult;
+import toystore.cluster.StatusClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.ArchivedOrders;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.MessageCodec;
-import toystore.protocol.sale.SalePaths;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Sends requests to individual nodes, over the HTTP interface that nodes use internally. */
@@ -83,7 +83,7 @@ public final class NodeClient {
   /** Reads the next records of a replica's journal. The list is empty if it has no more. */
   public List<JournalRecord> journal(Node node, long from, Duration time)
       throws IOException, InterruptedException {
-    ApiHttpClient.Response answer = get(node, SalePaths.JOURNAL + "?from=" + from, time);
+    ApiHttpClient.Response answer = get(node, CheckoutPaths.JOURNAL + "?from=" + from, time);
     if (!answer.ok()) {
       throw new IOException(answer.errorMessage());
     }

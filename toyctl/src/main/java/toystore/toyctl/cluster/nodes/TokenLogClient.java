@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.config.Topology.Node;
+import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
-import toystore.protocol.sale.SalePaths;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 import toystore.protocol.token.TokenMessages;
@@ -70,7 +70,7 @@ public final class TokenLogClient {
 
   /** Whether a replica has told {@link #list} that the log has not taken the tokens over. */
   public boolean awaitsTakeover() {
-    return refusals.containsValue(404) || refusals.containsValue(SalePaths.NOT_UPGRADED);
+    return refusals.containsValue(404) || refusals.containsValue(CheckoutPaths.NOT_UPGRADED);
   }
 
   /**

@@ -12,11 +12,11 @@ import toystore.config.logs.LogTime;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Price;
+import toystore.protocol.checkout.CheckoutIds;
+import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
-import toystore.protocol.sale.KeyIds;
-import toystore.protocol.sale.SaleIds;
 import toystore.toyctl.cluster.TextTable;
 
 /**
@@ -155,7 +155,7 @@ public record OrderOrigin(
   private String idInWords() {
     return KeyIds.isFromKey(order.orderId())
         ? "computed from the Idempotency-Key of the client"
-        : order.orderId().equals(SaleIds.inCatalog(order.holdId()))
+        : order.orderId().equals(CheckoutIds.inCatalog(order.holdId()))
             ? "taken from the hold of its checkout"
             : "created by the front end";
   }

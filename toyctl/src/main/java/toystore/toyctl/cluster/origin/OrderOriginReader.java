@@ -13,11 +13,11 @@ import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
-import toystore.protocol.sale.SaleIds;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -60,7 +60,7 @@ public final class OrderOriginReader {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null),
-            hold(SaleIds.inCatalog(order.holdId()), deadline),
+            hold(CheckoutIds.inCatalog(order.holdId()), deadline),
             answers.entrySet().stream()
                 .map(entry -> OrderOrigin.Replica.of(entry.getKey().name(), entry.getValue()))
                 .toList()));

@@ -27,6 +27,7 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
   /** The name of the AOT cache for {@code toyctl}. */
   public static final String TOYCTL = "toyctl";
 
+  private static final String WITHOUT_PROFILES = "without-profiles";
   private static final String NEW = ".new";
   private static final int STAMP_SECONDS = 30;
 
@@ -76,6 +77,20 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
     } catch (IOException _) {
       // There are no caches, or a build is replacing the jars at this moment.
       return false;
+    }
+  }
+
+  /** Whether the caches are current, and come from the long training under load. */
+  public boolean haveProfiles() {
+    return !Files.exists(directory.resolve(WITHOUT_PROFILES)) && areCurrent();
+  }
+
+  /** Records which training has made the caches. */
+  public void markProfiles(boolean underLoad) throws IOException {
+    if (underLoad) {
+      Files.deleteIfExists(directory.resolve(WITHOUT_PROFILES));
+    } else {
+      DurableFiles.replaceShared(directory.resolve(WITHOUT_PROFILES), new byte[0]);
     }
   }
 

@@ -3,6 +3,7 @@ package toystore.toyctl.cluster.process;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -24,7 +25,7 @@ import toystore.toyctl.cluster.ToyctlException;
  * The installed files from which toyctl starts nodes.
  *
  * @param home the directory that contains bin/ and config/
- * @param classPath the class path of the services
+ * @param classPath the class path with all jars
  * @param mains the main class of each role
  */
 public record Distribution(Path home, String classPath, Map<Role, String> mains) {
@@ -67,8 +68,8 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return new Distribution(Path.of(home), allIn(lib), MAINS);
   }
 
-  /** The class path of a process that has no engine, and starts with these caches. */
-  public String classPathWith(AotCaches caches) {
+  /** The class path of toyctl, if it starts with these caches. */
+  String classPathWith(AotCaches caches) {
     return caches.use() != AotCaches.Use.NEITHER && hasOnlyItsJars()
         ? classPathJar().toString()
         : classPath;
@@ -127,15 +128,27 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * The class path of a node that uses these caches and this engine. Only the Ratis engine needs
-   * libraries of its own. They are at the end, so that the AOT cache of the other libraries stays
-   * valid.
+   * The class path of a node: the jar of its service, whose manifest lists the libraries that it
+   * needs. The libraries of Ratis are at the end, so that the AOT cache of the others stays valid.
    */
-  String classPathWith(AotCaches caches, ReplicationSettings.Engine engine) {
-    return switch (engine) {
-      case BUILTIN -> classPathWith(caches);
-      case RATIS -> classPathWith(caches) + File.pathSeparator + allIn(ratisLib());
-    };
+  String classPath(Role role, ReplicationSettings.Engine engine) {
+    String service = hasOnlyItsJars() ? serviceJar(role).toString() : classPath;
+    return role != Role.FRONTEND && engine == ReplicationSettings.Engine.RATIS
+        ? service + File.pathSeparator + allIn(ratisLib())
+        : service;
+  }
+
+  private Path serviceJar(Role role) {
+    String pattern = "toystore-" + NodeLauncher.roleName(role) + "-*.jar";
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib(), pattern)) {
+      for (Path jar : jars) {
+        return jar;
+      }
+    } catch (IOException _) {
+      // A build is replacing the jars at this moment.
+    }
+    throw new ToyctlException(
+        ExitCode.FAILED, "distribution", lib().resolve(pattern) + " is missing", "toyctl build");
   }
 
   private Path ratisLib() {
@@ -192,11 +205,11 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   }
 
   /**
-   * Whether the AOT caches for this engine must still be created. A distribution without any AOT
-   * caches needs none, because somebody has built it without them on purpose.
+   * Whether a store with this engine must still run the long training. A distribution without any
+   * AOT caches needs none, because somebody has built it without them on purpose.
    */
   public boolean lacksAotCaches(ReplicationSettings.Engine engine) {
-    return aotCaches().areCurrent() && !aotCaches(engine).areCurrent();
+    return aotCaches().areCurrent() && !aotCaches(engine).haveProfiles();
   }
 
   /** The files and directories that another host needs, as far as they exist. */

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import toystore.client.cluster.StatusClient;
+import toystore.cluster.StatusClient;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
 import toystore.config.StoreConfig;

@@ -99,11 +99,7 @@ final class ProcessCommands {
   private String classPath(Node node) {
     StringBuilder path = new StringBuilder();
     overrides.classes(node).forEach(classes -> path.append(classes).append(File.pathSeparator));
-    return path.append(
-            node.role() == Role.FRONTEND
-                ? distribution.classPathWith(caches)
-                : distribution.classPathWith(caches, config.replication().engine()))
-        .toString();
+    return path + distribution.classPath(node.role(), config.replication().engine());
   }
 
   private String mainClass(Node node) {

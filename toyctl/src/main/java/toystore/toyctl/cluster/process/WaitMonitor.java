@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import toystore.client.Deadline;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.ProbeResult;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.ProbeResult;
 import toystore.config.NodeChanges;
 import toystore.config.RecoveryFiles;
 import toystore.config.Role;

@@ -1,8 +1,8 @@
 package toystore.toyctl.cluster.status;
 
 import org.jspecify.annotations.Nullable;
-import toystore.client.cluster.NodeAnswer;
-import toystore.client.cluster.ProbeResult;
+import toystore.cluster.NodeAnswer;
+import toystore.cluster.ProbeResult;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.NodeStatus;
 import toystore.toyctl.cluster.datadir.RunFile;

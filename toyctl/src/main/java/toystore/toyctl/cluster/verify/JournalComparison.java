@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Topology.Node;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.SaleChain;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
@@ -23,7 +23,7 @@ final class JournalComparison {
   private final NodeClient client;
   private final Duration timeout;
   private final Node leader;
-  private final SaleChain chain = new SaleChain();
+  private final JournalChain chain = new JournalChain();
   private final Map<String, VerifyReport.Result> results = new HashMap<>();
   private final List<String> findings = new ArrayList<>();
 
@@ -50,7 +50,7 @@ final class JournalComparison {
    *
    * @return the units in these records, or null if the leader's journal cannot be used
    */
-  @Nullable Map<String, SaleChain.Units> upTo(long count, Collection<Node> replicas)
+  @Nullable Map<String, JournalChain.Units> upTo(long count, Collection<Node> replicas)
       throws InterruptedException {
     while (chain.next() < count && !results.containsKey(leader.name())) {
       List<JournalRecord> expected = read(leader, count);

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import toystore.protocol.journal.SaleChain;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.Stock;
 
 /** Compares the stock of each product and each pool with the order log (promise P3). */
 final class StockComparison {
   private final List<String> findings = new ArrayList<>();
-  private final Map<String, SaleChain.Units> atFirst;
-  private final Map<String, SaleChain.Units> atFence;
-  private final Map<String, SaleChain.Units> atLast;
+  private final Map<String, JournalChain.Units> atFirst;
+  private final Map<String, JournalChain.Units> atFence;
+  private final Map<String, JournalChain.Units> atLast;
 
   /** Takes the units in the journal up to the first stock report, the fence and the last report. */
   StockComparison(
-      Map<String, SaleChain.Units> atFirst,
-      Map<String, SaleChain.Units> atFence,
-      Map<String, SaleChain.Units> atLast) {
+      Map<String, JournalChain.Units> atFirst,
+      Map<String, JournalChain.Units> atFence,
+      Map<String, JournalChain.Units> atLast) {
     this.atFirst = atFirst;
     this.atFence = atFence;
     this.atLast = atLast;
@@ -82,7 +82,7 @@ final class StockComparison {
     Set<String> unknown = new TreeSet<>();
     if (journalRead) {
       atLast.keySet().stream()
-          .filter(name -> atLast.getOrDefault(name, SaleChain.Units.NONE).pool())
+          .filter(name -> atLast.getOrDefault(name, JournalChain.Units.NONE).pool())
           .forEach(unknown::add);
     }
     List<VerifyReport.Product> pools = new ArrayList<>();
@@ -101,7 +101,7 @@ final class StockComparison {
       }
     }
     for (String name : unknown) {
-      SaleChain.Units units = atLast.getOrDefault(name, SaleChain.Units.NONE);
+      JournalChain.Units units = atLast.getOrDefault(name, JournalChain.Units.NONE);
       pools.add(
           new VerifyReport.Product(
               name, 0, 0, 0, 0, units.ordered(), false, 0, units.returned(), 0));
@@ -111,7 +111,7 @@ final class StockComparison {
   }
 
   /** The journal has all moves of a pool, so each report must agree with it exactly. */
-  private static boolean isExactPool(Stock pool, Map<String, SaleChain.Units> journal) {
+  private static boolean isExactPool(Stock pool, Map<String, JournalChain.Units> journal) {
     return isBalanced(pool, journal) && purchased(pool, journal) == 0;
   }
 
@@ -158,16 +158,16 @@ final class StockComparison {
         requireNonNullElse(stock.shortfall(), 0L));
   }
 
-  private static SaleChain.Units units(Map<String, SaleChain.Units> journal, Stock stock) {
-    return journal.getOrDefault(stock.name(), SaleChain.Units.NONE);
+  private static JournalChain.Units units(Map<String, JournalChain.Units> journal, Stock stock) {
+    return journal.getOrDefault(stock.name(), JournalChain.Units.NONE);
   }
 
   /** The units that purchases outside the journal have taken, whether they came back or not. */
-  private static long purchased(Stock stock, Map<String, SaleChain.Units> journal) {
+  private static long purchased(Stock stock, Map<String, JournalChain.Units> journal) {
     return stock.sold() - units(journal, stock).ordered() + units(journal, stock).returned();
   }
 
-  private static boolean isBalanced(Stock stock, Map<String, SaleChain.Units> journal) {
+  private static boolean isBalanced(Stock stock, Map<String, JournalChain.Units> journal) {
     return stock.stocked() == stock.onHand() + stock.held() + stock.reservedUnits() + stock.sold()
         && stock.reservedUnits() == units(journal, stock).reserved()
         && stock.onHand() >= 0

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.yaml.snakeyaml.Yaml;
-import toystore.config.CsvForm;
-import toystore.config.SpreadsheetText;
+import toystore.productfile.CsvForm;
+import toystore.productfile.SpreadsheetText;
 import toystore.protocol.codec.Json;
 
 class DataTextTest {

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import toystore.config.CsvForm;
-import toystore.config.ProductCsv;
+import toystore.productfile.CsvForm;
+import toystore.productfile.ProductCsv;
 import toystore.protocol.api.Price;
 import toystore.protocol.api.RestockPolicy;
 

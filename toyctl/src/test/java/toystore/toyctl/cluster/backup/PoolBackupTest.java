@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.journal.SaleChain;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.SaleTerms;
 import toystore.toyctl.cluster.ToyctlException;
@@ -35,9 +35,9 @@ class PoolBackupTest {
         Map.of("Family", 3L),
         Map.of(
             "Family",
-            new SaleChain.Units(1, 3, 1, false),
+            new JournalChain.Units(1, 3, 1, false),
             "Hall",
-            new SaleChain.Units(4, 12, 4, true)),
+            new JournalChain.Units(4, 12, 4, true)),
         true);
   }
 

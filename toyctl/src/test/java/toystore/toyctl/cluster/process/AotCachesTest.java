@@ -131,4 +131,19 @@ class AotCachesTest {
   private String option() {
     return "-XX:AOTCache=" + home.resolve("toyctl/target/dist/aot/order.aot");
   }
+
+  @Test
+  @DisplayName(
+      "Caches of the short training are used, but a deployed store still lacks the long one")
+  void shortTrainingHasNoProfiles() throws IOException {
+    Distribution distribution = distribution("");
+    AotCaches caches = distribution.aotCaches();
+
+    caches.markProfiles(false);
+    assertThat(caches.ifCurrent().options("order")).contains(option());
+    assertThat(distribution.lacksAotCaches(Engine.BUILTIN)).isTrue();
+
+    caches.markProfiles(true);
+    assertThat(distribution.lacksAotCaches(Engine.BUILTIN)).isFalse();
+  }
 }

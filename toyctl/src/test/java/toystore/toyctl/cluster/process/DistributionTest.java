@@ -1,23 +1,40 @@
 package toystore.toyctl.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import toystore.config.ReplicationSettings.Engine;
+import toystore.config.Role;
 
 class DistributionTest {
   @Test
-  @DisplayName("Only nodes that use the Ratis engine have its libraries on their class path")
-  void onlyTheRatisEngineNeedsItsLibraries() {
-    Distribution distribution = new Distribution(Path.of("/home"), "/home/lib/*", Map.of());
-    AotCaches none = distribution.aotCaches().none();
+  @DisplayName("A node has the jar of its service, and the libraries of Ratis only if it uses them")
+  void nodeHasOnlyWhatItNeeds(@TempDir Path home) throws IOException {
+    TestDistribution.createServices(home);
+    Path lib = home.resolve("toyctl/target/dist/lib");
+    Distribution distribution = new Distribution(home, lib + "/*", Map.of());
 
-    assertThat(distribution.classPathWith(none, Engine.BUILTIN)).isEqualTo("/home/lib/*");
-    assertThat(distribution.classPathWith(none, Engine.RATIS))
-        .startsWith("/home/lib/*:")
-        .endsWith("/dist/ratis/*");
+    assertThat(distribution.classPath(Role.ORDER, Engine.BUILTIN))
+        .isEqualTo(lib + "/toystore-order-1.jar");
+    assertThat(distribution.classPath(Role.CATALOG, Engine.RATIS))
+        .isEqualTo(lib + "/toystore-catalog-1.jar:" + lib.resolveSibling("ratis") + "/*");
+    assertThat(distribution.classPath(Role.FRONTEND, Engine.RATIS))
+        .isEqualTo(lib + "/toystore-frontend-1.jar");
+  }
+
+  @Test
+  @DisplayName("A distribution without the jar of a service says so")
+  void missingServiceIsNamed(@TempDir Path home) {
+    Distribution distribution =
+        new Distribution(home, home.resolve("toyctl/target/dist/lib") + "/*", Map.of());
+
+    assertThatThrownBy(() -> distribution.classPath(Role.ORDER, Engine.BUILTIN))
+        .hasMessageContaining("toystore-order-*.jar is missing");
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import toystore.protocol.journal.SaleChain;
+import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.Stock;
 import toystore.protocol.pool.SaleTerms;
 
@@ -19,12 +19,12 @@ class PoolComparisonTest {
   /**
    * A family takes four places. Three were ordered, one of them was returned, and one is reserved.
    */
-  private static final Map<String, SaleChain.Units> JOURNAL =
+  private static final Map<String, JournalChain.Units> JOURNAL =
       Map.of(
           "Family",
-          new SaleChain.Units(1, 3, 1, false),
+          new JournalChain.Units(1, 3, 1, false),
           "Hall",
-          new SaleChain.Units(4, 12, 4, true));
+          new JournalChain.Units(4, 12, 4, true));
 
   private final StockComparison comparison = new StockComparison(JOURNAL, JOURNAL, JOURNAL);
 

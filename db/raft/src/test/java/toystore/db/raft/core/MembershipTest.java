@@ -8,7 +8,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
-import toystore.db.raft.model.InMemoryEntryLog;
+import toystore.db.raft.log.InMemoryEntryLog;
 
 /**
  * Tests what one member knows about the members of its group, and when it changes them. {@link

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
-import toystore.db.raft.model.InMemoryEntryLog;
+import toystore.db.raft.log.InMemoryEntryLog;
 
 /**
  * Tests single decisions that other tests did not notice when they were changed on purpose. See

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
-import toystore.db.raft.model.InMemoryEntryLog;
+import toystore.db.raft.log.InMemoryEntryLog;
 
 /** Tests single decisions of a member. {@link RaftProtocolTest} tests whole groups. */
 class RaftTest {

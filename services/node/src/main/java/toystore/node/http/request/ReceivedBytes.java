@@ -2,7 +2,7 @@ package toystore.node.http.request;
 
 import io.helidon.common.buffers.DataReader;
 import java.util.Arrays;
-import toystore.node.limit.SlowClientTimeout;
+import toystore.node.admission.SlowClientTimeout;
 
 /** The bytes that a client has sent and that have not been passed on to Helidon. */
 final class ReceivedBytes {

@@ -1,7 +1,0 @@
-package toystore.db.raft.model;
-
-/** Receives each action of a simulation after the action has ended. */
-@FunctionalInterface
-interface SimulationObserver {
-  void observe(SimulatedAction action);
-}

@@ -1,8 +1,0 @@
-/**
- * A simulated group that drives the decisions of the package {@code core}, for tests and for {@code
- * toyctl simulate}; no node runs it.
- */
-@NullMarked
-package toystore.db.raft.model;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package toystore.catalog.hold;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.node.replica.RecordTable;
+
+/** The SQL of the holds that were settled or released. */
+public final class EndedHoldTable {
+  private static final RecordTable<EndedHold> TABLE =
+      new RecordTable<>("ended_holds", EndedHold.class);
+
+  private EndedHoldTable() {}
+
+  /**
+   * Writes holds that have ended. The table might already contain some of them, because an
+   * interrupted install has written them, or because the log has applied their entries during an
+   * install. A hold cannot be in the table yet if its log index is higher than the highest log
+   * index in the table. Such a hold is inserted without a lookup, because a lookup costs as much as
+   * the insert.
+   */
+  public static void write(Connection transaction, List<EndedHold> ended) throws SQLException {
+    long lastPresent = lastLogIndex(transaction);
+    TABLE.merge(
+        transaction, ended.stream().filter(hold -> hold.logIndex() <= lastPresent).toList());
+    TABLE.insert(
+        transaction, ended.stream().filter(hold -> hold.logIndex() > lastPresent).toList());
+  }
+
+  /** The index of the last entry that ended a hold in the table, or -1 if the table is empty. */
+  private static long lastLogIndex(Connection connection) throws SQLException {
+    try (PreparedStatement select =
+            connection.prepareStatement("SELECT COALESCE(MAX(log_index), -1) FROM ended_holds");
+        ResultSet rows = select.executeQuery()) {
+      rows.next();
+      return rows.getLong(1);
+    }
+  }
+
+  /** The ended hold with this id, or null. */
+  static @Nullable EndedHold find(Connection connection, UUID holdId) throws SQLException {
+    return TABLE.find(connection, "WHERE hold_id = ?", holdId);
+  }
+
+  /**
+   * The first {@code limit} holds after a key, in the order of their keys.
+   *
+   * @param maxLogIndex holds that were ended by entries after this index are left out
+   */
+  public static List<EndedHold> after(
+      Connection connection, EndedHoldKey key, long maxLogIndex, int limit) throws SQLException {
+    return TABLE.select(
+        connection,
+        "WHERE log_index BETWEEN ? AND ? AND (log_index > ? OR hold_id > ?)"
+            + " ORDER BY log_index, hold_id LIMIT ?",
+        key.logIndex(),
+        maxLogIndex,
+        key.logIndex(),
+        key.holdId(),
+        limit);
+  }
+
+  /**
+   * Deletes the rows of holds that were ended by entries after an index. An interrupted install can
+   * leave such rows.
+   */
+  static int deleteAfter(Connection transaction, long logIndex) throws SQLException {
+    try (PreparedStatement delete =
+        transaction.prepareStatement("DELETE FROM ended_holds WHERE log_index > ?")) {
+      delete.setLong(1, logIndex);
+      return delete.executeUpdate();
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package toystore.catalog.hold;
+
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.product.EffectiveProduct;
+import toystore.catalog.product.ProductRow;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.Uuids;
+import toystore.protocol.message.Hold;
+import toystore.protocol.message.OrdersSince;
+
+/**
+ * The decisions of the catalog, described in docs/internals/design/purchase.md. They use neither
+ * storage nor network, so that a test can explore every sequence of messages with the production
+ * code.
+ */
+public final class HoldRules {
+  private HoldRules() {}
+
+  /** Reads and changes the products and holds while one command is applied. */
+  public interface Inventory {
+    @Nullable ProductRow product(String name);
+
+    /** The position in listings that the next new product gets. */
+    int nextPosition();
+
+    @Nullable HoldRow openHold(UUID holdId);
+
+    /** Whether an earlier command settled or released this hold. */
+    boolean hasEnded(UUID holdId);
+
+    /** The prune horizon: ended holds that were requested before this time have been deleted. */
+    long prunedBeforeMs();
+
+    /** Whether every replica knows checkouts. */
+    default boolean upgraded() {
+      return false;
+    }
+
+    /**
+     * Replaces a product.
+     *
+     * @param visible whether clients can see the change
+     */
+    void put(ProductRow product, boolean visible);
+
+    void open(HoldRow hold);
+
+    void end(UUID holdId, boolean settled);
+  }
+
+  /** Holds stock. If the hold with this id is already open, the first answer is repeated. */
+  public static Hold.Answer hold(Inventory inventory, Hold wanted, long timeMs) {
+    HoldRow open = inventory.openHold(wanted.holdId());
+    if (open != null) {
+      return new Hold.Granted(open.unitPriceCents(), open.version());
+    }
+    Hold.Answer refusal = refusal(inventory, wanted);
+    if (refusal != null) {
+      return refusal;
+    }
+    HoldRow made =
+        open(inventory, Objects.requireNonNull(inventory.product(wanted.name())), wanted, timeMs);
+    return new Hold.Granted(made.unitPriceCents(), made.version());
+  }
+
+  /** Why a hold that is not open cannot be made, or null if it can. Changes nothing. */
+  public static Hold.@Nullable Answer refusal(Inventory inventory, Hold wanted) {
+    // A hold from before the prune horizon may have ended and been deleted. If it were granted
+    // again, its stock would be counted twice.
+    if (hasEnded(inventory, wanted.holdId())) {
+      return new Hold.AlreadyEnded();
+    }
+    ProductRow product = inventory.product(wanted.name());
+    if (product == null || product.retired() || product.pool()) {
+      return new Hold.NoSuchProduct();
+    }
+    if (product.unitsPerCustomer() > 0) {
+      return new Hold.NeedsCustomer();
+    }
+    if (product.needsBasket()) {
+      return new Hold.NeedsBasket();
+    }
+    return product.onHand() < wanted.quantity()
+        ? new Hold.InsufficientStock(
+            product.onHand(), product.mayCover(wanted.quantity()) ? true : null)
+        : null;
+  }
+
+  /** Makes a new hold, for which the product has enough stock. */
+  static HoldRow open(Inventory inventory, ProductRow product, Hold wanted, long timeMs) {
+    ProductRow held = product.hold(wanted.quantity());
+    inventory.put(held, true);
+    HoldRow hold =
+        new HoldRow(
+            wanted.holdId(),
+            held.name(),
+            wanted.quantity(),
+            held.priceCents(),
+            EffectiveProduct.of(held, inventory::product).version(),
+            timeMs,
+            wanted.orderId());
+    inventory.open(hold);
+    return hold;
+  }
+
+  /**
+   * Sells the stock of this hold, because an order refers to the hold. Idempotent.
+   *
+   * @return false if the catalog has never made this hold, because its files were replaced by an
+   *     older copy ({@link #account})
+   */
+  public static boolean settle(Inventory inventory, UUID holdId) {
+    if (inventory.openHold(holdId) == null) {
+      return hasEnded(inventory, holdId);
+    }
+    end(inventory, holdId, true);
+    return true;
+  }
+
+  /**
+   * Ensures that the pieces of an order count as sold. If the files of the catalog were replaced by
+   * an older copy, they might not contain the hold of the order. Then the pieces are taken from the
+   * stock on hand, and missing pieces are a shortfall. A repeated call for the same hold has no
+   * effect.
+   *
+   * @return whether the catalog had never made the hold
+   */
+  public static boolean account(Inventory inventory, OrdersSince.Sale sale) {
+    if (settle(inventory, sale.holdId())) {
+      return false;
+    }
+    ProductRow before = productOrNew(inventory, sale.name(), sale.unitPriceCents());
+    inventory.put(
+        before
+            .holdLate(sale.quantity(), sale.productVersion(), inventory.upgraded())
+            .settle(sale.quantity()),
+        true);
+    inventory.end(sale.holdId(), true);
+    return true;
+  }
+
+  /**
+   * A catalog with older files may lack a product that was sold. It must not invent stock of it.
+   */
+  static ProductRow productOrNew(Inventory inventory, String name, long priceCents) {
+    ProductRow product = inventory.product(name);
+    return product != null
+        ? product
+        : ProductRow.unknown(name, inventory.nextPosition(), priceCents)
+            .withRules(inventory.upgraded() ? RestockPolicy.NEVER : null, null);
+  }
+
+  /** Whether the hold has ended, as far as the catalog remembers. */
+  public static boolean hasEnded(Inventory inventory, UUID holdId) {
+    return Uuids.createdBefore(holdId, inventory.prunedBeforeMs()) || inventory.hasEnded(holdId);
+  }
+
+  /**
+   * Puts the stock of this hold on hand again, because no order refers to the hold and none ever
+   * can. Idempotent.
+   */
+  public static void release(Inventory inventory, UUID holdId) {
+    end(inventory, holdId, false);
+  }
+
+  private static void end(Inventory inventory, UUID holdId, boolean settled) {
+    HoldRow open = inventory.openHold(holdId);
+    if (open == null) {
+      return;
+    }
+    ProductRow product = inventory.product(open.name());
+    if (product == null) {
+      throw new IllegalStateException(
+          "hold " + holdId + " is for an unknown product: " + open.name());
+    }
+    inventory.put(
+        settled ? product.settle(open.quantity()) : product.release(open.quantity()), !settled);
+    inventory.end(holdId, settled);
+  }
+}

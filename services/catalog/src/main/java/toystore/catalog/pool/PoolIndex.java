@@ -1,0 +1,111 @@
+package toystore.catalog.pool;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.product.ProductRow;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.message.Stock;
+
+/**
+ * Indexes the pools and the products that have ever used one. It also numbers their changes for
+ * {@link PoolChanges}. Only this process knows the numbers, so they have an epoch.
+ */
+public final class PoolIndex {
+  private final NavigableMap<Integer, ProductRow> pools = new TreeMap<>();
+  private final Map<String, Set<String>> users = new HashMap<>();
+
+  /** Each row under the number of its last change. */
+  private final NavigableMap<Long, ProductRow> byChange = new TreeMap<>();
+
+  private final Map<String, Long> lastChange = new HashMap<>();
+  private long changes;
+  private @Nullable UUID epoch;
+
+  /** Notes the new state of a shared row. */
+  public void put(@Nullable ProductRow before, ProductRow row) {
+    Long previous = lastChange.put(row.name(), ++changes);
+    if (previous != null) {
+      byChange.remove(previous);
+    }
+    byChange.put(changes, row);
+    if (row.pool()) {
+      pools.put(row.place(), row);
+    } else if (!usesOnSale(before).equals(usesOnSale(row))) {
+      usesOnSale(before).forEach(use -> requireNonNull(users.get(use.name())).remove(row.name()));
+      usesOnSale(row)
+          .forEach(use -> users.computeIfAbsent(use.name(), _ -> new TreeSet<>()).add(row.name()));
+    }
+  }
+
+  private static List<PoolUse> usesOnSale(@Nullable ProductRow product) {
+    return product == null || product.retired() ? List.of() : product.saleTerms().uses();
+  }
+
+  /** The names of the products on sale that use a pool, sorted. */
+  Set<String> users(String pool) {
+    return users.getOrDefault(pool, Set.of());
+  }
+
+  public int poolCount() {
+    return pools.size();
+  }
+
+  /** The pools after a place in listing order that are not retired, at most {@code limit}. */
+  public List<ProductRow> poolsAfter(int place, int limit) {
+    return pools.tailMap(place, false).values().stream()
+        .filter(pool -> !pool.retired())
+        .limit(limit)
+        .toList();
+  }
+
+  /**
+   * The next page for a copy of these rows.
+   *
+   * @param epochs gives these numbers their epoch with the first page
+   */
+  public PoolChanges.Page page(
+      PoolChanges.Since since, Supplier<UUID> epochs, Function<String, @Nullable ProductRow> all) {
+    if (epoch == null) {
+      epoch = epochs.get();
+    }
+    long last = epoch.equals(since.epoch()) ? since.after() : 0;
+    ByteBudget budget = new ByteBudget();
+    List<Stock> rows = new ArrayList<>();
+    for (Map.Entry<Long, ProductRow> next : byChange.tailMap(last, false).entrySet()) {
+      if (!budget.admits(bytes(next.getValue()))) {
+        return new PoolChanges.Page(epoch, last, false, rows, List.of());
+      }
+      rows.add(next.getValue().stock());
+      last = next.getKey();
+    }
+    List<Stock> asked =
+        since.asked().stream()
+            .map(all)
+            .flatMap(Stream::ofNullable)
+            .filter(row -> !row.shared())
+            .map(ProductRow::stock)
+            .toList();
+    return new PoolChanges.Page(epoch, last, true, rows, asked);
+  }
+
+  private static int bytes(ProductRow row) {
+    return ByteBudget.FIXED
+        + ByteBudget.of(row.name())
+        + row.saleTerms().uses().stream().mapToInt(use -> ByteBudget.of(use.name())).sum();
+  }
+}

@@ -1,0 +1,71 @@
+package toystore.catalog.pool;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import toystore.catalog.product.ProductRow;
+import toystore.node.replica.LeadershipListener;
+import toystore.protocol.api.Pool;
+import toystore.protocol.checkout.PoolChanges;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleTimes;
+
+/** The lengths of the queues, as the order leader has last told them. Thread-safe. */
+public final class QueueLengths implements LeadershipListener {
+  private final Duration patience;
+  private volatile CountDownLatch told = new CountDownLatch(1);
+  private volatile Map<String, Integer> lengths = Map.of();
+
+  /**
+   * Begins without lengths.
+   *
+   * @param patience how long a reader waits for the first lengths of a leadership
+   */
+  public QueueLengths(Duration patience) {
+    this.patience = patience;
+  }
+
+  @Override
+  public void leadershipEnded() {
+    told = new CountDownLatch(1);
+  }
+
+  /** Replaces all lengths. Nobody waits in a queue that is not named. */
+  public void tell(List<PoolChanges.Length> all) {
+    lengths =
+        all.stream()
+            .collect(
+                Collectors.toMap(
+                    PoolChanges.Length::pool, PoolChanges.Length::waiting, Integer::sum));
+    told.countDown();
+  }
+
+  /** The pools as clients see them. */
+  public List<Pool> views(List<ProductRow> pools) throws InterruptedException {
+    if (pools.stream().anyMatch(pool -> pool.saleTerms().queue())) {
+      var _ = told.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    Map<String, Integer> waiting = lengths;
+    return pools.stream().map(pool -> view(pool, waiting.getOrDefault(pool.name(), 0))).toList();
+  }
+
+  private static Pool view(ProductRow pool, int waiting) {
+    SaleTerms terms = pool.saleTerms();
+    return new Pool(
+        pool.name(),
+        pool.onHand(),
+        pool.reservedUnits(),
+        pool.sold(),
+        pool.unitsPerCustomer(),
+        SaleTimes.format(terms.opensAtMs()),
+        SaleTimes.format(terms.closesAtMs()),
+        terms.state(),
+        terms.queue(),
+        terms.pace(),
+        waiting,
+        pool.version());
+  }
+}

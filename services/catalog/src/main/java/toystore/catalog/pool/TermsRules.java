@@ -1,0 +1,173 @@
+package toystore.catalog.pool;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.product.EffectiveProduct;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.times.Terms;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
+
+/**
+ * The rules for requested changes of pools, of their use, and of sale times. One object serves one
+ * request.
+ */
+public final class TermsRules {
+  /** The products and pools before the request. */
+  public interface Rows {
+    @Nullable ProductRow get(String name);
+
+    @Nullable String similarPool(String name);
+
+    PoolIndex shared();
+  }
+
+  private final Rows products;
+  private final Map<String, ProductRow> changed;
+
+  /**
+   * Creates the rules.
+   *
+   * @param changed the rows that the request has changed so far, which the table does not have yet
+   */
+  public TermsRules(Rows products, Map<String, ProductRow> changed) {
+    this.products = products;
+    this.changed = changed;
+  }
+
+  /** A row as the request has left it so far. */
+  public @Nullable ProductRow row(String name) {
+    ProductRow row = changed.get(name);
+    return row == null ? products.get(name) : row;
+  }
+
+  /** Gives a row the terms that a change sets, at a time of the leader's wall clock. */
+  public ProductRow apply(ProductRow row, TermsChange change, long wallMs) {
+    ProductRow timed = row.withTerms(Terms.changed(row.saleTerms(), change, wallMs));
+    List<PoolUse> uses = change.uses();
+    return uses == null ? timed : EffectiveProduct.withUses(timed, uses, this::row);
+  }
+
+  /** Why a change has a field that does not fit a pool, or a product, or null. */
+  public static @Nullable ApiProblem misfit(boolean pool, ProductChanges.Change change) {
+    TermsChange terms = requireNonNullElse(change.terms(), TermsChange.NONE);
+    if (pool) {
+      String field =
+          change.action() == ProductChanges.Action.PRICE
+              ? "price"
+              : change.restock() != null ? "restock" : terms.uses() != null ? "uses" : null;
+      return field == null
+          ? null
+          : invalid(change.name(), "is a pool, and only a product has the field " + field);
+    }
+    if (terms.queue() != null || terms.pace() != null) {
+      return invalid(
+          change.name(),
+          "is a product, and only a pool has a queue and a pace; set them for a pool that it uses");
+    }
+    List<PoolUse> uses = requireNonNullElse(terms.uses(), List.of());
+    return uses.size() > PoolUse.MAX_POOLS
+            || uses.stream().filter(use -> use.quantity() > 0).map(PoolUse::name).distinct().count()
+                < uses.size()
+        ? invalid(
+            change.name(),
+            "can use up to "
+                + PoolUse.MAX_POOLS
+                + " pools, each once and with a quantity of at least 1")
+        : null;
+  }
+
+  /** Why a row must not be as a change has left it, or null. */
+  public @Nullable ApiProblem problem(ProductRow row, ProductChanges.Change change) {
+    SaleTerms terms = row.saleTerms();
+    TermsChange given = requireNonNullElse(change.terms(), TermsChange.NONE);
+    Long opens = terms.opensAtMs();
+    Long closes = terms.closesAtMs();
+    if (opens != null && closes != null && closes <= opens) {
+      return invalid(
+          row.name(),
+          "would open at "
+              + SaleTimes.format(opens)
+              + " and close at "
+              + SaleTimes.format(closes)
+              + "; closes_at must be after opens_at, so change the other time too, or remove it with none");
+    }
+    if (change.restock() == RestockPolicy.AUTO && !terms.uses().isEmpty()) {
+      return invalid(
+          row.name(), "uses a pool, and nothing in a pool refills itself; restock must be never");
+    }
+    if (given.uses() != null || change.action() == ProductChanges.Action.ADD) {
+      return first(terms.uses().stream().map(this::unusable)).orElseGet(() -> twoQueues(row));
+    }
+    return Boolean.TRUE.equals(given.queue())
+        ? first(users(row.name()).map(this::twoQueues)).orElse(null)
+        : null;
+  }
+
+  private static Optional<ApiProblem> first(Stream<@Nullable ApiProblem> problems) {
+    return problems.flatMap(Stream::ofNullable).findFirst();
+  }
+
+  private @Nullable ApiProblem unusable(PoolUse use) {
+    ProductRow pool = row(use.name());
+    if (pool == null) {
+      return notFound(use.name(), products.similarPool(use.name()));
+    }
+    if (!pool.pool()) {
+      return invalid(use.name(), "is a product, and uses can name only pools");
+    }
+    return pool.retired() ? retired(use.name()) : null;
+  }
+
+  private @Nullable ApiProblem twoQueues(ProductRow product) {
+    List<String> queues =
+        product.saleTerms().uses().stream()
+            .map(use -> row(use.name()))
+            .flatMap(Stream::ofNullable)
+            .filter(pool -> pool.saleTerms().queue())
+            .map(ProductRow::name)
+            .toList();
+    return queues.size() < 2
+        ? null
+        : invalid(
+            product.name(),
+            "would use the queues of '"
+                + queues.get(0)
+                + "' and '"
+                + queues.get(1)
+                + "'; a product can use only one pool with a queue");
+  }
+
+  /** The products on sale that use a pool, in the same order on all replicas. */
+  public Stream<ProductRow> users(String pool) {
+    return Stream.concat(products.shared().users(pool).stream(), changed.keySet().stream())
+        .map(name -> requireNonNull(row(name)))
+        .filter(
+            row ->
+                !row.retired()
+                    && row.saleTerms().uses().stream().anyMatch(use -> use.name().equals(pool)));
+  }
+
+  public static ApiProblem notFound(String pool, @Nullable String suggestion) {
+    return new ApiProblem(404, "pool not found", pool, suggestion);
+  }
+
+  public static ApiProblem retired(String pool) {
+    return new ApiProblem(410, "the pool '" + pool + "' is retired", pool, null);
+  }
+
+  private static ApiProblem invalid(String name, String fact) {
+    return new ApiProblem(400, "'" + name + "' " + fact, name, null);
+  }
+}

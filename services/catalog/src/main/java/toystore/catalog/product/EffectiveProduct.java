@@ -1,0 +1,112 @@
+package toystore.catalog.product;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.times.Terms;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Product;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.SaleState;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.SaleTerms;
+import toystore.protocol.pool.SaleTimes;
+
+/**
+ * A product together with its pools, at one moment.
+ *
+ * @param quantity the least of the own stock and of what the pools allow
+ * @param version the own version, the offset, and the versions of the pools, added up. So it grows
+ *     with each change of a pool, although no row of a product is written
+ */
+public record EffectiveProduct(ProductRow own, long quantity, long version, SaleState state) {
+  /** Looks up the pools of a product. Only a catalog with older files can lack one. */
+  public static EffectiveProduct of(ProductRow own, Function<String, @Nullable ProductRow> rows) {
+    SaleTerms terms = own.saleTerms();
+    long quantity = own.onHand();
+    long version = own.version() + requireNonNullElse(terms.versionOffset(), 0L);
+    SaleState state = terms.state();
+    for (PoolUse use : terms.uses()) {
+      ProductRow pool = rows.apply(use.name());
+      version += pool == null ? 0 : pool.version();
+      if (pool == null || pool.retired()) {
+        quantity = 0;
+        state = SaleState.CLOSED;
+      } else {
+        quantity = Math.min(quantity, pool.onHand() / use.quantity());
+        state = state.and(pool.saleTerms().state());
+      }
+    }
+    return new EffectiveProduct(own, quantity, version, state);
+  }
+
+  /** Gives a product other pools. Its effective version stays as it is. */
+  public static ProductRow withUses(
+      ProductRow own, List<PoolUse> uses, Function<String, @Nullable ProductRow> rows) {
+    if (uses.isEmpty() && !own.shared()) {
+      return own;
+    }
+    return withVersion(
+        own.withTerms(Terms.withUses(own.saleTerms(), uses, 0)), of(own, rows).version, rows);
+  }
+
+  /** Sets the offset of a product that has ever used a pool, so that it has this version. */
+  public static ProductRow withVersion(
+      ProductRow own, long version, Function<String, @Nullable ProductRow> rows) {
+    SaleTerms terms = own.saleTerms();
+    Long offset = terms.versionOffset();
+    return offset == null
+        ? own
+        : own.withTerms(
+            Terms.withUses(terms, terms.uses(), offset + version - of(own, rows).version));
+  }
+
+  public Product.Versioned product() {
+    return new Product.Versioned(
+        new Product(own.name(), new Price(own.priceCents()), quantity), version, own.retired());
+  }
+
+  /** The state after a change that a person requested. */
+  public ProductChanges.State changed() {
+    boolean pooled = own.shared() && !own.pool();
+    return new ProductChanges.State(
+        own.name(),
+        new Price(own.priceCents()),
+        quantity,
+        version,
+        own.retired(),
+        pooled ? own.onHand() : null,
+        pooled ? own.version() : null,
+        own.pool() ? true : null);
+  }
+
+  /**
+   * The full view.
+   *
+   * @param published the state that readers see if they do not see this one, otherwise null
+   * @param storeRefills whether the store restocks at all
+   */
+  public FullProduct full(Product.@Nullable Versioned published, boolean storeRefills) {
+    Product.Versioned shown = published == null ? product() : published;
+    SaleTerms terms = own.saleTerms();
+    return new FullProduct(
+        own.name(),
+        shown.product().price(),
+        shown.product().quantity(),
+        own.reservedUnits(),
+        own.sold(),
+        storeRefills && own.refills() ? RestockPolicy.AUTO : RestockPolicy.NEVER,
+        own.unitsPerCustomer(),
+        shown.version(),
+        published == null ? own.onHand() : shown.product().quantity(),
+        published == null ? own.version() : shown.version(),
+        terms.uses(),
+        SaleTimes.format(terms.opensAtMs()),
+        SaleTimes.format(terms.closesAtMs()),
+        state);
+  }
+}

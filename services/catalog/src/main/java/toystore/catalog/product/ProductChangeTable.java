@@ -1,0 +1,118 @@
+package toystore.catalog.product;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import toystore.db.storage.Database;
+import toystore.node.replica.RecordTable;
+import toystore.protocol.message.ProductChanges;
+
+/** The SQL of the record of all changes of products. */
+public final class ProductChangeTable {
+  private static final RecordTable<ProductChangeRow> TABLE =
+      new RecordTable<>("product_changes", ProductChangeRow.class)
+          .withColumns(Map.of("user", "user_name", "limit", "customer_limit"));
+
+  /** The number of a change that is no automatic restock. */
+  private record Requested(long number) {}
+
+  private static final RecordTable<Requested> REQUESTED =
+      new RecordTable<>("requested_changes", Requested.class);
+
+  private ProductChangeTable() {}
+
+  /** Writes rows. The table might already contain some of them, from an interrupted install. */
+  public static void write(Connection transaction, List<ProductChangeRow> rows)
+      throws SQLException {
+    TABLE.merge(transaction, rows);
+    REQUESTED.merge(
+        transaction,
+        rows.stream()
+            .filter(row -> !row.changeId().equals(ProductChanges.AUTOMATIC))
+            .map(row -> new Requested(row.recorded().number()))
+            .toList());
+  }
+
+  /**
+   * Deletes the changes by entries after an index. An interrupted install can leave such rows.
+   *
+   * @return the number of the last remaining change, or -1
+   */
+  public static long deleteAfter(Connection transaction, long logIndex) throws SQLException {
+    long last =
+        Database.queryNumber(
+            transaction,
+            "SELECT COALESCE((SELECT number FROM product_changes WHERE log_index <= "
+                + logIndex
+                + " ORDER BY number DESC LIMIT 1), -1)");
+    try (Statement statement = transaction.createStatement()) {
+      statement.executeUpdate("DELETE FROM product_changes WHERE number > " + last);
+      statement.executeUpdate("DELETE FROM requested_changes WHERE number > " + last);
+    }
+    return last;
+  }
+
+  /**
+   * The first rows whose number is higher than {@code after}, sorted by number.
+   *
+   * @param maxLogIndex changes by entries after this index are left out
+   */
+  public static List<ProductChangeRow> after(
+      Connection connection, long after, long maxLogIndex, int limit) throws SQLException {
+    return TABLE.select(
+        connection,
+        "WHERE number > ? AND log_index <= ? ORDER BY number LIMIT ?",
+        after,
+        maxLogIndex,
+        limit);
+  }
+
+  /**
+   * The number of the first change that one of the latest requests has made, or 0 if there is no
+   * change.
+   *
+   * @param requests how many requests are considered
+   */
+  public static long firstOfLatestRequests(Connection connection, int requests)
+      throws SQLException {
+    return Database.queryNumber(
+        connection,
+        "SELECT COALESCE(MIN(earliest), 0) FROM (SELECT MIN(r.number) AS earliest"
+            + " FROM requested_changes r LEFT JOIN product_changes c ON c.number = r.number"
+            + " GROUP BY change_id ORDER BY earliest DESC LIMIT "
+            + requests
+            + ")");
+  }
+
+  /** The changes of one request, in their order. */
+  public static List<ProductChangeRow> ofRequest(Connection connection, UUID id)
+      throws SQLException {
+    return TABLE.select(connection, "WHERE change_id = ? ORDER BY change_id, number", id);
+  }
+
+  /** The first changes after a number that people have requested. */
+  public static List<ProductChangeRow> requestedAfter(Connection connection, long after, int limit)
+      throws SQLException {
+    return TABLE.select(
+        connection,
+        "WHERE number IN (SELECT number FROM requested_changes WHERE number > ?"
+            + " ORDER BY number LIMIT ?) ORDER BY number",
+        after,
+        limit);
+  }
+
+  /** Like {@link #requestedAfter}, without the changes of pools. */
+  public static List<ProductChangeRow> ofProductsAfter(Connection connection, long after, int limit)
+      throws SQLException {
+    return TABLE.select(
+        connection,
+        "WHERE number IN (SELECT r.number FROM requested_changes r"
+            + " LEFT JOIN product_changes c ON c.number = r.number"
+            + " WHERE r.number > ? AND c.pool IS NULL ORDER BY r.number LIMIT ?) ORDER BY number",
+        after,
+        limit);
+  }
+}

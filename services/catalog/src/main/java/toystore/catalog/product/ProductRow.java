@@ -1,0 +1,347 @@
+package toystore.catalog.product;
+
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.times.Terms;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Product;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.checkout.StockMove;
+import toystore.protocol.codec.Added;
+import toystore.protocol.message.Stock;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.SaleTerms;
+
+/**
+ * A product or a pool, and its own stock. The constructor enforces {@code stocked = onHand + held +
+ * reserved + sold} and that no quantity is negative. The added fields are null while they have
+ * their defaults, so that replicas of different versions have equal rows during an upgrade.
+ *
+ * @param position the place of the product in listings. A retired product is in no listing, and has
+ *     the position {@code -1 - place}, so that it can return to its place
+ * @param stocked the total number of units that were ever stocked, with all corrections
+ * @param version increases by one with each change that clients can see
+ * @param shortfall the stocked units that a catalog with older files had to assume, because buyers
+ *     have them. Units that come back pay this debt before any is on hand again
+ * @param terms null for a plain product
+ */
+public record ProductRow(
+    String name,
+    int position,
+    long priceCents,
+    long stocked,
+    long onHand,
+    long held,
+    long sold,
+    long version,
+    @Added @Nullable Long reserved,
+    @Added @Nullable Long shortfall,
+    @Added @Nullable RestockPolicy restock,
+    @Added @Nullable Long customerLimit,
+    @Added @Nullable SaleTerms terms)
+    implements Article {
+  public ProductRow {
+    if (onHand < 0
+        || held < 0
+        || sold < 0
+        || units(reserved) < 0
+        || stocked != onHand + held + units(reserved) + sold) {
+      throw new IllegalStateException(
+          "the stock of '"
+              + name
+              + "' would not add up: "
+              + stocked
+              + " stocked, "
+              + onHand
+              + " on hand, "
+              + held
+              + " held, "
+              + sold
+              + " sold, "
+              + units(reserved)
+              + " reserved");
+    }
+    reserved = units(reserved) == 0 ? null : reserved;
+    shortfall = units(shortfall) == 0 ? null : shortfall;
+    restock = restock == RestockPolicy.AUTO ? null : restock;
+    customerLimit = units(customerLimit) == 0 ? null : customerLimit;
+    terms = SaleTerms.NONE.equals(terms) ? null : terms;
+  }
+
+  /** A product that refills itself, and has neither a limit nor reservations. */
+  public ProductRow(
+      String name,
+      int position,
+      long priceCents,
+      long stocked,
+      long onHand,
+      long held,
+      long sold,
+      long version) {
+    this(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  private static long units(@Nullable Long number) {
+    return number == null ? 0 : number;
+  }
+
+  public long reservedUnits() {
+    return units(reserved);
+  }
+
+  /** Whether this row is a pool. */
+  public boolean pool() {
+    return terms != null && terms.pool();
+  }
+
+  /** Whether this row is a pool, or a product that has ever used one. */
+  public boolean shared() {
+    return terms != null && (terms.pool() || terms.versionOffset() != null);
+  }
+
+  /** Whether pools or sale times have a say in a purchase of this product. */
+  public boolean needsBasket() {
+    return terms != null
+        && (!terms.uses().isEmpty() || terms.opensAtMs() != null || terms.closesAtMs() != null);
+  }
+
+  @Override
+  public long unitsPerCustomer() {
+    return units(customerLimit);
+  }
+
+  /** Whether the catalog restocks this product when it is sold out. */
+  public boolean refills() {
+    return restock == null && !retired();
+  }
+
+  /** Whether this many units would be on hand if all open holds were released. */
+  public boolean mayCover(int quantity) {
+    return onHand + held >= quantity;
+  }
+
+  public ProductRow hold(int quantity) {
+    return plus(-quantity, quantity, 0, 0).changed(version + 1, shortfall);
+  }
+
+  public ProductRow settle(int quantity) {
+    return plus(0, -quantity, 0, quantity);
+  }
+
+  public ProductRow release(int quantity) {
+    return plus(0, -quantity, 0, 0).restock(quantity);
+  }
+
+  /**
+   * Moves units as a record of the journal says. If the order replicas got older files, the product
+   * may have fewer units than the record names. The catalog then moves those that it has, and
+   * {@code toyctl verify} reports the difference.
+   */
+  public ProductRow move(StockMove.Way way, int quantity) {
+    long moved =
+        Math.min(quantity, way.reserved() < 0 ? reservedUnits() : way.sold() < 0 ? sold : held);
+    ProductRow after =
+        plus(0, way.taken() > 0 ? -moved : 0, way.reserved() * moved, way.sold() * moved);
+    return way.taken() < 0 ? after.restock(moved) : after;
+  }
+
+  /** Sets the units on hand. They are known now, so a shortfall ends. */
+  public ProductRow restockTo(long wanted) {
+    return plus(wanted - onHand, 0, 0, 0).changed(version + 1, null);
+  }
+
+  /** Whether the product is no longer sold. */
+  @Override
+  public boolean retired() {
+    return position < 0;
+  }
+
+  /** The place in listings that the product has, or had before it was retired. */
+  public int place() {
+    return retired() ? -1 - position : position;
+  }
+
+  /** Adds or removes units on hand. Added units first cover the shortfall. */
+  public ProductRow restock(long quantity) {
+    long paid = Math.clamp(quantity, 0, units(shortfall));
+    return plus(quantity - paid, 0, 0, 0).changed(version + 1, units(shortfall) - paid);
+  }
+
+  public ProductRow withPrice(long newPriceCents) {
+    return at(name, position, newPriceCents, version + 1);
+  }
+
+  public ProductRow retire() {
+    return at(name, -1 - place(), priceCents, version + 1);
+  }
+
+  /** Ends the retirement. */
+  public ProductRow sellAgain(long newPriceCents, long quantity) {
+    return at(name, place(), newPriceCents, version).restock(quantity);
+  }
+
+  public ProductRow withName(String newName) {
+    return at(newName, position, priceCents, version);
+  }
+
+  public ProductRow withVersionFrom(long least) {
+    return at(name, position, priceCents, Math.max(version, least));
+  }
+
+  public ProductRow nextVersion() {
+    return changed(version + 1, shortfall);
+  }
+
+  /** Sets the rules that are not null. */
+  public ProductRow withRules(@Nullable RestockPolicy policy, @Nullable Long limit) {
+    return new ProductRow(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        reserved,
+        shortfall,
+        policy == null ? restock : policy,
+        limit == null ? customerLimit : limit,
+        terms);
+  }
+
+  /** Sets the terms, and keeps the version. Nothing in a pool refills itself. */
+  public ProductRow withTerms(SaleTerms next) {
+    return new ProductRow(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        reserved,
+        shortfall,
+        next.pool() || !next.uses().isEmpty() ? RestockPolicy.NEVER : restock,
+        customerLimit,
+        next);
+  }
+
+  /**
+   * A product without stock. The catalog adds it if an order contains the name of a product that
+   * the catalog does not have.
+   */
+  public static ProductRow unknown(String name, int position, long priceCents) {
+    return new ProductRow(name, position, priceCents, 0, 0, 0, 0, 0);
+  }
+
+  /**
+   * Like {@link #unknown}, for a pool. Its times and its queue are unknown too, so it is closed.
+   */
+  public static ProductRow unknownPool(String name, int position) {
+    return unknown(name, position, 0).withTerms(Terms.UNKNOWN_POOL);
+  }
+
+  /**
+   * Holds pieces that a buyer already has. If too few pieces are on hand, the missing pieces are
+   * added to the stocked pieces.
+   *
+   * @param soldVersion the product version in the order; clients may have seen it, so the returned
+   *     row has a greater version
+   * @param asShortfall whether the missing pieces are recorded, which older replicas do not do
+   */
+  public ProductRow holdLate(int quantity, long soldVersion, boolean asShortfall) {
+    long taken = Math.min(onHand, quantity);
+    return plus(-taken, quantity, 0, 0)
+        .changed(
+            Math.max(version, soldVersion) + 1,
+            units(shortfall) + (asShortfall ? quantity - taken : 0));
+  }
+
+  private ProductRow plus(long toHand, long toHeld, long toReserved, long toSold) {
+    return new ProductRow(
+        name,
+        position,
+        priceCents,
+        stocked + toHand + toHeld + toReserved + toSold,
+        onHand + toHand,
+        held + toHeld,
+        sold + toSold,
+        version,
+        reservedUnits() + toReserved,
+        shortfall,
+        restock,
+        customerLimit,
+        terms);
+  }
+
+  private ProductRow at(String newName, int newPosition, long newPriceCents, long newVersion) {
+    return new ProductRow(
+        newName,
+        newPosition,
+        newPriceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        newVersion,
+        reserved,
+        shortfall,
+        restock,
+        customerLimit,
+        terms);
+  }
+
+  private ProductRow changed(long newVersion, @Nullable Long newShortfall) {
+    return new ProductRow(
+        name,
+        position,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        newVersion,
+        reserved,
+        newShortfall,
+        restock,
+        customerLimit,
+        terms);
+  }
+
+  /** What clients see of a product that has never used a pool; see {@link EffectiveProduct}. */
+  public Product.Versioned product() {
+    return new Product.Versioned(
+        new Product(name, new Price(priceCents), onHand), version, retired());
+  }
+
+  public Stock stock() {
+    return new Stock(
+        name,
+        priceCents,
+        stocked,
+        onHand,
+        held,
+        sold,
+        version,
+        retired(),
+        reserved,
+        shortfall,
+        restock,
+        customerLimit,
+        terms);
+  }
+}

@@ -1,0 +1,103 @@
+package toystore.catalog.product;
+
+import io.helidon.webserver.http.ServerRequest;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import toystore.node.http.RequestParameters;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.ProductName;
+
+/**
+ * Selects the products or pools of a list.
+ *
+ * @param words what a name must contain, in the form of {@link #plain}
+ * @param pool the pool that a product must use, or null
+ */
+public record RowFilter(List<String> words, @Nullable String pool)
+    implements Predicate<ProductRow> {
+  public static final RowFilter ALL = new RowFilter(List.of(), null);
+
+  /** A search holds the lock of the state only for so many rows at a time. */
+  private static final int ROWS_PER_READ = 1_000;
+
+  private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
+  private static final Pattern SIGN = Pattern.compile("[^ -~]");
+
+  /**
+   * Letters and signs that Unicode does not split into a plain letter and an accent. The pages have
+   * the same table in search.js.
+   */
+  private static final Map<String, String> PLAIN =
+      Map.ofEntries(
+          Map.entry("ß", "ss"),
+          Map.entry("æ", "ae"),
+          Map.entry("œ", "oe"),
+          Map.entry("þ", "th"),
+          Map.entry("ø", "o"),
+          Map.entry("ł", "l"),
+          Map.entry("đ", "d"),
+          Map.entry("ð", "d"),
+          Map.entry("ħ", "h"),
+          Map.entry("ı", "i"),
+          Map.entry("ς", "σ"),
+          Map.entry("’", "'"),
+          Map.entry("–", "-"));
+
+  public static RowFilter of(ServerRequest request) {
+    return of(RequestParameters.text(request, "search"), RequestParameters.text(request, "pool"));
+  }
+
+  static RowFilter of(@Nullable String search, @Nullable String pool) {
+    return new RowFilter(
+        search == null ? List.of() : List.of(plain(search).strip().split(" +", -1)), pool);
+  }
+
+  /** A text without letter case and accents. */
+  private static String plain(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) > '~') {
+        String split = Normalizer.normalize(text, Normalizer.Form.NFKD);
+        String bare = ProductName.ignoringCase(ACCENTS.matcher(split).replaceAll(""));
+        return SIGN.matcher(bare)
+            .replaceAll(sign -> PLAIN.getOrDefault(sign.group(), sign.group()));
+      }
+    }
+    return text.toLowerCase(Locale.ROOT);
+  }
+
+  @Override
+  public boolean test(ProductRow row) {
+    return (pool == null
+            || row.saleTerms().uses().stream().map(PoolUse::name).anyMatch(pool::equals))
+        && (words.isEmpty() || words.stream().allMatch(plain(row.name())::contains));
+  }
+
+  /** Reads the rows after a place in listing order. */
+  @FunctionalInterface
+  public interface Rows {
+    List<ProductRow> after(int place, int limit);
+  }
+
+  /** The selected rows after a place. Fewer than {@code limit} only if no more follow. */
+  @SuppressWarnings("ThreadPriorityCheck")
+  public List<ProductRow> page(Rows rows, int after, int limit) {
+    if (equals(ALL)) {
+      return rows.after(after, limit);
+    }
+    List<ProductRow> page = new ArrayList<>();
+    List<ProductRow> read = rows.after(after, ROWS_PER_READ);
+    while (!read.isEmpty() && page.size() < limit) {
+      read.stream().filter(this).limit(limit - page.size()).forEach(page::add);
+      // Nothing preempts a virtual thread, and purchases may wait for its core.
+      Thread.yield();
+      read = rows.after(read.getLast().place(), ROWS_PER_READ);
+    }
+    return page;
+  }
+}

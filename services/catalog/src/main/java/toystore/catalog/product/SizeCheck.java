@@ -1,0 +1,52 @@
+package toystore.catalog.product;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.message.ProductChanges;
+import toystore.protocol.pool.Article;
+import toystore.protocol.pool.CatalogSize;
+
+/**
+ * Refuses new rows and uses that would grow the catalog beyond {@link CatalogSize}. A catalog that
+ * is too large already accepts every other change.
+ */
+public final class SizeCheck {
+  private final Function<String, @Nullable Article> rows;
+  private final LongSupplier bytes;
+
+  public SizeCheck(Function<String, @Nullable Article> rows, LongSupplier bytes) {
+    this.rows = rows;
+    this.bytes = bytes;
+  }
+
+  /** Throws an {@link ApiException} with status 409 if the changes do not fit. */
+  public void check(List<ProductChanges.Change> changes) {
+    long growth = growth(changes);
+    long after = bytes.getAsLong() + growth;
+    if (growth > 0 && after > CatalogSize.MAX_BYTES) {
+      throw new ApiException(409, "the catalog is full: " + CatalogSize.refusal(after));
+    }
+  }
+
+  private long growth(List<ProductChanges.Change> changes) {
+    Map<String, @Nullable List<PoolUse>> usesAfter = new HashMap<>();
+    for (ProductChanges.Change change : changes) {
+      Article row = rows.apply(change.name());
+      List<PoolUse> uses =
+          usesAfter.getOrDefault(
+              change.name(), row == null || row.terms() == null ? null : row.saleTerms().uses());
+      boolean pool = change.action() == ProductChanges.Action.ADD_POOL;
+      usesAfter.put(change.name(), CatalogSize.usesAfter(pool ? List.of() : uses, change.terms()));
+    }
+    return usesAfter.keySet().stream()
+        .mapToLong(
+            name -> CatalogSize.of(name, usesAfter.get(name)) - CatalogSize.of(rows.apply(name)))
+        .sum();
+  }
+}

@@ -1,0 +1,107 @@
+package toystore.catalog.recovery;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.ProductChangeRow;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.state.CatalogPage;
+import toystore.catalog.state.CatalogRowChange;
+import toystore.catalog.state.CatalogStateMachine;
+import toystore.catalog.state.OtherCatalogs;
+import toystore.db.log.LogPosition;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.ProductChangeLine;
+import toystore.protocol.message.Stock;
+
+/** Reads the products of a backup for a catalog that is being restored. */
+public final class CatalogBackup implements OtherCatalogs {
+  /**
+   * The number that is added to the version of each product. After the backup, clients may have
+   * seen later versions, with other quantities than the restored store will have. This number
+   * avoids these versions even with a wrong clock; see {@link CatalogStateMachine#isJustRestored}.
+   */
+  public static final long VERSIONS_AFTER_BACKUP = 1_000_000_000;
+
+  private final Path directory;
+  private @Nullable ChangesFile changes;
+
+  /** Creates a source that opens no file yet. */
+  public CatalogBackup(Path directory) {
+    this.directory = directory;
+  }
+
+  /**
+   * Returns all products in one page. The stock accounts for exactly the orders in the backup. If
+   * the order replicas have later orders, the catalog accounts for them before it sells.
+   */
+  @Override
+  public CatalogPage fetch(String member, EndedHoldKey after) throws IOException {
+    BackupFiles backup = BackupFiles.open(directory);
+    BackupManifest manifest = backup.manifest();
+    List<ProductRow> products = new ArrayList<>();
+    for (Stock stock : backup.products()) {
+      ProductRow product =
+          new ProductRow(
+              stock.name(),
+              products.size(),
+              stock.priceCents(),
+              stock.stocked(),
+              stock.onHand(),
+              stock.held(),
+              stock.sold(),
+              stock.version() + VERSIONS_AFTER_BACKUP,
+              stock.reserved(),
+              stock.shortfall(),
+              stock.restock(),
+              stock.limit(),
+              stock.terms());
+      products.add(stock.retired() ? product.retire() : product);
+    }
+    return CatalogPage.at(
+        new LogPosition(1, manifest.products().logIndex()),
+        new CatalogRowChange.Time(
+            0,
+            CatalogStateMachine.RESTORED_HORIZON_MS,
+            manifest.orders().count(),
+            manifest.journal() == null ? null : manifest.journal().count()),
+        new CatalogRowChange.Replaced(products, List.of()),
+        List.of());
+  }
+
+  /**
+   * Returns the next page; the file can only be read from its beginning to its end. A backup of
+   * format 1 does not contain the ids of the requests, so a request from before the backup has an
+   * effect again if it is repeated after the restore.
+   */
+  @Override
+  public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
+      throws IOException {
+    ChangesFile file = changes == null ? BackupFiles.open(directory).changes() : changes;
+    List<ProductChangeLine> page;
+    do {
+      page = file.nextPage();
+    } while (!page.isEmpty() && page.getLast().number() <= after);
+    if (page.isEmpty()) {
+      file.close();
+    }
+    changes = page.isEmpty() ? null : file;
+    return page.stream()
+        .filter(change -> change.number() > after)
+        .map(
+            change ->
+                new ProductChangeRow(
+                    maxLogIndex,
+                    requireNonNullElse(change.changeId(), new UUID(0, change.number())),
+                    change.recorded()))
+        .toList();
+  }
+}

@@ -1,0 +1,68 @@
+package toystore.catalog.recovery;
+
+import java.io.IOException;
+import java.util.List;
+import toystore.catalog.hold.EndedHoldKey;
+import toystore.catalog.product.ProductChangeRow;
+import toystore.catalog.state.CatalogPage;
+import toystore.catalog.state.CatalogState;
+import toystore.catalog.state.OtherCatalogs;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.node.replica.PeerReader;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+
+/**
+ * Requests from another member the state that this catalog missed. A catalog does this if the
+ * leader has deleted the log entries that the catalog needs next. The other member sends all
+ * products, all open holds, and the ended holds that this catalog missed.
+ */
+public final class CatalogCatchUp implements OtherCatalogs {
+  public static final String PATH = "/missed";
+
+  /** The path at which a catalog returns its record of all changes of products. */
+  public static final String CHANGES_PATH = "/missed-changes";
+
+  private static final int NOT_FOUND = 404;
+
+  private final PeerReader peers;
+
+  public CatalogCatchUp(PeerReader peers) {
+    this.peers = peers;
+  }
+
+  /** The response to a request for the rows that follow a given key. */
+  public static CatalogPage page(CatalogState state, EndedHoldKey after) {
+    return state.missedAfter(after, MissedStateFetcher.PAGE_ROWS);
+  }
+
+  @Override
+  public CatalogPage fetch(String member, EndedHoldKey after) throws IOException {
+    return MessageCodec.fromCbor(
+        peers.get(member, PATH + "?after=" + after.logIndex() + "&hold=" + after.holdId()),
+        CatalogPage.class);
+  }
+
+  /** The response to a request for changes of products. */
+  public record Changes(List<ProductChangeRow> rows) {}
+
+  /** The response to a request for the changes after a number, up to an index of the log. */
+  public static Object changes(CatalogState state, long after, long maxLogIndex) {
+    return new Changes(state.changesAfter(after, maxLogIndex, MissedStateFetcher.PAGE_ROWS));
+  }
+
+  @Override
+  public List<ProductChangeRow> changes(String member, long after, long maxLogIndex)
+      throws IOException {
+    NodeReply reply =
+        peers.reply(member, CHANGES_PATH + "?after=" + after + "&index=" + maxLogIndex);
+    if (reply.status() == NOT_FOUND) {
+      // The member runs an older version of the store, which cannot change products.
+      return List.of();
+    }
+    if (!reply.ok()) {
+      throw new IOException(member + " responded with status " + reply.status());
+    }
+    return MessageCodec.fromCbor(reply.body(), Changes.class).rows();
+  }
+}

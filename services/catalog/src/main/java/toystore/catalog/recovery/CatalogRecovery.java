@@ -1,0 +1,132 @@
+package toystore.catalog.recovery;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import toystore.catalog.product.EffectiveProduct;
+import toystore.catalog.product.ProductRow;
+import toystore.catalog.state.CatalogState;
+import toystore.config.RecoveryFiles;
+import toystore.config.RecoveryFiles.Units;
+import toystore.db.storage.StorageException;
+import toystore.node.replica.ReplicaRecovery;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.RestockPolicy;
+
+/**
+ * The part of a catalog in a recovery from the last host. Its log and the order log may have ended
+ * at different moments, so the catalog keeps only what was stocked, and takes the rest from the
+ * orders.
+ */
+public final class CatalogRecovery {
+  private static final System.Logger LOG = System.getLogger(CatalogRecovery.class.getName());
+
+  private CatalogRecovery() {}
+
+  /** See {@link ReplicaRecovery.Reconciliation}. */
+  public static void reconcile(CatalogState state, long term, RecoveryFiles files)
+      throws IOException {
+    if (state.isEmpty()) {
+      throw new StorageException("it has no products. Restore a backup");
+    }
+    RecoveryFiles.Sales sales = files.sales();
+    List<String> warnings = new ArrayList<>();
+    List<ProductRow> products = recounted(state.products(), state.followed(), sales, warnings::add);
+    warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
+    files.warn(warnings);
+    state.replaceStock(term, products, sales.orders(), sales.records());
+  }
+
+  /**
+   * The products and pools after exactly these sales, without open holds.
+   *
+   * @param followed the number of records of the journal that the known rows reflect
+   */
+  public static List<ProductRow> recounted(
+      List<ProductRow> known, long followed, RecoveryFiles.Sales sales, Consumer<String> warnings) {
+    Map<String, ProductRow> rows = new LinkedHashMap<>();
+    known.forEach(row -> rows.put(row.name(), row));
+    new TreeMap<>(sales.products())
+        .forEach(
+            (name, units) ->
+                rows.putIfAbsent(
+                    name,
+                    ProductRow.unknown(name, rows.size(), units.priceCents())
+                        .withRules(RestockPolicy.NEVER, null)));
+    for (String name : new TreeSet<>(sales.pools().keySet())) {
+      if (rows.putIfAbsent(name, ProductRow.unknownPool(name, rows.size())) == null) {
+        warnings.accept(
+            "the catalog lacked the pool "
+                + name
+                + ", which is now closed. Restock it, set its terms, and remove its close");
+      }
+    }
+    rows.replaceAll(
+        (name, row) ->
+            recounted(
+                row,
+                (row.pool() ? sales.pools() : sales.products()).getOrDefault(name, Units.NONE),
+                warnings));
+    new TreeMap<>(sales.uses())
+        .forEach(
+            (name, uses) -> {
+              ProductRow product = requireNonNull(rows.get(name));
+              // A catalog that has followed the record knows these uses, or newer ones.
+              if (uses.number() >= followed
+                  && !Set.copyOf(uses.pools()).equals(Set.copyOf(product.saleTerms().uses()))) {
+                rows.put(name, EffectiveProduct.withUses(product, uses.pools(), rows::get));
+                warnings.accept(
+                    name
+                        + " uses the pools of its last sale, which the catalog did not know: "
+                        + String.join(", ", uses.pools().stream().map(PoolUse::name).toList()));
+              }
+            });
+    return List.copyOf(rows.values());
+  }
+
+  private static ProductRow recounted(ProductRow product, Units units, Consumer<String> warnings) {
+    long stocked = product.stocked() - requireNonNullElse(product.shortfall(), 0L);
+    long taken = units.sold() + units.reserved();
+    if (taken > stocked) {
+      warnings.accept(
+          "shortfall of "
+              + product.name()
+              + ": buyers have "
+              + (taken - stocked)
+              + " units more than the catalog has stocked; count the "
+              + (product.pool() ? "pool" : "product"));
+    }
+    if (product.sold() > units.sold()) {
+      warnings.accept(
+          "the catalog had counted "
+              + (product.sold() - units.sold())
+              + " more units of "
+              + product.name()
+              + " as sold than the orders have. Orders may be lost, and their units are on hand again");
+    }
+    return new ProductRow(
+        product.name(),
+        product.position(),
+        product.priceCents(),
+        Math.max(stocked, taken),
+        Math.max(0, stocked - taken),
+        0,
+        units.sold(),
+        product.version() + CatalogBackup.VERSIONS_AFTER_BACKUP,
+        units.reserved(),
+        Math.max(0, taken - stocked),
+        product.restock(),
+        product.customerLimit(),
+        product.terms());
+  }
+}

@@ -1,0 +1,17 @@
+package toystore.catalog.product;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+class RowFilterTest {
+  @ParameterizedTest
+  @CsvFileSource(resources = "searches.csv")
+  @DisplayName("The catalog finds the same names as a search in the browser")
+  void namesAreFound(String typed, String name, boolean found) {
+    assertThat(RowFilter.of(typed, null).test(new ProductRow(name, 0, 0, 0, 0, 0, 0, 1)))
+        .isEqualTo(found);
+  }
+}

@@ -1,0 +1,217 @@
+package toystore.frontend.checkout;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import toystore.client.Deadline;
+import toystore.config.StoreConfig;
+import toystore.frontend.leader.Attempt;
+import toystore.frontend.leader.Forwarder;
+import toystore.frontend.leader.NodeErrors;
+import toystore.node.admission.Cost;
+import toystore.node.admission.KnownSizes;
+import toystore.node.admission.MemoryBudget;
+import toystore.node.admission.Visit;
+import toystore.node.failure.OverloadedException;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.DeadlineItem;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+
+/** Lets the order leader decide what the journal records: checkouts and cancellations. */
+public final class CheckoutSender implements AutoCloseable {
+  private static final Duration MAX_PAUSE = Duration.ofMillis(100);
+
+  /** A request for which the leader had no room is taken to be this many times larger. */
+  private static final int GROWTH = 8;
+
+  /** This is no refusal: the call may be a repetition of one that had room, and an effect. */
+  private static final Attempt<CheckoutAnswer> NO_ROOM =
+      new Attempt.Undecided<>("too many requests to large checkouts wait");
+
+  private final LeaderClient orders;
+  private final Duration timeout;
+  private final Forwarder<CheckoutRequest, CheckoutAnswer> newSales;
+
+  /** A payment is confirmed even while the catalog is down, so it never waits behind a basket. */
+  private final Forwarder<CheckoutRequest, CheckoutAnswer> logOnly;
+
+  /**
+   * Returns and late payments need the catalog, but do not wait behind the crowd of new baskets.
+   */
+  private final Forwarder<CheckoutRequest, CheckoutAnswer> followUps;
+
+  /** The bytes that waiting requests may have. The queues limit only their number. */
+  private final MemoryBudget memory = new MemoryBudget();
+
+  /** What the requests to a checkout or with a key cost, as far as their answers have shown. */
+  private final KnownSizes<Object> sizes = new KnownSizes<>();
+
+  /** Whether a leader has accepted a batch, which proves that all replicas know checkouts. */
+  private volatile boolean accepted;
+
+  public CheckoutSender(LeaderClient orders, StoreConfig config) {
+    this.orders = orders;
+    this.timeout = config.http().requestDeadline();
+    this.newSales = new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+    this.followUps = new Forwarder<>("release-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+    this.logOnly = new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+  }
+
+  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  CheckoutAnswer decide(CheckoutRequest request) throws InterruptedException {
+    int bytes = request.bytes();
+    if (!memory.tryReserve(bytes)) {
+      throw new OverloadedException("too many large baskets wait");
+    }
+    try {
+      Deadline deadline = Visit.current().deadline(timeout);
+      CheckoutAnswer answer = forward(request, deadline);
+      return answer instanceof CheckoutAnswer.Lapsed
+              && request instanceof CheckoutRequest.Confirm confirm
+          ? forward(new CheckoutRequest.Retake(confirm.checkout()), deadline)
+          : answer;
+    } finally {
+      memory.release(bytes);
+    }
+  }
+
+  private CheckoutAnswer forward(CheckoutRequest request, Deadline deadline)
+      throws InterruptedException {
+    Forwarder<CheckoutRequest, CheckoutAnswer> lane =
+        switch (request) {
+          case CheckoutRequest.Create _, CheckoutRequest.Purchase _ -> newSales;
+          case CheckoutRequest.Confirm _, CheckoutRequest.Extend _ -> logOnly;
+          case CheckoutRequest.Cancel cancel -> cancel.restock() ? followUps : logOnly;
+          case CheckoutRequest.Release _, CheckoutRequest.Retake _ -> followUps;
+        };
+    return lane.decide(request, request instanceof CheckoutRequest.Keyed, deadline);
+  }
+
+  /**
+   * Sends each batch with one call. Only the leader knows the size of a checkout. A request for
+   * which it has no room goes to the back of the queue as a larger one, and at last travels alone.
+   */
+  private final class Batches
+      implements Batcher.Send<DeadlineItem<CheckoutRequest>, Attempt<CheckoutAnswer>> {
+    @Override
+    public Cost cost(DeadlineItem<CheckoutRequest> waiting) {
+      CheckoutRequest request = waiting.item();
+      UUID subject =
+          request instanceof CheckoutRequest.ToCheckout to
+              ? to.checkout()
+              : ((CheckoutRequest.Keyed) request).keyId();
+      return new Cost(subject, Math.max(request.bytes(), sizes.of(subject)));
+    }
+
+    @Override
+    public List<Attempt<CheckoutAnswer>> send(List<DeadlineItem<CheckoutRequest>> batch)
+        throws IOException {
+      List<Attempt<CheckoutAnswer>> attempts =
+          call(DeadlineItem.items(batch), DeadlineItem.latest(batch));
+      Set<Cost> tooLow = new HashSet<>();
+      List<CheckoutRow> seen = new ArrayList<>();
+      for (int i = 0; i < attempts.size(); i++) {
+        if (attempts.get(i).equals(NO_ROOM)) {
+          tooLow.add(cost(batch.get(i)));
+        } else if (attempts.get(i)
+            instanceof Attempt.Decided<CheckoutAnswer>(CheckoutAnswer.Done done)) {
+          seen.add(done.checkout());
+        }
+      }
+      tooLow.forEach(
+          cost -> sizes.assume(cost.subject(), Math.min(GROWTH * cost.bytes(), ByteBudget.BYTES)));
+      seen.forEach(checkout -> sizes.measured(checkout.id(), checkout.bytes()));
+      return attempts;
+    }
+  }
+
+  private List<Attempt<CheckoutAnswer>> call(List<CheckoutRequest> part, Deadline deadline)
+      throws IOException {
+    NodeReply reply = send(CheckoutPaths.POOL_REQUESTS, part, deadline);
+    return reply.status() == 404 ? callOlderLeader(part, deadline) : attempts(reply, part);
+  }
+
+  /**
+   * A node from before pools has answered. It need not be the leader, and it is soon upgraded, so
+   * every batch tries the new path first. Such a node could not read a request that waits.
+   */
+  private List<Attempt<CheckoutAnswer>> callOlderLeader(
+      List<CheckoutRequest> part, Deadline deadline) throws IOException {
+    List<CheckoutRequest> older = part.stream().filter(request -> !waits(request)).toList();
+    Iterator<Attempt<CheckoutAnswer>> answers =
+        older.isEmpty()
+            ? Collections.emptyIterator()
+            : attempts(send(CheckoutPaths.REQUESTS, older, deadline), older).iterator();
+    List<Attempt<CheckoutAnswer>> attempts = new ArrayList<>(part.size());
+    for (CheckoutRequest request : part) {
+      attempts.add(
+          waits(request)
+              ? new Attempt.Refused<>(NodeErrors.olderNode().problem())
+              : answers.next());
+    }
+    return attempts;
+  }
+
+  private static boolean waits(CheckoutRequest request) {
+    return request instanceof CheckoutRequest.Create create && create.waits() != null;
+  }
+
+  private NodeReply send(String path, List<CheckoutRequest> part, Deadline deadline) {
+    return orders.call(
+        path,
+        MessageCodec.toCbor(new CheckoutRequest.Batch(deadline.left().toMillis(), part)),
+        deadline);
+  }
+
+  private List<Attempt<CheckoutAnswer>> attempts(NodeReply reply, List<CheckoutRequest> part)
+      throws IOException {
+    if (reply.ok()) {
+      accepted = true;
+    } else if (accepted
+        && (reply.status() == 404 || reply.status() == CheckoutPaths.NOT_UPGRADED)) {
+      // This node is behind. The same call may have reached the leader before it, with effect.
+      throw new IOException("the order leader answered " + reply.status());
+    }
+    try {
+      byte[] body = NodeErrors.bodyOfMessage(reply);
+      return MessageCodec.fromCbor(body, CheckoutAnswer.Batch.class).answers().stream()
+          .map(CheckoutSender::attempt)
+          .toList();
+    } catch (ApiException e) {
+      if (e.status() != 503) {
+        throw e;
+      }
+      // An upgrade takes longer than a client should wait.
+      return Collections.nCopies(part.size(), new Attempt.Refused<>(e.problem()));
+    }
+  }
+
+  private static Attempt<CheckoutAnswer> attempt(CheckoutAnswer answer) {
+    return switch (answer) {
+      case CheckoutAnswer.Undecided(String why) -> new Attempt.Undecided<>(why);
+      case CheckoutAnswer.NoRoom _ -> NO_ROOM;
+      default -> new Attempt.Decided<>(answer);
+    };
+  }
+
+  @Override
+  public void close() {
+    newSales.close();
+    logOnly.close();
+    followUps.close();
+  }
+}

@@ -1,0 +1,72 @@
+package toystore.node.admission;
+
+import java.util.concurrent.Callable;
+import toystore.node.failure.OverloadedException;
+
+/**
+ * Limits the memory for one kind of long data to a sixteenth of the heap. Without this limit, any
+ * client could announce long bodies on thousands of connections and never send them, or ask for
+ * long answers and never read them.
+ */
+public final class MemoryBudget {
+  /**
+   * The maximum length, in bytes, of a message or body that needs no reservation. The heap that
+   * {@code ConnectionLimit} plans for each connection is large enough for a message of this length.
+   */
+  public static final int SHORT_BYTES = 4 << 10;
+
+  /** Longer data leaves a quarter of the budget to the rest. */
+  private static final int MEDIUM_BYTES = 64 << 10;
+
+  /** For messages and request bodies. */
+  public static final MemoryBudget RECEIVING = new MemoryBudget();
+
+  /** For answers to clients. */
+  public static final MemoryBudget SENDING = new MemoryBudget();
+
+  private final long maxBytes;
+  private long used;
+
+  public MemoryBudget() {
+    this(Runtime.getRuntime().maxMemory() / 16);
+  }
+
+  MemoryBudget(long maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  /**
+   * Reserves memory.
+   *
+   * @return whether the memory was reserved; false if too little memory is free
+   */
+  public boolean tryReserve(int bytes) {
+    return bytes <= SHORT_BYTES || add(bytes, bytes > MEDIUM_BYTES ? maxBytes / 4 * 3 : maxBytes);
+  }
+
+  public void release(int bytes) {
+    var _ = bytes <= SHORT_BYTES || add(-bytes, Long.MAX_VALUE);
+  }
+
+  private synchronized boolean add(int bytes, long limit) {
+    boolean fits = used + bytes <= limit;
+    used += fits ? bytes : 0;
+    return fits;
+  }
+
+  /**
+   * Reserves memory until some work has ended.
+   *
+   * @throws OverloadedException with this message if too little memory is free
+   */
+  public <T> T during(int bytes, String refusal, Callable<T> work) throws Exception {
+    if (!tryReserve(bytes)) {
+      throw new OverloadedException(refusal);
+    }
+    try {
+      return work.call();
+    } finally {
+      release(bytes);
+    }
+  }
+}

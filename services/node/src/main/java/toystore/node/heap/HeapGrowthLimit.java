@@ -1,0 +1,125 @@
+package toystore.node.heap;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import toystore.node.admission.Entrance;
+
+/**
+ * Keeps a heap small although its maximum is large. With the JVM profile {@code small}, the maximum
+ * heap of a catalog has room for the largest number of products, that of an order replica for
+ * Apache Ratis, and that of a front end for thousands of connections. The serial garbage collector
+ * would let every such heap grow to its maximum before it looks for garbage in the old generation.
+ */
+public final class HeapGrowthLimit implements AutoCloseable {
+  /** Below this number of bytes in the old generation, this class starts no collection. */
+  private static final long SMALL = 20L << 20;
+
+  private static final long INTERVAL_MS = 1_000;
+
+  /** Only the serial garbage collector has a memory pool with this name. */
+  private static final String OLD_GENERATION = "Tenured Gen";
+
+  /** A process counts as busy for this number of checks after the JVM has collected garbage. */
+  static final int BUSY_CHECKS = 5;
+
+  private final LongSupplier used;
+  private final LongSupplier collections;
+  private final Runnable collect;
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("heap-limit").factory());
+  private long usedAfterCollection;
+  private long seenCollections;
+  private int busyChecks;
+
+  /**
+   * Creates a limit that only {@link #enforce} checks.
+   *
+   * @param used returns the number of bytes in the old generation
+   * @param collections returns a number that grows while the process should not be stopped
+   * @param collect removes all garbage from the heap
+   */
+  HeapGrowthLimit(LongSupplier used, LongSupplier collections, Runnable collect) {
+    this.collections = collections;
+    this.used = used;
+    this.collect = collect;
+  }
+
+  /**
+   * Checks the heap of this process every second until the result is closed. With another garbage
+   * collector than the serial one, the check does nothing.
+   *
+   * <p>During a rush at this entrance, the heap is large instead ({@link RushHeap}).
+   */
+  public static HeapGrowthLimit startWith(Entrance entrance) {
+    boolean serial =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .anyMatch(pool -> pool.getName().equals(OLD_GENERATION));
+    RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
+    HeapGrowthLimit limit = start(() -> 0, rush::check);
+    entrance.whenRushBegins(() -> limit.timer.execute(rush::check));
+    return limit;
+  }
+
+  /**
+   * Like {@link #startWith}, but the heap may grow twice as large while the process is busy. On
+   * saturated cores, a full collection can stop a replica for as long as an election timeout.
+   */
+  public static HeapGrowthLimit startForReplica() {
+    List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
+    return start(
+        () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum(),
+        () -> false);
+  }
+
+  private static HeapGrowthLimit start(LongSupplier collections, BooleanSupplier rush) {
+    HeapGrowthLimit limit =
+        new HeapGrowthLimit(HeapGrowthLimit::oldGenerationBytes, collections, System::gc);
+    limit.timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    limit.timer.scheduleWithFixedDelay(
+        () -> {
+          if (!rush.getAsBoolean()) {
+            limit.enforce();
+          }
+        },
+        INTERVAL_MS,
+        INTERVAL_MS,
+        TimeUnit.MILLISECONDS);
+    return limit;
+  }
+
+  /** The number of bytes in the old generation of the serial garbage collector, or 0. */
+  static long oldGenerationBytes() {
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getName().equals(OLD_GENERATION)) {
+        return pool.getUsage().getUsed();
+      }
+    }
+    return 0;
+  }
+
+  /** Collects garbage if the old generation contains twice as much as after the last collection. */
+  void enforce() {
+    long now = used.getAsLong();
+    // A smaller number shows that the JVM has collected garbage by itself.
+    usedAfterCollection = Math.min(usedAfterCollection, now);
+    long collected = collections.getAsLong();
+    busyChecks = collected != seenCollections ? BUSY_CHECKS : Math.max(0, busyChecks - 1);
+    seenCollections = collected;
+    if (now > (busyChecks > 0 ? 2 : 1) * Math.max(SMALL, 2 * usedAfterCollection)) {
+      collect.run();
+      usedAfterCollection = used.getAsLong();
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdown();
+  }
+}

@@ -1,0 +1,138 @@
+package toystore.productfile;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import toystore.config.BadRows;
+import toystore.productfile.ProductCsv.Item;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
+
+/** Combines and checks the pools, sale times and queues that the rows of a file describe. */
+public final class ItemTerms {
+  /** The terms of a row that has none, with a value for each field. */
+  public static final TermsChange PLAIN =
+      new TermsChange(List.of(), TermsChange.NO_TIME, TermsChange.NO_TIME, false, 0);
+
+  private ItemTerms() {}
+
+  /**
+   * The terms after some rows have been applied in turn, with a value for each field.
+   *
+   * @param rows null for a row that does not exist
+   */
+  public static TermsChange after(@Nullable Item... rows) {
+    TermsChange all = PLAIN;
+    for (Item row : rows) {
+      TermsChange next = row == null || row.terms() == null ? TermsChange.NONE : row.terms();
+      all =
+          new TermsChange(
+              requireNonNullElse(next.uses(), all.uses()),
+              requireNonNullElse(next.opensAtMs(), all.opensAtMs()),
+              requireNonNullElse(next.closesAtMs(), all.closesAtMs()),
+              requireNonNullElse(next.queue(), all.queue()),
+              requireNonNullElse(next.pace(), all.pace()));
+    }
+    return all;
+  }
+
+  /** The fields of some terms that differ from others. The order of the pools does not count. */
+  public static TermsChange changed(TermsChange from, TermsChange to) {
+    return new TermsChange(
+        Set.copyOf(uses(from)).equals(Set.copyOf(uses(to))) ? null : to.uses(),
+        Objects.equals(from.opensAtMs(), to.opensAtMs()) ? null : to.opensAtMs(),
+        Objects.equals(from.closesAtMs(), to.closesAtMs()) ? null : to.closesAtMs(),
+        Objects.equals(from.queue(), to.queue()) ? null : to.queue(),
+        Objects.equals(from.pace(), to.pace()) ? null : to.pace());
+  }
+
+  public static List<PoolUse> uses(TermsChange terms) {
+    return requireNonNullElse(terms.uses(), List.of());
+  }
+
+  /**
+   * Checks the store that a file would leave behind.
+   *
+   * @param lines maps the name of each row to the number of its line
+   * @param stored the products and pools that the store has now, by name
+   * @param retired the names of those that are retired
+   * @throws ConfigException with the rows that the store would refuse
+   */
+  public static void check(
+      String file,
+      List<Item> rows,
+      Map<String, Integer> lines,
+      Map<String, Item> stored,
+      Set<String> retired) {
+    Map<String, Item> result = new LinkedHashMap<>();
+    rows.forEach(row -> result.put(row.name(), row.withTerms(after(stored.get(row.name()), row))));
+    stored.values().stream()
+        .filter(item -> !retired.contains(item.name()))
+        .forEach(item -> result.putIfAbsent(item.name(), item));
+    BadRows bad = new BadRows(file);
+    for (Item item : result.values()) {
+      List<String> queues =
+          uses(after(item)).stream()
+              .map(PoolUse::name)
+              .filter(pool -> Boolean.TRUE.equals(after(result.get(pool)).queue()))
+              .toList();
+      Integer line = lines.get(item.name());
+      if (queues.size() > 1) {
+        bad.add(
+            line != null
+                ? line
+                : queues.stream().mapToInt(pool -> lines.getOrDefault(pool, 1)).max().orElseThrow(),
+            "'%s' would use the queues of '%s' and '%s', but a product can use only one"
+                .formatted(item.name(), queues.get(0), queues.get(1)));
+      }
+      if (line != null) {
+        problems(item, stored.get(item.name()), result, retired).forEach(why -> bad.add(line, why));
+      }
+    }
+    bad.requireNone();
+  }
+
+  private static List<String> problems(
+      Item row, @Nullable Item stored, Map<String, Item> result, Set<String> retired) {
+    List<String> problems = new ArrayList<>();
+    if (stored != null && stored.pool() != row.pool()) {
+      problems.add(
+          "the store has a %s '%s', and pools and products share their names; correct is_pool or the name"
+              .formatted(stored.pool() ? "pool" : "product", row.name()));
+    }
+    TermsChange terms = after(row);
+    long opens = requireNonNull(terms.opensAtMs());
+    long closes = requireNonNull(terms.closesAtMs());
+    if (closes != TermsChange.NO_TIME && closes <= opens) {
+      problems.add(
+          "'%s' would close at %s, which is not after its opening at %s"
+              .formatted(row.name(), SaleTimes.format(closes), SaleTimes.format(opens)));
+    }
+    if (row.restock() == RestockPolicy.AUTO && !uses(terms).isEmpty()) {
+      problems.add("'" + row.name() + "' uses a pool, so its restock must be never or empty");
+    }
+    for (PoolUse use : uses(terms)) {
+      Item pool = result.get(use.name());
+      if (pool == null || !pool.pool()) {
+        problems.add(
+            "'%s' uses '%s', which is %s; a pool needs a row with is_pool yes"
+                .formatted(
+                    row.name(),
+                    use.name(),
+                    pool != null
+                        ? "a product"
+                        : retired.contains(use.name()) ? "retired" : "unknown"));
+      }
+    }
+    return problems;
+  }
+}

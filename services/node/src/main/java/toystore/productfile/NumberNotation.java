@@ -1,0 +1,193 @@
+package toystore.productfile;
+
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads numbers as people write them: with a decimal point or comma, with thousands separators, and
+ * prices with a currency. Most numbers have one meaning. For the others, such as {@code 1.200}, the
+ * other numbers of the file decide, so the caller first shows all of them to {@link #learn}.
+ */
+public final class NumberNotation {
+  static final String PRICE = "price";
+
+  /** {@link BigDecimal} needs minutes to parse a million digits. */
+  private static final int MAX_LENGTH = 100;
+
+  /** The sign for cents is missing, because it changes the amount. */
+  private static final String CURRENCY =
+      "([A-Z]{0,2}[\\p{Sc}&&[^¢￠]]|[A-Z]{3}|(?:kr|Fr)\\.?|zł|Kč|Ft|円|元)";
+
+  private static final Pattern MONEY =
+      Pattern.compile("(?s)" + CURRENCY + "\\h*(.*)|(.*?)\\h*" + CURRENCY);
+
+  /** Nearly all cells look like this, and need none of the slower patterns. */
+  private static final Pattern PLAIN = Pattern.compile("[0-9]{0,12}(\\.[0-9]{1,2})?");
+
+  private static final Pattern THREE_PLACES = Pattern.compile("[^.,]*[.,][0-9]{3}");
+
+  private enum Mark {
+    POINT('.', ','),
+    COMMA(',', '.');
+
+    private final char decimal;
+    private final Pattern number;
+
+    Mark(char decimal, char thousands) {
+      this.decimal = decimal;
+      this.number =
+          Pattern.compile(
+              "[-+]?(?:(?!0)\\d{1,3}([T\\h'’])\\d{3}(?:\\1\\d{3})*(?:[D]\\d*)?|(?:\\d+[D]?\\d*|[D]\\d+)(?:[eE][-+]?\\d{1,9})?)"
+                  .replace('T', thousands)
+                  .replace('D', decimal),
+              Pattern.UNICODE_CHARACTER_CLASS);
+    }
+
+    boolean fits(String text) {
+      return text.length() <= MAX_LENGTH && number.matcher(text).matches();
+    }
+
+    BigDecimal value(String text) {
+      return new BigDecimal(
+          text.replaceAll("[[.,\\h'’]&&[^" + decimal + "]]", "").replace(decimal, '.'));
+    }
+  }
+
+  private final boolean prefersPoint;
+
+  /** The decimal marks of the numbers that have one meaning. */
+  private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
+
+  /** The columns in which some number has neither point nor comma. */
+  private final Set<String> withoutMark = new HashSet<>();
+
+  /** The columns in which some number surely has three decimal places, such as 2400.000. */
+  private final Set<String> withThreePlaces = new HashSet<>();
+
+  private @Nullable String currency;
+
+  /**
+   * @param prefersPoint whether {@code 1.200} is a decimal number unless it has a currency
+   */
+  NumberNotation(boolean prefersPoint) {
+    this.prefersPoint = prefersPoint;
+  }
+
+  /**
+   * Reads a single amount of money.
+   *
+   * @throws IllegalArgumentException with a message for the user
+   */
+  public static BigDecimal amount(String text) {
+    return new NumberNotation(true).read(PRICE, text);
+  }
+
+  void learn(String column, String cell) {
+    boolean isPlain = PLAIN.matcher(cell).matches();
+    String text = isPlain ? cell : Cell.of(column, cell).number();
+    if (isPlain ? hasMark(text) : Mark.POINT.fits(text) != Mark.COMMA.fits(text)) {
+      marks.add(isPlain || Mark.POINT.fits(text) ? Mark.POINT : Mark.COMMA);
+      if (!isPlain && THREE_PLACES.matcher(text).matches()) {
+        withThreePlaces.add(column);
+      }
+    } else if (!text.isEmpty() && !hasMark(text)) {
+      withoutMark.add(column);
+    }
+  }
+
+  /**
+   * Reads a price, or a number of another column.
+   *
+   * @throws IllegalArgumentException if the cell is no number or its meaning is in doubt
+   */
+  BigDecimal read(String column, String cell) {
+    if (!cell.isEmpty() && PLAIN.matcher(cell).matches()) {
+      return new BigDecimal(cell);
+    }
+    if (cell.length() > MAX_LENGTH) {
+      throw new IllegalArgumentException(
+          "a " + column + " can have at most " + MAX_LENGTH + " characters");
+    }
+    Cell parts = Cell.of(column, cell);
+    String text = parts.number();
+    if (!Mark.POINT.fits(text) && !Mark.COMMA.fits(text)) {
+      throw notA(column, cell);
+    }
+    if (currency == null) {
+      currency = parts.currency();
+    } else if (parts.currency() != null && !currency.equals(parts.currency())) {
+      throw new IllegalArgumentException(
+          "'%s' is in %s, but an earlier price is in %s; a store has one currency"
+              .formatted(cell, parts.currency(), currency));
+    }
+    return Mark.POINT.fits(text) && Mark.COMMA.fits(text) && hasMark(text)
+        ? decide(column, text)
+        : (Mark.POINT.fits(text) ? Mark.POINT : Mark.COMMA).value(text);
+  }
+
+  /** Reads a number with exactly three digits after its only point or comma. */
+  private BigDecimal decide(String column, String text) {
+    Mark own = text.contains(".") ? Mark.POINT : Mark.COMMA;
+    Mark other = own == Mark.POINT ? Mark.COMMA : Mark.POINT;
+    if (marks.equals(Set.of(other))) {
+      return other.value(text);
+    }
+    // A program that writes three decimal places writes them in the whole column. A decimal
+    // point in the prices proves nothing: a person may still type 1.000 for a thousand units.
+    boolean isUniform = withThreePlaces.contains(column) && !withoutMark.contains(column);
+    boolean isPrice = column.equals(PRICE);
+    if (marks.isEmpty()
+        ? prefersPoint && currency == null && own == Mark.POINT
+        : marks.size() == 1 && (isPrice || isUniform)) {
+      return own.value(text);
+    }
+    throw new IllegalArgumentException(
+        "'%s' can mean %s or %s, and no other number shows which; write it in one of these ways"
+            .formatted(
+                text, other.value(text), own.value(text).stripTrailingZeros().toPlainString()));
+  }
+
+  private static boolean hasMark(String text) {
+    return text.contains(".") || text.contains(",");
+  }
+
+  static IllegalArgumentException notA(String column, String cell) {
+    return new IllegalArgumentException(
+        "'%s' is not a %s; a %2$s %s"
+            .formatted(
+                cell, column, column.equals(PRICE) ? "looks like 15.99" : "is a whole number"));
+  }
+
+  private record Cell(String number, @Nullable String currency) {
+    static Cell of(String column, String cell) {
+      if (cell.length() > MAX_LENGTH) {
+        return new Cell("", null);
+      }
+      String text = cell.replace('\u00a0', ' ').strip();
+      Matcher money = MONEY.matcher(text);
+      if (column.equals(PRICE) && money.matches()) {
+        boolean isBefore = money.group(1) != null;
+        String sign = money.group(isBefore ? 1 : 4);
+        if (!sign.matches("[A-Z]{3}") || isCurrencyCode(sign)) {
+          return new Cell(money.group(isBefore ? 2 : 3), sign);
+        }
+      }
+      return new Cell(text, null);
+    }
+
+    private static boolean isCurrencyCode(String code) {
+      try {
+        var _ = Currency.getInstance(code);
+        return true;
+      } catch (IllegalArgumentException _) {
+        return false;
+      }
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package toystore.productfile;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.config.ConfigException;
+import toystore.config.UnicodeText;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.pool.TermsChange;
+
+/** Reads and writes product files, which docs/reference/product-files.md describes. */
+public final class ProductCsv {
+  /** The largest number of products of a store. */
+  public static final int MAX_PRODUCTS = 100_000;
+
+  /** The most units that a product starts with, or that one change adds. */
+  public static final long MAX_QUANTITY = 1_000_000_000L;
+
+  /** The column of an export with the reserved units, which its quantity does not include. */
+  static final String RESERVED = "plus_reserved";
+
+  /** The columns of a file. The first three are required. */
+  public static final List<String> COLUMNS =
+      Stream.concat(
+              Stream.of("name", "price", "quantity", "restock", "limit", RESERVED),
+              TermsColumns.ALL.stream())
+          .toList();
+
+  /** A file with {@link #MAX_PRODUCTS} products and the longest names is smaller than this. */
+  private static final int MAX_MEBIBYTES = 64;
+
+  private ProductCsv() {}
+
+  /**
+   * One line of the file: a product or pool and its initial stock. A rule that the line omits is
+   * null.
+   */
+  public record Item(
+      String name,
+      Price price,
+      long quantity,
+      @Nullable RestockPolicy restock,
+      @Nullable Long limit,
+      boolean pool,
+      @Nullable TermsChange terms) {
+
+    public Item(
+        String name,
+        Price price,
+        long quantity,
+        @Nullable RestockPolicy restock,
+        @Nullable Long limit) {
+      this(name, price, quantity, restock, limit, false, null);
+    }
+
+    public Item(String name, Price price, long quantity) {
+      this(name, price, quantity, null, null);
+    }
+
+    /** The same row with other terms. Terms without any value become null. */
+    public Item withTerms(TermsChange other) {
+      return new Item(
+          name,
+          price,
+          quantity,
+          restock,
+          limit,
+          pool,
+          other.equals(TermsChange.NONE) ? null : other);
+    }
+  }
+
+  /**
+   * The products of a file.
+   *
+   * @param lines maps the name of each product to the number of its line
+   * @param columns those of {@link #COLUMNS} that the file has
+   * @param warnings what was passed over, or not read as it stands
+   * @param unreadTerms whether a column such as uses was passed over, because is_pool is missing
+   */
+  public record Content(
+      List<Item> items,
+      Map<String, Integer> lines,
+      Set<String> columns,
+      List<String> warnings,
+      boolean unreadTerms) {
+    /**
+     * The pools and then the products of a new store, checked as a whole. It needs at least one.
+     */
+    public List<Item> firstProducts(String fileName) {
+      if (items.isEmpty()) {
+        throw UnicodeText.invalid(fileName, 1, "there are no products", null);
+      }
+      ItemTerms.check(fileName, items, lines, Map.of(), Set.of());
+      return items.stream()
+          .sorted(Comparator.comparing(item -> !item.pool()))
+          .map(item -> item.withTerms(ItemTerms.changed(ItemTerms.PLAIN, ItemTerms.after(item))))
+          .toList();
+    }
+  }
+
+  /**
+   * Reads the products of a new store.
+   *
+   * @throws ConfigException if the file is missing or invalid; the message has a line for each of
+   *     the first bad rows
+   */
+  public static List<Item> read(Path file) {
+    return read(file, Map.of(), MAX_QUANTITY).firstProducts(file.toString());
+  }
+
+  /**
+   * Reads the products of a new store from a stream.
+   *
+   * @param fileName the name of the file in error messages
+   */
+  public static List<Item> read(InputStream in, String fileName) throws IOException {
+    return read(in, fileName, Map.of(), MAX_QUANTITY).firstProducts(fileName);
+  }
+
+  /**
+   * Reads any product file.
+   *
+   * @param titles maps some of {@link #COLUMNS} to their different names in the file. An empty name
+   *     turns an optional column off
+   * @throws ConfigException as {@link #read(Path)} does
+   */
+  public static Content read(Path file, Map<String, String> titles, long maxQuantity) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return read(in, file.toString(), titles, maxQuantity);
+    } catch (IOException e) {
+      throw new ConfigException(file + ": " + FailureText.reason(e), e);
+    }
+  }
+
+  private static Content read(
+      InputStream in, String fileName, Map<String, String> titles, long maxQuantity)
+      throws IOException {
+    String text =
+        UnicodeText.decode(
+            UnicodeText.bytes(in, fileName, "a product file", MAX_MEBIBYTES), fileName);
+    CsvTable table = CsvTable.find(fileName, text, ProductRows.wanted(titles));
+    try {
+      return new ProductRows(table, titles, null, maxQuantity).read();
+    } catch (ConfigException e) {
+      // An export that is a valid file with the user's titles is read as such a file.
+      boolean isPlain = titles.isEmpty() && table.has(ProductRows.wanted(titles));
+      ShopExport shop = isPlain ? null : ShopExport.find(fileName, text);
+      if (shop == null) {
+        if (!isPlain && titles.isEmpty()) {
+          ShopifyExport.refuseInventory(fileName, text);
+        }
+        throw e;
+      }
+      return new ProductRows(shop.table, titles, shop, maxQuantity).read();
+    }
+  }
+
+  /** The file that {@link #read} turns into these products, without the final line break. */
+  public static String text(List<Item> items) {
+    return text(items, null, CsvForm.COMMAS);
+  }
+
+  /**
+   * Like {@link #text(List)}.
+   *
+   * @param reserved the reserved units of each product, which reading adds to the quantity; null
+   *     for a file without that column
+   */
+  public static String text(List<Item> items, @Nullable Map<String, Long> reserved, CsvForm form) {
+    boolean hasRules = items.stream().anyMatch(i -> i.restock() != null || i.limit() != null);
+    boolean hasTerms = items.stream().anyMatch(i -> i.pool() || i.terms() != null);
+    TotalsRows totals = new TotalsRows();
+    List<List<Object>> rows = new ArrayList<>();
+    rows.add(
+        row(
+            COLUMNS.subList(0, hasRules ? 5 : 3),
+            hasTerms ? TermsColumns.ALL : List.of(),
+            reserved == null ? null : RESERVED));
+    for (Item item : items) {
+      String name = SpreadsheetText.escape(item.name(), form);
+      List<Object> cells =
+          List.of(
+              !item.pool() && totals.needsMark(item) ? "'" + name : name,
+              item.pool() ? "" : item.price().amount(),
+              item.quantity(),
+              Objects.toString(item.restock(), ""),
+              item.limit() == null ? "" : item.limit());
+      rows.add(
+          row(
+              cells.subList(0, hasRules ? 5 : 3),
+              hasTerms ? TermsColumns.cells(item, form) : List.of(),
+              reserved == null ? null : reserved.getOrDefault(item.name(), 0L)));
+    }
+    return form.text(rows);
+  }
+
+  private static List<Object> row(List<?> cells, List<?> terms, @Nullable Object last) {
+    List<Object> row = new ArrayList<>(cells);
+    row.addAll(terms);
+    if (last != null) {
+      row.add(last);
+    }
+    return row;
+  }
+}

@@ -1,0 +1,372 @@
+package toystore.productfile;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.config.BadRows;
+import toystore.config.ConfigException;
+import toystore.config.UnicodeText;
+import toystore.productfile.ProductCsv.Item;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.api.RestockPolicy;
+import toystore.protocol.api.Spelling;
+import toystore.protocol.pool.TermsChange;
+
+/** Turns the rows of one file into products, and refuses those that might be misread. */
+final class ProductRows {
+  private static final String NAME = "name";
+  private static final String PRICE = NumberNotation.PRICE;
+  private static final String QUANTITY = "quantity";
+  private static final String RESTOCK = "restock";
+  private static final String LIMIT = "limit";
+  private static final List<String> REQUIRED = List.of(NAME, PRICE, QUANTITY);
+
+  private static final int MAX_QUOTED = 200;
+
+  private static final Pattern DIGITS = Pattern.compile("[^\\p{L}]*\\p{Nd}[^\\p{L}]*");
+
+  private final CsvTable table;
+  private final Map<String, String> chosen;
+  private final @Nullable ShopExport shop;
+  private final long maxQuantity;
+  private final NumberNotation numbers = new NumberNotation(false);
+  private final TotalsRows totals = new TotalsRows();
+  private final TermsColumns terms = new TermsColumns();
+
+  /** Maps those of {@link ProductCsv#COLUMNS} that the file has to their indexes. */
+  private final Map<String, Integer> columns = new LinkedHashMap<>();
+
+  /** Maps {@link ProductName#ignoringCase} of each name to the number of its line. */
+  private final Map<String, Integer> taken = new HashMap<>();
+
+  private final Map<String, Integer> lines = new HashMap<>();
+  private final List<Item> items = new ArrayList<>();
+
+  /** The indexes of the columns in which some row has a value. */
+  private final BitSet filledColumns = new BitSet();
+
+  private boolean unreadTerms;
+
+  /**
+   * Finds the columns.
+   *
+   * @param chosen what the user says that the file calls some columns
+   * @param shop the format of the file, or null if each row is a product
+   */
+  ProductRows(
+      CsvTable table, Map<String, String> chosen, @Nullable ShopExport shop, long maxQuantity) {
+    this.table = table;
+    this.chosen = chosen;
+    this.shop = shop;
+    this.maxQuantity = maxQuantity;
+    Map<String, String> titles = new HashMap<>(shop == null ? Map.of() : shop.titles());
+    titles.remove(RESTOCK, RESTOCK);
+    titles.putAll(chosen);
+    List<String> missing =
+        wanted(titles).stream().filter(title -> table.columns(title).isEmpty()).toList();
+    if (!missing.isEmpty()) {
+      String advice = shop == null || chosen.containsKey(QUANTITY) ? null : shop.whyNoStock();
+      throw invalid(
+          table.line(),
+          advice != null
+              ? advice
+              : "no column is called " + String.join(" or ", missing) + remedy());
+    }
+    // A shop's file may have a column of its own that is called Uses or Pace.
+    boolean event =
+        TermsColumns.ALL.stream().anyMatch(column -> !titles.getOrDefault(column, "").isEmpty())
+            || !table.columns(TermsColumns.IS_POOL).isEmpty()
+            || !table.columns("is pool").isEmpty();
+    for (String column : ProductCsv.COLUMNS) {
+      String title = titles.getOrDefault(column, column);
+      List<Integer> found = title.isEmpty() ? List.of() : table.columns(title);
+      if (found.isEmpty() && !titles.containsKey(column) && TermsColumns.ALL.contains(column)) {
+        // Passing over a column "Opens at" would open the sale at once.
+        found = table.columns(column.replace('_', ' '));
+      }
+      if (!event && TermsColumns.ALL.contains(column)) {
+        unreadTerms |= !found.isEmpty();
+        continue;
+      }
+      if (found.size() > 1) {
+        throw invalid(
+            table.line(),
+            "columns %d and %d are both called %s; rename one"
+                .formatted(found.get(0) + 1, found.get(1) + 1, title));
+      }
+      // With --columns quantity=Limit, that column is not the limit too.
+      if (!found.isEmpty() && !columns.containsValue(found.getFirst())) {
+        columns.put(column, found.getFirst());
+      }
+    }
+    if (event) {
+      refuseMistypedColumns(titles.keySet());
+    }
+  }
+
+  /** Passing over a mistyped column would open a sale at once, or sell beyond a pool. */
+  private void refuseMistypedColumns(Set<String> named) {
+    List<String> lacking =
+        ProductCsv.COLUMNS.stream()
+            .filter(column -> !columns.containsKey(column) && !named.contains(column))
+            .toList();
+    for (int i = 0; i < table.header().size(); i++) {
+      String title = table.header().get(i).strip();
+      String meant =
+          columns.containsValue(i) ? null : Spelling.nearest(title.replace(' ', '_'), lacking);
+      if (meant != null) {
+        throw invalid(
+            table.line(),
+            "the column %s looks like a mistyped %s; rename it, or pass over it with --columns %s="
+                .formatted(title, meant, meant));
+      }
+    }
+  }
+
+  /** The titles of the columns that a file must have. */
+  static List<String> wanted(Map<String, String> titles) {
+    return ProductCsv.COLUMNS.stream()
+        .filter(column -> REQUIRED.contains(column) || titles.containsKey(column))
+        .map(column -> titles.getOrDefault(column, column))
+        .filter(title -> !title.isEmpty())
+        .toList();
+  }
+
+  private String remedy() {
+    if (shop != null) {
+      return " in this export of " + shop.system() + "; add it, or name another with --columns";
+    }
+    return chosen.isEmpty()
+        ? "; below any title, the first line must be name,price,quantity in any order,"
+            + " unless --columns gives other names"
+        : "";
+  }
+
+  ProductCsv.Content read() throws IOException {
+    BadRows bad = new BadRows(table.fileName());
+    // Sorting a sheet together with its header moves products above the header.
+    table.forEachTitle(
+        (row, line) -> {
+          if ((DIGITS.matcher(cell(row, PRICE)).matches()
+                  || TermsColumns.isYes(cell(row, TermsColumns.IS_POOL)))
+              && DIGITS.matcher(cell(row, QUANTITY)).matches()) {
+            bad.add(
+                line,
+                "this looks like a product above the names of the columns in line "
+                    + table.line()
+                    + "; move or delete it");
+          }
+        });
+    // The second pass finds the malformed rows again.
+    table.forEachRow(new BadRows(table.fileName()), (row, _) -> learn(row));
+    table.forEachRow(bad, this::add);
+    bad.requireNone();
+    return new ProductCsv.Content(
+        items,
+        lines,
+        columns.keySet(),
+        Stream.concat(warnings().stream(), terms.warnings.lines().stream()).toList(),
+        unreadTerms);
+  }
+
+  private void learn(List<String> row) {
+    List.of(PRICE, QUANTITY, LIMIT, TermsColumns.PACE)
+        .forEach(column -> numbers.learn(column, cell(row, column)));
+    for (int i = 0; i < row.size(); i++) {
+      if (!row.get(i).isBlank()) {
+        filledColumns.set(i);
+      }
+    }
+    if (shop != null) {
+      shop.learn(row);
+    }
+  }
+
+  private List<String> warnings() {
+    List<String> header = table.header();
+    if (shop != null) {
+      String read =
+          columns.entrySet().stream()
+              .map(column -> column.getKey() + "=" + header.get(column.getValue()))
+              .collect(Collectors.joining(", "));
+      return Stream.concat(
+              Stream.of("the file is read as an export of " + shop.system() + ", with " + read),
+              shop.warnings.lines().stream())
+          .toList();
+    }
+    // A mistyped column limit must not go unnoticed.
+    String unused =
+        IntStream.range(0, header.size())
+            .filter(i -> !columns.containsValue(i))
+            .filter(i -> !header.get(i).isBlank() || filledColumns.get(i))
+            .mapToObj(i -> header.get(i).isBlank() ? "column " + (i + 1) : header.get(i))
+            .collect(Collectors.joining(", "));
+    return unused.isEmpty()
+        ? List.of()
+        : List.of(
+            "these columns are not read: "
+                + unused
+                + (unreadTerms
+                    ? "; pools and sale times are read only if the file has a column is_pool"
+                    : ""));
+  }
+
+  private void add(List<String> row, int line) {
+    requireWidth(row);
+    Map<String, String> cells = new HashMap<>();
+    columns.keySet().forEach(column -> cells.put(column, cell(row, column)));
+    if (shop != null && !shop.rewrite(row, cells, chosen)) {
+      return;
+    }
+    if (items.size() == ProductCsv.MAX_PRODUCTS) {
+      throw invalid(line, "a store can have at most " + ProductCsv.MAX_PRODUCTS + " products");
+    }
+    Item item = item(new RowCells(cells, columns), line);
+    items.add(item);
+    lines.put(item.name(), line);
+  }
+
+  private Item item(RowCells cells, int line) {
+    String written = cells.text(NAME);
+    boolean pool = Boolean.TRUE.equals(cells.optional(TermsColumns.IS_POOL, TermsColumns::yesOrNo));
+    boolean lacksNumber = cells.text(PRICE).isEmpty() || cells.text(QUANTITY).isEmpty();
+    // The totals of an export include rows that are left out, so no sum can prove them.
+    boolean lacksProof = lacksNumber || (shop != null && !written.startsWith("'"));
+    requireNoTotals(!pool && lacksProof && TotalsRows.isWordForTotal(written), written);
+    Price price =
+        cells.value(
+            PRICE,
+            text -> pool && text.isEmpty() ? new Price(0) : Price.of(numbers.read(PRICE, text)));
+    Long quantity = cells.value(QUANTITY, text -> whole(QUANTITY, text, maxQuantity));
+    boolean isMarked =
+        !pool
+            && price != null
+            && quantity != null
+            && totals.needsMark(new Item(written, price, quantity));
+    requireNoTotals(isMarked && !written.startsWith("'"), written);
+    String name =
+        cells.value(
+            NAME,
+            text -> unique(SpreadsheetText.unescape(isMarked ? text.substring(1) : text), line));
+    RestockPolicy restock =
+        cells.optional(RESTOCK, text -> RestockPolicy.named(text.toLowerCase(Locale.ROOT)));
+    Long limit = cells.optional(LIMIT, text -> whole(LIMIT, text, ProductCsv.MAX_QUANTITY));
+    long room = maxQuantity - (quantity == null ? 0 : quantity);
+    Long reserved = cells.optional(ProductCsv.RESERVED, text -> whole(QUANTITY, text, room));
+    TermsChange change =
+        terms.read(cells, pool, text -> whole(TermsColumns.PACE, text, TermsChange.MAX_PACE));
+    if (pool && price != null && price.cents() > 0) {
+      cells.refuse(PRICE, "a pool has no price; leave the cell empty");
+    }
+    if (pool && restock == RestockPolicy.AUTO) {
+      cells.refuse(RESTOCK, "a pool never refills itself; leave the cell empty");
+    }
+    if (name == null || price == null || quantity == null || !cells.problems.isEmpty()) {
+      // In an export, a row may have many lines, and no cell with its name.
+      boolean needsName = !written.isEmpty() && (shop != null || name == null);
+      throw new IllegalArgumentException(
+          String.join("; ", cells.problems)
+              + (needsName && written.length() <= MAX_QUOTED
+                  ? " (product '" + written + "')"
+                  : ""));
+    }
+    return new Item(
+        name,
+        price,
+        quantity + (reserved == null ? 0 : reserved),
+        pool ? null : restock,
+        limit,
+        pool,
+        change);
+  }
+
+  private String unique(String text, int line) {
+    String name = InputLimits.checkNewName(text);
+    Integer earlier = taken.putIfAbsent(ProductName.ignoringCase(name), line);
+    require(
+        earlier == null,
+        "'"
+            + name
+            + "' is listed twice, first in line "
+            + earlier
+            + "; letter case does not count");
+    return name;
+  }
+
+  /**
+   * A separator in a value without quotation marks, as in 1,499.00, moves all later cells. Empty
+   * cells at the end may differ from the header only where they cannot hide this.
+   */
+  private void requireWidth(List<String> row) {
+    int named = CsvTable.filled(table.header());
+    int filled = CsvTable.filled(row);
+    boolean isAsWide = row.size() == table.header().size();
+    boolean fits =
+        filled > named
+            ? isAsWide && !(table.separator() == ',' && DIGITS.matcher(row.get(named)).matches())
+            : isAsWide
+                || (filled == named && REQUIRED.stream().anyMatch(c -> index(c) == named - 1));
+    int expected = isAsWide ? named : table.header().size();
+    require(
+        fits,
+        "a row must have "
+            + expected
+            + " columns, not "
+            + row.size()
+            + (row.size() > expected
+                ? "; put a value that contains a separator in quotation marks"
+                : ""));
+  }
+
+  private static void requireNoTotals(boolean isTotals, String name) {
+    require(
+        !isTotals,
+        "'"
+            + name
+            + "' looks like a row of totals; delete the row, or if it is a product, put ' before"
+            + " its name");
+  }
+
+  private long whole(String column, String text, long most) {
+    BigDecimal number = numbers.read(column, text);
+    require(
+        number.signum() >= 0 && number.compareTo(BigDecimal.valueOf(most)) <= 0,
+        column + " must be from 0 to " + most);
+    if (number.stripTrailingZeros().scale() > 0) {
+      throw NumberNotation.notA(column, text);
+    }
+    return number.longValueExact();
+  }
+
+  private int index(String column) {
+    return columns.getOrDefault(column, Integer.MAX_VALUE);
+  }
+
+  private String cell(List<String> row, String column) {
+    return CsvTable.cell(row, index(column));
+  }
+
+  private ConfigException invalid(int line, String problem) {
+    return UnicodeText.invalid(table.fileName(), line, problem, null);
+  }
+
+  private static void require(boolean holds, String message) {
+    if (!holds) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+}

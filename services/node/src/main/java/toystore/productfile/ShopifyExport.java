@@ -1,0 +1,136 @@
+package toystore.productfile;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.config.UnicodeText;
+
+/**
+ * Shopify's product file. The rows of one product have the same handle, and only the first has the
+ * title and the status. Each row is a variant, or only a further picture.
+ */
+final class ShopifyExport extends ShopExport {
+  /** Shopify has renamed its columns, and files with both kinds of names are in use. */
+  static final List<List<String>> HEADERS =
+      List.of(List.of("Handle", "Title", "Variant Price"), List.of("URL handle", "Title", "Price"));
+
+  private static final List<String> INVENTORY_HEADER =
+      List.of("Handle", "Title", "Option1 Value", "SKU");
+
+  private static final String STOCK_ADVICE =
+      "add a column quantity to the export of the products, and fill it with the available units"
+          + " that this store may sell; Shopify exports them for each location under Products > Inventory";
+
+  private static final String TITLE = "Title";
+
+  private final String handle = title("Handle", "URL handle");
+  private final String price = title("Variant Price", "Price");
+  private final String stock = title("Variant Inventory Qty", "Inventory quantity", "quantity");
+  private final String tracker = title("Variant Inventory Tracker", "Inventory tracker");
+
+  private final Map<String, Listing> listings = new HashMap<>();
+  private final Set<String> withVariants = new HashSet<>();
+
+  private record Listing(String title, boolean isPublished) {}
+
+  ShopifyExport(CsvTable table) {
+    super(table);
+  }
+
+  @Override
+  String system() {
+    return "Shopify";
+  }
+
+  @Override
+  Map<String, String> titles() {
+    String restock =
+        title("restock", "Variant Inventory Policy", "Continue selling when out of stock");
+    return Map.of("name", TITLE, "price", price, "quantity", stock, "restock", restock);
+  }
+
+  @Override
+  @Nullable String whyNoStock() {
+    return has(stock)
+        ? null
+        : "this export of Shopify has no stock, as with several locations; " + STOCK_ADVICE;
+  }
+
+  /**
+   * Explains why Shopify's inventory file is not enough.
+   *
+   * @throws ConfigException if the text is such a file
+   */
+  static void refuseInventory(String fileName, String text) throws IOException {
+    CsvTable table = CsvTable.find(fileName, text, INVENTORY_HEADER);
+    if (table.has(INVENTORY_HEADER)) {
+      throw UnicodeText.invalid(
+          fileName,
+          table.line(),
+          "this looks like Shopify's inventory file, which has no prices; " + STOCK_ADVICE,
+          null);
+    }
+  }
+
+  @Override
+  void learn(List<String> row) {
+    String key = cell(row, handle);
+    if (!key.isEmpty() && !cell(row, TITLE).isEmpty()) {
+      listings.putIfAbsent(key, listing(row));
+    }
+    if (!key.isEmpty() && isVariant(row)) {
+      withVariants.add(key);
+    }
+  }
+
+  /** An active product that the online store does not show may be sold in other ways. */
+  private Listing listing(List<String> row) {
+    String status = cell(row, "Status").toLowerCase(Locale.ROOT);
+    return new Listing(
+        cell(row, TITLE),
+        status.isEmpty()
+            ? isYesOrEmpty(cell(row, "Published", "Published on online store"))
+            : status.equals("active") || status.equals("unlisted"));
+  }
+
+  @Override
+  boolean tracksStock(List<String> row) {
+    return !has(tracker) || !cell(row, tracker).isEmpty();
+  }
+
+  private boolean isVariant(List<String> row) {
+    return !(cell(row, price) + cell(row, stock) + options(row)).isEmpty();
+  }
+
+  private String options(List<String> row) {
+    return Stream.of("Option1 Value", "Option2 Value", "Option3 Value")
+        .map(option -> cell(row, option))
+        .filter(value -> !value.isEmpty() && !value.equalsIgnoreCase("Default Title"))
+        .collect(Collectors.joining(" / "));
+  }
+
+  @Override
+  @Nullable Offer offer(List<String> row, boolean ownPrice) {
+    String title = cell(row, TITLE);
+    if (!isVariant(row) && (title.isEmpty() || withVariants.contains(cell(row, handle)))) {
+      return null;
+    }
+    Listing listing = listings.getOrDefault(cell(row, handle), listing(row));
+    if (listing.title().isEmpty()) {
+      throw new IllegalArgumentException(
+          "the title is empty, and no row with the handle '" + cell(row, handle) + "' has one");
+    }
+    String options = options(row);
+    return new Offer(
+        (title.isEmpty() ? listing.title() : title) + (options.isEmpty() ? "" : " - " + options),
+        cell(row, price),
+        listing.isPublished());
+  }
+}

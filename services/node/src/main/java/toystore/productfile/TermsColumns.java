@@ -1,0 +1,90 @@
+package toystore.productfile;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import toystore.productfile.ProductCsv.Item;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.pool.SaleTimes;
+import toystore.protocol.pool.TermsChange;
+
+/** Reads and writes the columns of a product file for pools, sale times and queues. */
+final class TermsColumns {
+  static final String IS_POOL = "is_pool";
+  static final String USES = "uses";
+  static final String OPENS_AT = "opens_at";
+  static final String CLOSES_AT = "closes_at";
+  static final String QUEUE = "queue";
+  static final String PACE = "pace";
+  static final List<String> ALL = List.of(IS_POOL, USES, OPENS_AT, CLOSES_AT, QUEUE, PACE);
+
+  private static final Pattern YES = Pattern.compile("(?i)yes|y|true|1");
+  private static final Pattern NO = Pattern.compile("(?i)no|n|false|0");
+
+  private final ZoneId zone = ZoneId.systemDefault();
+  final ProductWarnings warnings = new ProductWarnings(5);
+
+  static boolean isYes(String text) {
+    return YES.matcher(text).matches();
+  }
+
+  static boolean yesOrNo(String text) {
+    if (!isYes(text) && !NO.matcher(text).matches()) {
+      throw new IllegalArgumentException("the cell must be yes or no");
+    }
+    return isYes(text);
+  }
+
+  /** The terms of a row, or null if it has none. */
+  @Nullable TermsChange read(RowCells cells, boolean pool, ToLongFunction<String> paceOf) {
+    List<PoolUse> uses =
+        cells.optional(USES, text -> UsesText.parse(SpreadsheetText.unescape(text)));
+    Long opens = cells.optional(OPENS_AT, text -> time(text, cells, "opens at "));
+    Long closes = cells.optional(CLOSES_AT, text -> time(text, cells, "closes at "));
+    Boolean queue = cells.optional(QUEUE, TermsColumns::yesOrNo);
+    Integer pace = cells.optional(PACE, text -> (int) paceOf.applyAsLong(text));
+    if (pool && uses != null && !uses.isEmpty()) {
+      cells.refuse(USES, "a pool cannot use another pool");
+    }
+    if (!pool && Boolean.TRUE.equals(queue)) {
+      cells.refuse(QUEUE, "only a pool can have a queue");
+    }
+    if (!pool && pace != null && pace > 0) {
+      cells.refuse(PACE, "only a pool can have a pace");
+    }
+    TermsChange terms =
+        pool
+            ? new TermsChange(null, opens, closes, queue, pace)
+            : new TermsChange(uses, opens, closes, null, null);
+    return terms.equals(TermsChange.NONE) ? null : terms;
+  }
+
+  private long time(String text, RowCells cells, String verb) {
+    TimeText time = TimeText.parse(text, zone);
+    if (time.isLocal()) {
+      warnings.add(
+          "a time without an offset is taken in the zone " + zone,
+          cells.text("name"),
+          verb + TimeText.format(time.ms(), zone));
+    }
+    return time.ms();
+  }
+
+  /** The cells for {@link #ALL}. */
+  static List<Object> cells(Item item, CsvForm form) {
+    TermsChange terms = requireNonNullElse(item.terms(), TermsChange.NONE);
+    return List.of(
+        item.pool() ? "yes" : "no",
+        item.pool() || terms.uses() == null
+            ? ""
+            : SpreadsheetText.escape(UsesText.format(terms.uses()), form),
+        requireNonNullElse(SaleTimes.format(terms.opensAtMs()), ""),
+        requireNonNullElse(SaleTimes.format(terms.closesAtMs()), ""),
+        !item.pool() || terms.queue() == null ? "" : terms.queue() ? "yes" : "no",
+        !item.pool() || terms.pace() == null ? "" : terms.pace());
+  }
+}

@@ -1,0 +1,64 @@
+package toystore.productfile;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.InputLimits;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.pool.SaleTimes;
+
+/**
+ * The pools of a product as people write them: {@code Hall}, {@code Hall=4}, {@code Saturday +
+ * Sunday}, or {@code none}. In a name, a backslash precedes each plus, equals sign and backslash.
+ */
+public final class UsesText {
+  private static final Pattern PART =
+      Pattern.compile("\\G((?:\\\\.|[^\\\\+=])++)(?:=\\s*([0-9]{1,9})\\s*)?(\\+|\\z)");
+
+  private UsesText() {}
+
+  /**
+   * Reads the pools.
+   *
+   * @throws IllegalArgumentException if the text is no list of different pools
+   */
+  public static List<PoolUse> parse(String text) {
+    List<PoolUse> uses = new ArrayList<>();
+    Matcher part = PART.matcher(text);
+    for (boolean more = !text.strip().equalsIgnoreCase(SaleTimes.NONE);
+        more;
+        more = !part.group(3).isEmpty()) {
+      if (!part.find()) {
+        throw new IllegalArgumentException(
+            "uses must be like Hall, Hall=4, Saturday + Sunday, or none; in a name, put \\ before"
+                + " each +, = and \\");
+      }
+      int units = part.group(2) == null ? 1 : Integer.parseInt(part.group(2));
+      try {
+        String name = InputLimits.checkName(part.group(1).replaceAll("\\\\(.)", "$1"));
+        uses.add(new PoolUse(name, InputLimits.checkQuantity(units)));
+      } catch (ApiException e) {
+        throw new IllegalArgumentException("in uses, each " + e.getMessage(), e);
+      }
+    }
+    if (uses.size() > PoolUse.MAX_POOLS
+        || uses.stream().map(use -> NameAppearance.of(use.name())).distinct().count()
+            < uses.size()) {
+      throw new IllegalArgumentException(
+          "uses can have at most " + PoolUse.MAX_POOLS + " pools, and each of them once");
+    }
+    return List.copyOf(uses);
+  }
+
+  /** Always writes the units, so that no name is taken for a number, a date or the word none. */
+  public static String format(List<PoolUse> uses) {
+    return uses.isEmpty()
+        ? SaleTimes.NONE
+        : uses.stream()
+            .map(use -> use.name().replaceAll("[\\\\+=]", "\\\\$0") + "=" + use.quantity())
+            .collect(Collectors.joining(" + "));
+  }
+}

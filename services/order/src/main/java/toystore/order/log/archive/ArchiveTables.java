@@ -1,0 +1,137 @@
+package toystore.order.log.archive;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
+import toystore.node.replica.RecordTable;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborWriter;
+import toystore.protocol.message.ArchivedOrders;
+
+/** The SQL of archived orders. The tables exist only after the first orders were archived. */
+public final class ArchiveTables {
+  private static final RecordTable<ArchivedOrder> ORDERS =
+      new RecordTable<>("archived_orders", ArchivedOrder.class);
+  private static final String SELECT_RANGES =
+      "SELECT end_number, first_number, hash, quantities, checksum FROM archived_ranges ";
+
+  private ArchiveTables() {}
+
+  /** Inserts what remains of orders. */
+  public static void writeOrders(Connection transaction, List<ArchivedOrder> orders)
+      throws SQLException {
+    ORDERS.insert(transaction, orders);
+  }
+
+  /** Inserts a range without its orders, and deletes the full rows of these orders. */
+  public static void writeRange(Connection transaction, ArchivedRange range) throws SQLException {
+    try (PreparedStatement insert =
+            transaction.prepareStatement("INSERT INTO archived_ranges VALUES (?, ?, ?, ?, ?)");
+        PreparedStatement delete =
+            transaction.prepareStatement("DELETE FROM orders WHERE number >= ? AND number < ?")) {
+      insert.setLong(1, range.end());
+      insert.setLong(2, range.first());
+      insert.setString(3, range.hash());
+      insert.setBytes(4, CborWriter.bytes(out -> out.list(range.quantities())));
+      insert.setLong(5, range.checksum());
+      insert.executeUpdate();
+      delete.setLong(1, range.first());
+      delete.setLong(2, range.end());
+      delete.executeUpdate();
+    }
+  }
+
+  public static @Nullable ArchivedOrder byNumber(Connection connection, long number)
+      throws SQLException {
+    return ORDERS.find(connection, "WHERE number = ?", number);
+  }
+
+  /** The first {@code limit} orders from a number on, in ascending order. */
+  public static List<ArchivedOrder> orders(Connection connection, long number, int limit)
+      throws SQLException {
+    return ORDERS.select(connection, "WHERE number >= ? ORDER BY number LIMIT ?", number, limit);
+  }
+
+  /** Returns those of the given holds to which an archived order refers. Reads all rows. */
+  public static Set<UUID> holdsWithOrder(Connection connection, Set<UUID> holds)
+      throws SQLException {
+    Map<Long, UUID> byDigest = new HashMap<>();
+    holds.forEach(hold -> byDigest.put(ArchivedOrder.digestOfHold(hold), hold));
+    Object digests = byDigest.keySet().toArray(Long[]::new);
+    Set<UUID> named = new HashSet<>();
+    for (ArchivedOrder order : ORDERS.select(connection, "WHERE hold_digest = ANY(?)", digests)) {
+      named.add(byDigest.get(order.holdDigest()));
+    }
+    return named;
+  }
+
+  /** The first {@code limit} ranges that end after an order number, in ascending order. */
+  public static List<ArchivedRange> ranges(Connection connection, long number, int limit)
+      throws SQLException {
+    List<ArchivedRange> ranges = new ArrayList<>();
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            SELECT_RANGES + "WHERE end_number > ? ORDER BY end_number LIMIT ?")) {
+      select.setLong(1, number);
+      select.setInt(2, limit);
+      try (ResultSet rows = select.executeQuery()) {
+        while (rows.next()) {
+          long first = rows.getLong(2);
+          List<ArchivedOrder> orders =
+              ORDERS.select(
+                  connection,
+                  "WHERE number >= ? AND number < ? ORDER BY number",
+                  first,
+                  rows.getLong(1));
+          ranges.add(
+              new ArchivedRange(
+                  first, rows.getString(3), quantities(rows), orders, rows.getLong(5)));
+        }
+      }
+    }
+    return ranges;
+  }
+
+  /** The sum of all ranges. */
+  public static ArchivedOrders summary(Connection connection) throws SQLException {
+    long count = 0;
+    String hash = ArchivedOrders.NONE.hash();
+    long checksum = 0;
+    Map<String, Long> sums = new HashMap<>();
+    try (PreparedStatement select =
+            connection.prepareStatement(SELECT_RANGES + "ORDER BY end_number");
+        ResultSet rows = select.executeQuery()) {
+      while (rows.next()) {
+        count = rows.getLong(1);
+        hash = rows.getString(3);
+        quantities(rows).forEach(sum -> sums.merge(sum.name(), sum.pieces(), Long::sum));
+        checksum ^= rows.getLong(5);
+      }
+    }
+    return new ArchivedOrders(count, hash, checksum, sums);
+  }
+
+  private static List<ArchivedRange.Quantity> quantities(ResultSet range) throws SQLException {
+    try {
+      return CborReader.read(range.getBytes(4), 0, in -> in.records(ArchivedRange.Quantity.class));
+    } catch (IOException e) {
+      // An IOException as the cause would count as a failure of the disk, and not as damage.
+      throw new DamagedFileException(
+          "the archived orders before "
+              + range.getLong(1)
+              + " have unreadable quantities: "
+              + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package toystore.order.log.archive;
+
+import java.nio.ByteBuffer;
+import java.util.UUID;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborValue;
+import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
+import toystore.protocol.message.PurchaseRequest;
+
+/**
+ * What remains of an archived order. A digest has 64 bits of a SHA-256 hash. That is enough,
+ * because a digest is compared only with the holds and purchases that have the same order id.
+ *
+ * @param holdDigest the digest of the id of the hold
+ * @param purchaseDigest the digest of the canonical name of the product, the quantity and the added
+ *     fields of the purchase
+ */
+public record ArchivedOrder(
+    long number, UUID orderId, long productVersion, long holdDigest, long purchaseDigest)
+    implements PlacedOrder, CborRecord {
+
+  static ArchivedOrder of(LoggedOrder order) {
+    return new ArchivedOrder(
+        order.number(),
+        order.orderId(),
+        order.productVersion(),
+        digestOfHold(order.holdId()),
+        digestOfPurchase(order.purchase()));
+  }
+
+  @Override
+  public boolean refersTo(UUID hold) {
+    return holdDigest == digestOfHold(hold);
+  }
+
+  @Override
+  public boolean matches(PurchaseRequest purchase) {
+    return purchaseDigest == digestOfPurchase(purchase);
+  }
+
+  static long digestOfHold(UUID hold) {
+    return digest(out -> out.id(hold));
+  }
+
+  private static long digestOfPurchase(PurchaseRequest purchase) {
+    byte[] required =
+        CborWriter.bytes(out -> out.text(purchase.name()).number(purchase.quantity()));
+    byte[] added = RecordCodec.addedBytes(purchase);
+    return digest(
+        ByteBuffer.allocate(required.length + added.length).put(required).put(added).flip());
+  }
+
+  static long digest(CborValue value) {
+    return digest(ByteBuffer.wrap(CborWriter.bytes(value)));
+  }
+
+  private static long digest(ByteBuffer bytes) {
+    return ByteBuffer.wrap(new RunningHash().next(RunningHash.initial(), bytes)).getLong();
+  }
+}

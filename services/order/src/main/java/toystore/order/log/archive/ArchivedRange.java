@@ -1,0 +1,66 @@
+package toystore.order.log.archive;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.TreeMap;
+import toystore.protocol.backup.OrderChain;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * What remains of the consecutive orders that one log entry has dropped. A replica writes, checks
+ * and fetches a range as a whole.
+ *
+ * @param first the number of the first order
+ * @param hash the running hash of the last order, in lower-case hex
+ * @param quantities the quantity of each product in these orders, sorted by name
+ * @param checksum a digest of all other components. It shows damage, because the running hash
+ *     cannot be computed from what remains
+ */
+public record ArchivedRange(
+    long first, String hash, List<Quantity> quantities, List<ArchivedOrder> orders, long checksum)
+    implements CborRecord {
+
+  /** The sum of the orders of one product. */
+  public record Quantity(String name, long pieces) implements CborRecord {}
+
+  public ArchivedRange {
+    quantities = List.copyOf(quantities);
+    orders = List.copyOf(orders);
+  }
+
+  /**
+   * Reduces orders to what must remain of them.
+   *
+   * @param before the running hash of the order before the first one
+   * @throws IOException if the orders do not continue this hash
+   */
+  public static ArchivedRange of(long first, String before, List<LoggedOrder> orders)
+      throws IOException {
+    OrderChain chain = new OrderChain(first, before);
+    for (LoggedOrder order : orders) {
+      chain.add(order);
+    }
+    List<Quantity> quantities =
+        new TreeMap<>(chain.quantities())
+            .entrySet().stream().map(sum -> new Quantity(sum.getKey(), sum.getValue())).toList();
+    List<ArchivedOrder> remains = orders.stream().map(ArchivedOrder::of).toList();
+    long checksum = checksum(first, chain.hash(), quantities, remains);
+    return new ArchivedRange(first, chain.hash(), quantities, remains, checksum);
+  }
+
+  private static long checksum(
+      long first, String hash, List<Quantity> quantities, List<ArchivedOrder> orders) {
+    return ArchivedOrder.digest(out -> out.number(first).text(hash).list(quantities).list(orders));
+  }
+
+  /** The number of the first order after this range. */
+  public long end() {
+    return first + orders.size();
+  }
+
+  /** Whether this range matches its checksum. */
+  public boolean isIntact() {
+    return checksum == checksum(first, hash, quantities, orders);
+  }
+}

@@ -1,0 +1,99 @@
+package toystore.order.log.catchup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.LogPosition;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.order.log.table.OrderRowChange;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.JournalFile;
+import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * Reads orders from a backup for a replica that is being restored. The replica installs them like
+ * orders from another replica, so it checks the running hash of each order.
+ */
+public final class OrderBackup implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
+  private final Path directory;
+  private @Nullable OrderFileReader reader;
+  private @Nullable JournalFile journal;
+
+  /** Creates a source that opens no file yet. */
+  public OrderBackup(Path directory) {
+    this.directory = directory;
+  }
+
+  /**
+   * Returns the next page. The files can only be read from the beginning to the end.
+   *
+   * @throws IOException if the backup is damaged or lacks orders
+   */
+  @Override
+  public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
+    BackupFiles backup = BackupFiles.open(directory);
+    BackupManifest.Orders expected = backup.manifest().orders();
+    BackupManifest.Journal stated = backup.manifest().journal();
+    if (reader == null && stated != null) {
+      journal = journal == null ? new JournalFile(directory, stated) : journal;
+      List<JournalRecord> records = journal.nextPage();
+      if (!records.isEmpty()) {
+        return new OrderPage(
+                LogPosition.NONE,
+                new OrderRowChange.Time(0, 0),
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                known)
+            .withJournal(known, records);
+      }
+      journal.close();
+    }
+    OrderFileReader rows = reader == null ? backup.orders() : reader;
+    reader = rows;
+    long end = Math.min(expected.count(), known.orders() + MissedStateFetcher.PAGE_ROWS);
+    List<LoggedOrder> page = new ArrayList<>(MissedStateFetcher.PAGE_ROWS);
+    for (long number = known.orders(); number < end; number++) {
+      LoggedOrder row = rows.next();
+      if (row == null) {
+        throw new IOException(directory + " lacks order " + number);
+      }
+      page.add(row);
+    }
+    boolean complete = end == expected.count();
+    if (complete) {
+      rows.close();
+      requireLast(page, expected);
+    }
+    // A new log begins after this position. Its time starts like the time of a new store, because
+    // no purchase and no hold from before the backup can reach it.
+    return new OrderPage(
+        new LogPosition(1, expected.logIndex()),
+        new OrderRowChange.Time(0, 0),
+        complete,
+        List.of(),
+        page,
+        List.of(),
+        new OrderPage.Key(0, end));
+  }
+
+  private void requireLast(List<LoggedOrder> page, BackupManifest.Orders expected)
+      throws IOException {
+    String last = page.isEmpty() ? RunningHash.START : page.getLast().hash();
+    if (!last.equals(expected.hash())) {
+      throw new IOException(
+          directory
+              + " ends with an order whose running hash is "
+              + last
+              + ", but the manifest states "
+              + expected.hash());
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package toystore.order.log.catchup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.LogPosition;
+import toystore.order.log.archive.ArchivedRange;
+import toystore.order.log.table.OrderRowChange;
+import toystore.protocol.codec.CborReader;
+import toystore.protocol.codec.CborWriter;
+import toystore.protocol.codec.RecordCodec;
+import toystore.protocol.codec.RecordShape;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
+
+/**
+ * The binary form of an {@link OrderPage}: one version byte, then about 110 bytes for each row. A
+ * store without archived orders uses version 1, which older versions of the store can read.
+ * Versions 1 and 2 never change. A page that uses an added field anywhere has version 3, which is
+ * its record as CBOR.
+ */
+public final class OrderPageCodec {
+  private static final int VERSION = 1;
+  private static final int VERSION_WITH_ARCHIVE = 2;
+  private static final byte VERSION_AS_RECORD = 3;
+  private static final RecordShape ROW = RecordShape.of(LoggedOrder.class);
+  private static final int MAX_NAME_BYTES = 1_024;
+
+  private OrderPageCodec() {}
+
+  public static byte[] encode(OrderPage page) {
+    return RecordShape.usesAddedFields(page) ? encodeAsRecord(page) : encodeFixed(page);
+  }
+
+  public static byte[] encodeAsRecord(OrderPage page) {
+    return CborWriter.bytes(VERSION_AS_RECORD, out -> RecordCodec.write(out, page));
+  }
+
+  private static byte[] encodeFixed(OrderPage page) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(128 * (page.rows().size() + 1));
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      boolean withArchive = page.next().archived() > 0;
+      out.writeByte(withArchive ? VERSION_WITH_ARCHIVE : VERSION);
+      out.writeLong(page.position().term());
+      out.writeLong(page.position().index());
+      out.writeLong(page.time().nowMs());
+      out.writeLong(page.time().prunedBeforeMs());
+      out.writeBoolean(page.complete());
+      out.writeInt(page.rows().size());
+      for (LoggedOrder row : page.rows()) {
+        writeRow(out, row);
+      }
+      out.writeInt(page.tombstones().size());
+      for (OrderRowChange.Tombstoned tombstone : page.tombstones()) {
+        writeUuid(out, tombstone.holdId());
+        out.writeLong(tombstone.timeMs());
+        out.writeLong(tombstone.logIndex());
+      }
+      if (withArchive) {
+        out.writeLong(page.next().archived());
+        out.writeLong(page.next().orders());
+        out.write(CborWriter.bytes(ranges -> ranges.list(page.ranges())));
+      }
+      out.flush();
+      return bytes.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory cannot fail", e);
+    }
+  }
+
+  /**
+   * Reads what {@link #encode} wrote.
+   *
+   * @throws IOException if the bytes are damaged, or have the format of another version of the
+   *     store
+   */
+  public static OrderPage decode(byte[] bytes) throws IOException {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      int version = in.readByte();
+      if (version == VERSION_AS_RECORD) {
+        return CborReader.read(bytes, 1, cbor -> cbor.record(OrderPage.class));
+      }
+      if (version != VERSION && version != VERSION_WITH_ARCHIVE) {
+        throw new IOException(
+            "a page of missed orders has version "
+                + version
+                + ", this node reads up to "
+                + VERSION_AS_RECORD);
+      }
+      LogPosition position = new LogPosition(in.readLong(), in.readLong());
+      OrderRowChange.Time time = new OrderRowChange.Time(in.readLong(), in.readLong());
+      boolean complete = in.readBoolean();
+      int rowCount = readCount(in, bytes.length);
+      List<LoggedOrder> rows = new ArrayList<>(rowCount);
+      for (int i = 0; i < rowCount; i++) {
+        rows.add(readRow(in));
+      }
+      int tombstoneCount = readCount(in, bytes.length);
+      List<OrderRowChange.Tombstoned> tombstones = new ArrayList<>(tombstoneCount);
+      for (int i = 0; i < tombstoneCount; i++) {
+        tombstones.add(new OrderRowChange.Tombstoned(readUuid(in), in.readLong(), in.readLong()));
+      }
+      OrderPage.Key next = new OrderPage.Key(0, rows.isEmpty() ? 0 : rows.getLast().number() + 1);
+      List<ArchivedRange> ranges = List.of();
+      if (version == VERSION_WITH_ARCHIVE) {
+        next = new OrderPage.Key(in.readLong(), in.readLong());
+        ranges = CborReader.read(in.readAllBytes(), 0, cbor -> cbor.records(ArchivedRange.class));
+      }
+      if (in.read() >= 0) {
+        throw new IOException("a page of missed orders is damaged: bytes follow its end");
+      }
+      return new OrderPage(position, time, complete, ranges, rows, tombstones, next);
+    }
+  }
+
+  /** Each element takes more than one byte, so a count above the number of bytes shows damage. */
+  private static int readCount(DataInputStream in, int bytes) throws IOException {
+    int count = in.readInt();
+    if (count < 0 || count > bytes) {
+      throw new IOException("a page of missed orders is damaged: " + count + " elements");
+    }
+    return count;
+  }
+
+  private static void writeRow(DataOutputStream out, LoggedOrder row) throws IOException {
+    for (RecordShape.Field field : ROW.fields().subList(0, ROW.required())) {
+      switch (requireNonNull(field.of(row))) {
+        case Long number -> out.writeLong(number);
+        case Integer number -> out.writeInt(number);
+        case UUID id -> writeUuid(out, id);
+        case String hash when field.column().equals("hash") ->
+            out.write(HexFormat.of().parseHex(hash));
+        case Object name -> {
+          byte[] text = ((String) name).getBytes(UTF_8);
+          out.writeShort(text.length);
+          out.write(text);
+        }
+      }
+    }
+  }
+
+  private static LoggedOrder readRow(DataInputStream in) throws IOException {
+    @Nullable Object[] values = new Object[ROW.fields().size()];
+    for (int i = 0; i < ROW.required(); i++) {
+      RecordShape.Field field = ROW.fields().get(i);
+      values[i] =
+          switch (field.type()) {
+            case Class<?> c when c == long.class -> in.readLong();
+            case Class<?> c when c == int.class -> in.readInt();
+            case Class<?> c when c == UUID.class -> readUuid(in);
+            default ->
+                field.column().equals("hash")
+                    ? RunningHash.hex(in.readNBytes(RunningHash.BYTES))
+                    : readName(in);
+          };
+    }
+    return (LoggedOrder) ROW.create(values);
+  }
+
+  private static String readName(DataInputStream in) throws IOException {
+    int length = in.readUnsignedShort();
+    if (length > MAX_NAME_BYTES) {
+      throw new IOException("a page of missed orders is damaged: a name of " + length + " bytes");
+    }
+    return new String(in.readNBytes(length), UTF_8);
+  }
+
+  private static void writeUuid(DataOutputStream out, UUID id) throws IOException {
+    out.writeLong(id.getMostSignificantBits());
+    out.writeLong(id.getLeastSignificantBits());
+  }
+
+  private static UUID readUuid(DataInputStream in) throws IOException {
+    return new UUID(in.readLong(), in.readLong());
+  }
+}

@@ -1,0 +1,11 @@
+package toystore.order.log.leader;
+
+import java.util.List;
+import toystore.client.Deadline;
+
+/** Decides a batch of requests while this replica leads. One feature can wrap that of another. */
+@FunctionalInterface
+public interface BatchDecider<R, A> {
+  /** Returns one answer for each request, in order. */
+  List<A> decide(List<R> requests, Deadline deadline) throws Exception;
+}

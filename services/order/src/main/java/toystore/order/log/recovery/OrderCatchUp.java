@@ -1,0 +1,35 @@
+package toystore.order.log.recovery;
+
+import java.io.IOException;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.node.replica.PeerReader;
+import toystore.order.log.OrderLog;
+import toystore.order.log.catchup.OrderPage;
+import toystore.order.log.catchup.OrderPageCodec;
+
+/**
+ * Requests from another member the orders that this replica missed. A replica does this if the
+ * leader has deleted the log entries that the replica needs next. The cost is proportional to what
+ * the replica missed.
+ */
+public final class OrderCatchUp implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
+  public static final String PATH = "/missed";
+
+  private final PeerReader peers;
+
+  public OrderCatchUp(PeerReader peers) {
+    this.peers = peers;
+  }
+
+  /** The response to a request for everything that follows what a replica has. */
+  public static byte[] page(OrderLog log, OrderPage.Key known) {
+    return OrderPageCodec.encode(log.missedAfter(known, MissedStateFetcher.PAGE_ROWS));
+  }
+
+  @Override
+  public OrderPage fetch(String member, OrderPage.Key known) throws IOException {
+    String query =
+        "?from=" + known.orders() + "&archived=" + known.archived() + "&journal=" + known.records();
+    return OrderPageCodec.decode(peers.get(member, PATH + query));
+  }
+}

@@ -1,0 +1,125 @@
+package toystore.order.log.recovery;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import toystore.config.RecoveryFiles;
+import toystore.config.RecoveryFiles.Units;
+import toystore.db.log.LogPosition;
+import toystore.db.storage.StorageException;
+import toystore.node.replica.MissedStateFetcher;
+import toystore.node.replica.ReplicaRecovery;
+import toystore.order.log.OrderLog;
+import toystore.order.log.table.LogPrefix;
+import toystore.protocol.api.PoolUse;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.StockMove;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.JournalChain;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.RestoreEffects;
+import toystore.protocol.message.LoggedOrder;
+
+/** The part of an order replica in a recovery from the last host. */
+public final class OrderRecovery {
+  private OrderRecovery() {}
+
+  /** See {@link ReplicaRecovery.Reconciliation}. Counts the units that the catalog must reflect. */
+  public static void reconcile(
+      OrderLog log, long term, RecoveryFiles.Task task, RecoveryFiles files) throws IOException {
+    long orders = log.head().orders();
+    JournalRecord record = log.journal().last();
+    if (record != null && record.ordersAfter() > orders) {
+      throw new StorageException(
+          "it was still copying missed orders from another replica, and has checkouts without their orders. Restore a backup");
+    }
+    LoggedOrder order = orders == 0 ? null : log.lookup().byNumber(orders - 1);
+    // An interrupted catch-up leaves rows from entries after the position.
+    long index =
+        Math.max(
+            log.applied().index(),
+            Math.max(
+                order == null ? 0 : order.logIndex(),
+                record == null ? 0 : record.stamp().logIndex()));
+    LogPosition position = new LogPosition(term, index + 1);
+    log.skip(position);
+    if (task == RecoveryFiles.Task.STORE) {
+      log.markRestored(position);
+    }
+    var _ = log.persist().join();
+    RestoreEffects.Reader effects = new RestoreEffects.Reader();
+    files.writeSales(sales(log, order == null ? 0 : order.placedAtMs(), effects::add));
+    files.writeEffects(effects.effects(System.currentTimeMillis()));
+  }
+
+  /** Reads all orders and records page by page, and checks their running hashes. */
+  private static RecoveryFiles.Sales sales(
+      OrderLog log, long lastOrderMs, Consumer<JournalRecord> reader) throws IOException {
+    Map<String, Units> units = new HashMap<>();
+    log.archiveSummary()
+        .quantities()
+        .forEach((name, sold) -> units.put(name, new Units(sold, 0, 0)));
+    RunningHash hasher = new RunningHash();
+    LogPrefix read = log.archivedPrefix();
+    while (read.orders() < log.head().orders()) {
+      List<LoggedOrder> page = log.lookup().after(read.orders() - 1, MissedStateFetcher.PAGE_ROWS);
+      if (page.isEmpty()) {
+        throw damaged(read);
+      }
+      for (LoggedOrder order : page) {
+        if (!read.isContinuedBy(hasher, order)) {
+          throw damaged(read);
+        }
+        read = LogPrefix.upTo(order);
+        units.merge(
+            ProductName.canonical(order.name()),
+            new Units(order.quantity(), 0, order.unitPriceCents()),
+            Units::then);
+      }
+    }
+    Map<String, RecoveryFiles.Uses> uses = new HashMap<>();
+    JournalChain chain = new JournalChain();
+    while (chain.next() < log.journal().count()) {
+      for (JournalRecord record : log.journal().page(chain.next(), log.journal().count())) {
+        chain.add(record);
+        reader.accept(record);
+        noteUses(record, uses);
+      }
+    }
+    Map<String, Units> pools = new HashMap<>();
+    chain
+        .units()
+        .forEach(
+            (name, moved) -> {
+              if (moved.pool()) {
+                pools.put(name, new Units(moved.ordered() - moved.returned(), moved.reserved(), 0));
+              } else {
+                units.merge(name, new Units(-moved.returned(), moved.reserved(), 0), Units::then);
+              }
+            });
+    return new RecoveryFiles.Sales(
+        log.head().orders(), chain.next(), lastOrderMs, units, pools, uses);
+  }
+
+  /** Only a record that takes units shows what its products use at that moment. */
+  private static void noteUses(JournalRecord record, Map<String, RecoveryFiles.Uses> uses) {
+    StockMove move = record.move();
+    for (int line = 0; move.way().taken() > 0 && line < move.lines().size(); line++) {
+      String product = move.lines().get(line).name();
+      List<PoolUse> pools = PoolShare.usesOf(move.shares(), line);
+      if (pools.isEmpty()) {
+        uses.remove(product);
+      } else {
+        uses.put(product, new RecoveryFiles.Uses(record.number(), pools));
+      }
+    }
+  }
+
+  private static StorageException damaged(LogPrefix intact) {
+    return new StorageException(
+        "order " + intact.orders() + " is damaged or missing in the H2 file. Restore a backup");
+  }
+}

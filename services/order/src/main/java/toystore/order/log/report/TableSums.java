@@ -1,0 +1,160 @@
+package toystore.order.log.report;
+
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.function.Consumer;
+import toystore.db.storage.Database;
+
+/**
+ * Keeps the sums of each whole block of a table's rows; see
+ * docs/internals/design/storage.md#sums-of-sales. Only the writer thread adds rows, and any thread
+ * may read.
+ */
+public final class TableSums {
+  public static final int BLOCK_ROWS = 4_096;
+
+  /** The rows of one query. H2 keeps a whole result in memory. */
+  public static final int STEP = 512;
+
+  private static final int BLOCKS_PER_TRANSACTION = 16;
+  private static final System.Logger LOG = System.getLogger(TableSums.class.getName());
+
+  /** A method of {@link RevenueTables}. */
+  private interface Rows {
+    long read(Connection connection, long from, long end, UnitCounter each) throws SQLException;
+  }
+
+  private final String table;
+  private final Rows rows;
+
+  /** Has the rows from {@link #first} until {@link #next}, which are in one block. */
+  private SumBlock open = new SumBlock();
+
+  private long first;
+  private long next;
+
+  private TableSums(Database database, String table, Rows rows) {
+    this.table = table;
+    this.rows = rows;
+    addMissingBlocks(database);
+  }
+
+  static TableSums ofOrders(Database database) {
+    return new TableSums(database, "orders", RevenueTables::orders);
+  }
+
+  static TableSums ofJournal(Database database) {
+    return new TableSums(database, "journal", RevenueTables::cancellations);
+  }
+
+  /** Only an older file lacks some. An interrupted call keeps the blocks that it has committed. */
+  private void addMissingBlocks(Database database) {
+    long begin =
+        database.readForLog(
+            connection ->
+                Math.max(
+                    number(connection, "MAX(number) + 1", table + "_sums"),
+                    Math.ceilDiv(number(connection, "MIN(number)", table), BLOCK_ROWS)));
+    long end =
+        database.readForLog(connection -> number(connection, "MAX(number) + 1", table))
+            / BLOCK_ROWS;
+    if (begin < end) {
+      LOG.log(
+          Level.INFO,
+          "adding up "
+              + (end - begin) * BLOCK_ROWS
+              + " rows of the table "
+              + table
+              + " for reports");
+    }
+    for (long block = begin; block < end; block += BLOCKS_PER_TRANSACTION) {
+      long from = block;
+      database
+          .write(
+              transaction -> {
+                for (long number = from;
+                    number < Math.min(from + BLOCKS_PER_TRANSACTION, end);
+                    number++) {
+                  write(transaction, number, new SumBlock(), (number + 1) * BLOCK_ROWS);
+                }
+                return true;
+              })
+          .join();
+    }
+  }
+
+  /** 0 if the table is empty. */
+  private static long number(Connection connection, String column, String table)
+      throws SQLException {
+    return Database.queryNumber(connection, "SELECT " + column + " FROM " + table);
+  }
+
+  /** Counts a row that the transaction has inserted. */
+  void add(Connection transaction, long number, Consumer<UnitCounter> row) throws SQLException {
+    // A start, or a catch-up that skips archived orders, begins inside a block.
+    if (number != next || number % BLOCK_ROWS == 0) {
+      open = new SumBlock();
+      first = number;
+    }
+    row.accept(open);
+    next = number + 1;
+    if (next % BLOCK_ROWS == 0) {
+      write(transaction, number / BLOCK_ROWS, open, first);
+    }
+  }
+
+  /**
+   * Writes a block, unless one of its rows is archived.
+   *
+   * @param counted has the block's rows from {@code countedFrom} on
+   */
+  private void write(Connection transaction, long number, SumBlock counted, long countedFrom)
+      throws SQLException {
+    for (long row = number * BLOCK_ROWS; row < countedFrom; row += STEP) {
+      long end = Math.min(row + STEP, countedFrom);
+      if (rows.read(transaction, row, end, counted) < end) {
+        return;
+      }
+    }
+    try (PreparedStatement merge =
+            transaction.prepareStatement(
+                "MERGE INTO " + table + "_sums KEY(number) VALUES (?, ?)");
+        PreparedStatement dropArchived =
+            transaction.prepareStatement("DELETE FROM " + table + "_sums WHERE number < ?")) {
+      merge.setLong(1, number);
+      merge.setBytes(2, counted.encode(number));
+      merge.executeUpdate();
+      dropArchived.setLong(1, number(transaction, "MIN(number)", table) / BLOCK_ROWS);
+      dropArchived.executeUpdate();
+    }
+  }
+
+  /** Where a step through single rows ends, so that it never passes the start of a block. */
+  public static long endOfStep(long from, long end) {
+    return Math.min((from / STEP + 1) * STEP, end);
+  }
+
+  /**
+   * Counts a whole block from its sums if it can, and otherwise the written rows of one step.
+   *
+   * @return the first row that it has not counted
+   */
+  public long read(Connection connection, long from, long end, UnitCounter each)
+      throws SQLException {
+    if (from % BLOCK_ROWS == 0 && from + BLOCK_ROWS <= end) {
+      try (PreparedStatement select =
+          connection.prepareStatement("SELECT block FROM " + table + "_sums WHERE number = ?")) {
+        select.setLong(1, from / BLOCK_ROWS);
+        try (ResultSet found = select.executeQuery()) {
+          if (found.next() && SumBlock.decode(from / BLOCK_ROWS, found.getBytes(1), each)) {
+            return from + BLOCK_ROWS;
+          }
+        }
+      }
+    }
+    return rows.read(connection, from, endOfStep(from, end), each);
+  }
+}

@@ -1,0 +1,44 @@
+package toystore.order.log.report;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Adds up units of the same period, name and price. Not thread-safe. */
+public final class UnitTally {
+  /** The units of a product at one price in one period. */
+  public static final class Units {
+    public final long period;
+    public final String name;
+    public final long unitPriceCents;
+    public long sold;
+    public long cancelled;
+
+    private Units(long period, String name, long unitPriceCents) {
+      this.period = period;
+      this.name = name;
+      this.unitPriceCents = unitPriceCents;
+    }
+  }
+
+  private final List<Units> lines = new ArrayList<>();
+
+  /** The newest line of each name. Another period or price begins a new one. */
+  private final Map<String, Units> newest = new HashMap<>();
+
+  public void add(long period, String name, long unitPriceCents, long sold, long cancelled) {
+    Units units = newest.get(name);
+    if (units == null || units.period != period || units.unitPriceCents != unitPriceCents) {
+      units = new Units(period, name, unitPriceCents);
+      newest.put(name, units);
+      lines.add(units);
+    }
+    units.sold += sold;
+    units.cancelled += cancelled;
+  }
+
+  public List<Units> lines() {
+    return lines;
+  }
+}

@@ -1,5 +1,0 @@
-/** The sums of blocks of orders and records, with which a report need not read each row. */
-@NullMarked
-package toystore.order.log.sums;
-
-import org.jspecify.annotations.NullMarked;

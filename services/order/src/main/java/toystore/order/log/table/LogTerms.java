@@ -1,0 +1,107 @@
+package toystore.order.log.table;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.LogPosition;
+import toystore.db.storage.Database;
+import toystore.node.replica.LeadershipListener;
+import toystore.order.log.table.OrderRowChange.TermStarted;
+
+/**
+ * Remembers in which Raft term each log entry was created, and which member led in that term, so
+ * that the origin of an order can be explained. Only the newest {@link OrderTables#MAX_TERMS} terms
+ * are kept.
+ *
+ * <p>The thread that applies the log adds terms. Any thread may read, and report leaders.
+ */
+public final class LogTerms implements LeadershipListener {
+  /** The term of entries that this replica has not seen, because it got their orders as rows. */
+  static final long UNKNOWN = 0;
+
+  private record KnownLeader(String name, long term) {}
+
+  /** The terms by the index of their first entry. */
+  private final ConcurrentSkipListMap<Long, TermStarted> byFirstIndex =
+      new ConcurrentSkipListMap<>();
+
+  private volatile @Nullable KnownLeader latestLeader;
+  private volatile TermStarted newest = new TermStarted(-1, UNKNOWN, null);
+
+  public LogTerms(Database database) {
+    database.readForLog(OrderTables::terms).forEach(this::add);
+  }
+
+  private void add(TermStarted term) {
+    byFirstIndex.put(term.firstIndex(), term);
+    newest = term;
+    if (byFirstIndex.size() > OrderTables.MAX_TERMS) {
+      byFirstIndex.pollFirstEntry();
+    }
+  }
+
+  /**
+   * Notes the term of the next entry of the log.
+   *
+   * @param changes receives a row if the entry begins a term, or if the leader of its term was
+   *     unknown before
+   */
+  public void observe(LogPosition position, List<OrderRowChange> changes) {
+    TermStarted last = newest;
+    boolean sameTerm = last.term() == position.term();
+    if (sameTerm && (last.leader() != null || leaderOf(last) == null)) {
+      return;
+    }
+    TermStarted term = started(sameTerm ? last.firstIndex() : position.index(), position.term());
+    add(term);
+    changes.add(term);
+  }
+
+  private TermStarted started(long firstIndex, long term) {
+    KnownLeader leader = latestLeader;
+    return new TermStarted(
+        firstIndex, term, leader != null && leader.term() == term ? leader.name() : null);
+  }
+
+  /**
+   * The rows for a replica that installs a state instead of applying the entries up to it.
+   * Somewhere between two different terms, other terms may have begun.
+   */
+  public List<TermStarted> skipped(LogPosition from, LogPosition to) {
+    return from.term() == to.term()
+        ? List.of()
+        : List.of(new TermStarted(from.index() + 1, UNKNOWN, null), started(to.index(), to.term()));
+  }
+
+  /** Adds terms that were written together with an installed state. */
+  public void install(List<OrderRowChange> changes) {
+    for (OrderRowChange change : changes) {
+      if (change instanceof TermStarted term) {
+        add(term);
+      }
+    }
+  }
+
+  /**
+   * The term in which the entry with this index was created, with its leader if known. Null if this
+   * replica does not know the term.
+   */
+  public @Nullable TermStarted of(long index) {
+    Map.Entry<Long, TermStarted> entry = byFirstIndex.floorEntry(index);
+    if (entry == null || entry.getValue().term() == UNKNOWN) {
+      return null;
+    }
+    TermStarted term = entry.getValue();
+    return new TermStarted(term.firstIndex(), term.term(), leaderOf(term));
+  }
+
+  private @Nullable String leaderOf(TermStarted term) {
+    return term.leader() != null ? term.leader() : started(term.firstIndex(), term.term()).leader();
+  }
+
+  @Override
+  public void leaderChanged(String leader, long term) {
+    latestLeader = new KnownLeader(leader, term);
+  }
+}

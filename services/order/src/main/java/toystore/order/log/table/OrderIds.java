@@ -1,0 +1,58 @@
+package toystore.order.log.table;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.Database;
+import toystore.db.storage.IdIndex;
+import toystore.db.storage.ObsoleteIndex;
+import toystore.order.log.archive.ArchiveTables;
+import toystore.protocol.message.PlacedOrder;
+
+/** The rows of the index of order ids: all orders by their numbers, archived or not. */
+public final class OrderIds implements IdIndex.Rows<PlacedOrder> {
+  private OrderIds() {}
+
+  /** Opens the index, which replaces the indexes that the first schema scripts create. */
+  public static IdIndex<PlacedOrder> open(Database database) {
+    IdIndex<PlacedOrder> index = IdIndex.open(database, "order_id_hashes", new OrderIds());
+    ObsoleteIndex.dropAll(database, "ORDERS");
+    ObsoleteIndex.dropAll(database, "ARCHIVED_ORDERS");
+    return index;
+  }
+
+  /** Creates the tables of archived orders, unless they exist. */
+  public static void createArchive(Database database) {
+    var _ = database.write(OrderTables::createArchive).join();
+    ObsoleteIndex.dropAll(database, "ARCHIVED_ORDERS");
+  }
+
+  @Override
+  public List<PlacedOrder> from(Connection connection, long number, int limit) throws SQLException {
+    return List.copyOf(
+        number < OrderTables.archived(connection).orders()
+            ? ArchiveTables.orders(connection, number, limit)
+            : OrderTables.after(connection, number - 1, limit));
+  }
+
+  /** An order can be archived between the queries, so the archived orders come last. */
+  @Override
+  public @Nullable PlacedOrder at(Connection connection, long number) throws SQLException {
+    PlacedOrder row = OrderTables.byNumber(connection, number);
+    return row != null || number >= OrderTables.archived(connection).orders()
+        ? row
+        : ArchiveTables.byNumber(connection, number);
+  }
+
+  @Override
+  public long positionOf(PlacedOrder order) {
+    return order.number();
+  }
+
+  @Override
+  public UUID idOf(PlacedOrder order) {
+    return order.orderId();
+  }
+}

@@ -1,0 +1,119 @@
+package toystore.order.log.table;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.StorageException;
+
+/**
+ * Checks all rows of the order log, slowly and repeatedly. This is necessary because H2's pages
+ * have no checksums, and a replica checks only the newest rows when it starts. The scrub saves its
+ * position regularly, so that it reaches the last row even if the replica restarts often.
+ */
+public final class OrderLogScrub implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(OrderLogScrub.class.getName());
+  private static final int STEPS_BETWEEN_SAVES = 30;
+
+  /** After the last row, the scrub pauses. Otherwise it would read a short log each second. */
+  public static final int PAUSED_STEPS = 60;
+
+  /** A busy replica leaves out this many steps in a row, and no more, so that a pass still ends. */
+  public static final int MAX_SKIPPED_STEPS = 9;
+
+  private final OrderVerification verification;
+  private final LongSupplier written;
+  private final int rows;
+  private final Consumer<StorageException> onDamage;
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("scrub").factory());
+
+  private volatile LogPrefix reached;
+  private long saved;
+  private long journalReached;
+  private int steps;
+  private int stepsToPause;
+  private int skippedSteps;
+  private long writtenBefore;
+
+  /**
+   * Continues after the last row that an earlier scrub has saved as checked.
+   *
+   * @param written the number of all orders and records so far
+   * @param rowsPerSecond how many rows to check each second; 0 disables the scrub
+   * @param delay time until the first step
+   * @param onDamage called once, with the damage that the scrub finds
+   */
+  public OrderLogScrub(
+      OrderVerification verification,
+      LongSupplier written,
+      int rowsPerSecond,
+      Duration delay,
+      Consumer<StorageException> onDamage) {
+    this.verification = verification;
+    this.written = written;
+    this.writtenBefore = written.getAsLong();
+    this.rows = rowsPerSecond;
+    this.onDamage = onDamage;
+    this.reached = verification.scrubbed();
+    this.saved = reached.orders();
+    this.journalReached = verification.journalScrubbed();
+    if (rowsPerSecond > 0) {
+      timer.scheduleWithFixedDelay(this::step, delay.toMillis(), 1000, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * The timer calls this method periodically. An exception must not escape: it would silently
+   * cancel the timer.
+   */
+  public void step() {
+    long added = written.getAsLong() - writtenBefore;
+    writtenBefore += added;
+    if (stepsToPause > 0) {
+      stepsToPause--;
+      return;
+    }
+    // While the log grows faster than the scrub reads, buyers need the processor more.
+    if (added > rows && skippedSteps++ < MAX_SKIPPED_STEPS) {
+      return;
+    }
+    skippedSteps = 0;
+    try {
+      checkNextRows();
+      stepsToPause = reached.orders() == 0 && journalReached == 0 ? PAUSED_STEPS : 0;
+    } catch (DamagedFileException e) {
+      timer.shutdown();
+      onDamage.accept(e);
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, "the scrub cannot read rows now, will try again", e);
+    }
+  }
+
+  public void checkNextRows() {
+    journalReached = verification.scrubJournal(journalReached, rows);
+    if (journalReached > 0 && steps % STEPS_BETWEEN_SAVES == 0) {
+      verification.markJournalScrubbed(journalReached);
+    }
+    LogPrefix next = verification.scrub(reached, rows);
+    boolean atEnd = next.orders() - reached.orders() < rows;
+    reached = atEnd ? LogPrefix.EMPTY : next;
+    if (++steps % STEPS_BETWEEN_SAVES == 0 && reached.orders() != saved) {
+      saved = reached.orders();
+      var _ = verification.markScrubbed(reached);
+    }
+  }
+
+  /** How many rows the current pass has checked. */
+  public long reached() {
+    return reached.orders();
+  }
+
+  @Override
+  public void close() {
+    timer.shutdown();
+  }
+}

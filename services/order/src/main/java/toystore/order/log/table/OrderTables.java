@@ -1,0 +1,261 @@
+package toystore.order.log.table;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.IdIndex;
+import toystore.db.storage.Migrations;
+import toystore.db.storage.WriteBehind;
+import toystore.node.replica.RecordTable;
+import toystore.order.journal.Journal;
+import toystore.order.journal.JournalRows;
+import toystore.order.log.archive.ArchiveTables;
+import toystore.order.log.archive.ArchivedOrder;
+import toystore.order.log.archive.ArchivedRange;
+import toystore.order.log.report.RevenueSums;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
+
+/** The SQL of the order log. */
+public final class OrderTables {
+  /**
+   * This script runs when the first orders are archived. A version that does not know archives
+   * would take the dropped orders for damage, so it must refuse the file from then on, but not
+   * earlier.
+   */
+  private static final String ARCHIVE = "V4__archive.sql";
+
+  public static final Migrations MIGRATIONS =
+      new Migrations(
+          OrderTables.class,
+          List.of(
+              "V1__order_log.sql",
+              "V2__holds_by_order.sql",
+              "V3__log_terms.sql",
+              ARCHIVE,
+              "V5__journal.sql",
+              "V6__id_indexes.sql",
+              "V7__small_extensions.sql",
+              "V8__queues.sql",
+              "V9__sums.sql",
+              "V10__joined_draws.sql"),
+          Set.of(ARCHIVE));
+
+  /** The largest number of Raft terms that a replica remembers. */
+  public static final int MAX_TERMS = 1_000;
+
+  /** The number of rows that one query of a full scan reads. */
+  private static final int SCAN_ROWS = 1_000;
+
+  private static final RecordTable<LoggedOrder> ORDERS =
+      new RecordTable<>("orders", LoggedOrder.class).withBinary("hash");
+  private static final RecordTable<OrderRowChange.Tombstoned> TOMBSTONES =
+      new RecordTable<>("tombstones", OrderRowChange.Tombstoned.class);
+  private static final RecordTable<OrderRowChange.TermStarted> TERMS =
+      new RecordTable<>("log_terms", OrderRowChange.TermStarted.class);
+  private static final RecordTable<OrderRowChange.Time> TIME =
+      new RecordTable<>("log_time", OrderRowChange.Time.class);
+
+  private OrderTables() {}
+
+  /** Writes the changes of orders and of this journal, and indexes and adds up the new rows. */
+  public static WriteBehind.Sink<OrderRowChange> sink(
+      Journal journal, IdIndex<PlacedOrder> orderIds, RevenueSums sums) {
+    return new WriteBehind.Sink<>() {
+      @Override
+      public void write(Connection transaction, List<OrderRowChange> changes) throws SQLException {
+        journal.write(transaction, OrderTables.write(transaction, changes));
+        List<PlacedOrder> orders = new ArrayList<>();
+        for (OrderRowChange change : changes) {
+          if (change instanceof OrderRowChange.Placed placed) {
+            orders.add(placed.row());
+            sums.add(transaction, placed.row());
+          } else if (change instanceof OrderRowChange.Recorded recorded) {
+            sums.add(transaction, recorded.rows().record());
+          } else if (change instanceof OrderRowChange.Remains remains) {
+            // A replica that catches up may never have had the full order.
+            orders.add(remains.order());
+          }
+        }
+        orderIds.add(transaction, orders);
+      }
+
+      @Override
+      public int weight(OrderRowChange change) {
+        return change instanceof OrderRowChange.Recorded recorded ? recorded.rows().weight() : 1;
+      }
+    };
+  }
+
+  /**
+   * Writes changes, and returns those that are left for the journal. Inserting the new orders takes
+   * most of the time.
+   */
+  public static List<JournalRows> write(Connection transaction, List<OrderRowChange> changes)
+      throws SQLException {
+    List<JournalRows> records = new ArrayList<>();
+    OrderRowChange.Time time = null;
+    List<LoggedOrder> orders = new ArrayList<>();
+    List<ArchivedOrder> remains = new ArrayList<>();
+    List<ArchivedRange> dropped = new ArrayList<>();
+    List<OrderRowChange.Tombstoned> tombstones = new ArrayList<>();
+    for (OrderRowChange change : changes) {
+      switch (change) {
+        case OrderRowChange.Placed placed -> orders.add(placed.row());
+        case OrderRowChange.Recorded recorded -> records.add(recorded.rows());
+        case OrderRowChange.Tombstoned t -> tombstones.add(t);
+        case OrderRowChange.Remains r -> remains.add(r.order());
+        case OrderRowChange.Dropped d -> dropped.add(d.range());
+        case OrderRowChange.Time latest -> time = latest;
+        case OrderRowChange.TermStarted term -> writeTerm(transaction, term);
+      }
+    }
+    TOMBSTONES.merge(transaction, tombstones);
+    ORDERS.insert(transaction, orders);
+
+    // The same transaction may have inserted the rows that are dropped, so this step comes later.
+    if (!dropped.isEmpty()) {
+      ArchiveTables.writeOrders(transaction, remains);
+      for (ArchivedRange range : dropped) {
+        ArchiveTables.writeRange(transaction, range);
+      }
+    }
+    if (time != null) {
+      writeTime(transaction, time);
+    }
+    return records;
+  }
+
+  /** Creates the tables of archived orders, and returns false if they exist already. */
+  static boolean createArchive(Connection transaction) throws SQLException {
+    return MIGRATIONS.applyDeferred(transaction, ARCHIVE);
+  }
+
+  private static void writeTime(Connection transaction, OrderRowChange.Time time)
+      throws SQLException {
+    try (PreparedStatement merge =
+            transaction.prepareStatement("MERGE INTO log_time KEY(id) VALUES (0, ?, ?)");
+        PreparedStatement prune =
+            transaction.prepareStatement("DELETE FROM tombstones WHERE time_ms < ?")) {
+      merge.setLong(1, time.nowMs());
+      merge.setLong(2, time.prunedBeforeMs());
+      merge.executeUpdate();
+      prune.setLong(1, time.prunedBeforeMs());
+      prune.executeUpdate();
+    }
+  }
+
+  /** Writes the start of a term, and deletes the oldest terms. */
+  private static void writeTerm(Connection transaction, OrderRowChange.TermStarted term)
+      throws SQLException {
+    TERMS.merge(transaction, List.of(term));
+    try (PreparedStatement delete =
+        transaction.prepareStatement(
+            "DELETE FROM log_terms WHERE first_index <= (SELECT first_index FROM log_terms"
+                + " ORDER BY first_index DESC LIMIT 1 OFFSET ?)")) {
+      delete.setInt(1, MAX_TERMS);
+      delete.executeUpdate();
+    }
+  }
+
+  /** The terms that this replica remembers, oldest first. */
+  static List<OrderRowChange.TermStarted> terms(Connection connection) throws SQLException {
+    return TERMS.select(connection, "ORDER BY first_index");
+  }
+
+  public static OrderRowChange.Time time(Connection connection) throws SQLException {
+    return Objects.requireNonNullElse(TIME.find(connection, ""), new OrderRowChange.Time(0, 0));
+  }
+
+  static Map<UUID, OrderRowChange.Tombstoned> tombstones(Connection connection)
+      throws SQLException {
+    Map<UUID, OrderRowChange.Tombstoned> tombstones = new HashMap<>();
+    TOMBSTONES.select(connection, "").forEach(row -> tombstones.put(row.holdId(), row));
+    return tombstones;
+  }
+
+  /** The archived orders of the file. */
+  public static LogPrefix archived(Connection connection) throws SQLException {
+    if (!MIGRATIONS.isApplied(connection, ARCHIVE)) {
+      return LogPrefix.EMPTY;
+    }
+    try (PreparedStatement select =
+            connection.prepareStatement(
+                "SELECT end_number, hash FROM archived_ranges ORDER BY end_number DESC LIMIT 1");
+        ResultSet rows = select.executeQuery()) {
+      return rows.next()
+          ? new LogPrefix(rows.getLong(1), hash(rows.getString(2)))
+          : LogPrefix.EMPTY;
+    }
+  }
+
+  private static String hash(String hex) {
+    try {
+      return RunningHash.hex(HexFormat.of().parseHex(hex));
+    } catch (IllegalArgumentException e) {
+      throw new DamagedFileException("the hash of the archived orders is unreadable", e);
+    }
+  }
+
+  /** All orders of the file, archived or not. */
+  public static LogPrefix all(Connection connection) throws SQLException {
+    LoggedOrder last = last(connection);
+    return last == null ? archived(connection) : LogPrefix.upTo(last);
+  }
+
+  static @Nullable LoggedOrder last(Connection connection) throws SQLException {
+    return ORDERS.find(connection, "ORDER BY number DESC LIMIT 1");
+  }
+
+  static @Nullable LoggedOrder byNumber(Connection connection, long number) throws SQLException {
+    return ORDERS.find(connection, "WHERE number = ?", number);
+  }
+
+  /** Returns those of the given holds to which an order refers. Reads all rows. */
+  static Set<UUID> holdsWithOrder(Connection connection, Set<UUID> holds) throws SQLException {
+    Set<UUID> named = new HashSet<>();
+    // This loop looks up each row in the set of holds. If the query contained the holds, H2 would
+    // compare each row with every hold.
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "SELECT number, hold_id FROM orders WHERE number > ? ORDER BY number LIMIT ?")) {
+      long last = -1;
+      int found = SCAN_ROWS;
+      while (found == SCAN_ROWS) {
+        select.setLong(1, last);
+        select.setInt(2, SCAN_ROWS);
+        found = 0;
+        try (ResultSet rows = select.executeQuery()) {
+          while (rows.next()) {
+            found++;
+            last = rows.getLong(1);
+            UUID holdId = rows.getObject(2, UUID.class);
+            if (holds.contains(holdId)) {
+              named.add(holdId);
+            }
+          }
+        }
+      }
+    }
+    return named;
+  }
+
+  /** The first {@code limit} rows after an order number, in ascending order. */
+  static List<LoggedOrder> after(Connection connection, long number, int limit)
+      throws SQLException {
+    return ORDERS.select(connection, "WHERE number > ? ORDER BY number LIMIT ?", number, limit);
+  }
+}

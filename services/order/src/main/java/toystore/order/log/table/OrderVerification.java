@@ -1,0 +1,231 @@
+package toystore.order.log.table;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Database;
+import toystore.db.storage.IdIndex;
+import toystore.order.journal.Journal;
+import toystore.order.log.archive.ArchiveTables;
+import toystore.order.log.archive.ArchivedRange;
+import toystore.protocol.codec.RunningHash;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.PlacedOrder;
+
+/**
+ * Checks the rows of the order log against their running hash: the newest rows at each start, and
+ * all rows in the steps of an {@link OrderLogScrub}. For each of these two checks, the table {@code
+ * verified} records the last checked row.
+ */
+public final class OrderVerification {
+  /**
+   * The maximum number of rows that a replica checks when it starts. This limit bounds the duration
+   * of a start.
+   */
+  private static final int MAX_ROWS_AT_START = 20_000;
+
+  private static final int PAGE_ROWS = 1_000;
+
+  /** Ids of the rows of the table {@code verified}. */
+  private static final int AT_START = 0;
+
+  private static final int SCRUB = 1;
+  private static final int JOURNAL_SCRUB = 2;
+
+  private final Database database;
+  private final IdIndex<PlacedOrder> orderIds;
+  private final Journal journal;
+
+  public OrderVerification(Database database, IdIndex<PlacedOrder> orderIds, Journal journal) {
+    this.database = database;
+    this.orderIds = orderIds;
+    this.journal = journal;
+  }
+
+  /**
+   * Checks the rows that were added since the last start, but at most the newest 20,000.
+   *
+   * @throws DamagedFileException if a row is missing or was changed; the message contains the
+   *     number of the first such row
+   */
+  public static void verifyNewest(Database database) {
+    LogPrefix reached =
+        database.readForLog(
+            connection ->
+                verify(connection, start(connection, MAX_ROWS_AT_START), Integer.MAX_VALUE, null));
+    database.write(transaction -> mark(transaction, AT_START, reached)).join();
+  }
+
+  /**
+   * Checks the next rows of a scrub, including their entries in the index of order ids. Archived
+   * orders are checked in whole ranges.
+   *
+   * @return the part of the log that the scrub has checked so far; equal to {@code from} if no
+   *     further rows exist
+   * @throws DamagedFileException if a row is missing, was changed, or is not in the index; the
+   *     message contains the number of the first such row
+   */
+  public LogPrefix scrub(LogPrefix from, int rows) {
+    // Without a snapshot, orders that are archived during this step would seem to be missing.
+    return database.readSnapshot(
+        connection -> {
+          long archived = OrderTables.archived(connection).orders();
+          LogPrefix reached = from;
+          while (reached.orders() < archived && reached.orders() - from.orders() < rows) {
+            reached = verifyRange(connection, reached.orders());
+          }
+          return verify(
+              connection, reached, (int) (rows - reached.orders() + from.orders()), orderIds);
+        });
+  }
+
+  /** Checks the next records of the journal; see {@link Journal#check}. */
+  public long scrubJournal(long from, int records) {
+    return journal.check(from, records);
+  }
+
+  long journalScrubbed() {
+    return database.readForLog(connection -> marked(connection, JOURNAL_SCRUB)).orders();
+  }
+
+  void markJournalScrubbed(long records) {
+    var _ =
+        database.write(
+            transaction ->
+                mark(transaction, JOURNAL_SCRUB, new LogPrefix(records, RunningHash.START)));
+  }
+
+  /** Checks the archived range that contains an order. */
+  private LogPrefix verifyRange(Connection connection, long number) throws SQLException {
+    ArchivedRange range = ArchiveTables.ranges(connection, number, 1).getFirst();
+    if (range.first() > number || range.end() <= number || !range.isIntact()) {
+      throw new DamagedFileException(
+          "the archived orders from "
+              + number
+              + " on do not match their checksum: the file is damaged");
+    }
+    verifyIndex(connection, orderIds, range.orders());
+    return LogPrefix.upTo(range);
+  }
+
+  /** How far the scrub was when {@link #markScrubbed} was last called. */
+  LogPrefix scrubbed() {
+    return database.readForLog(connection -> marked(connection, SCRUB));
+  }
+
+  CompletableFuture<LogPrefix> markScrubbed(LogPrefix reached) {
+    return database.write(transaction -> mark(transaction, SCRUB, reached));
+  }
+
+  /** The part of the log that {@link #verifyNewest} has marked as correct. */
+  public static LogPrefix verifiedAtStart(Connection connection) throws SQLException {
+    return marked(connection, AT_START);
+  }
+
+  private static LogPrefix marked(Connection connection, int id) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("SELECT orders, hash FROM verified WHERE id = ?")) {
+      select.setInt(1, id);
+      try (ResultSet rows = select.executeQuery()) {
+        return rows.next()
+            ? new LogPrefix(rows.getLong(1), RunningHash.hex(rows.getBytes(2)))
+            : LogPrefix.EMPTY;
+      }
+    }
+  }
+
+  private static LogPrefix mark(Connection transaction, int id, LogPrefix verified)
+      throws SQLException {
+    try (PreparedStatement merge =
+        transaction.prepareStatement("MERGE INTO verified KEY(id) VALUES (?, ?, ?)")) {
+      merge.setInt(1, id);
+      merge.setLong(2, verified.orders());
+      merge.setBytes(3, HexFormat.of().parseHex(verified.hash()));
+      merge.executeUpdate();
+      return verified;
+    }
+  }
+
+  /**
+   * The prefix of the order log (its first rows) that a start does not check. The start checks the
+   * rows after this prefix: all rows that were added since the last start, but at most {@code
+   * maxRows}.
+   */
+  public static LogPrefix start(Connection connection, int maxRows) throws SQLException {
+    LogPrefix verified = verifiedAtStart(connection).orLonger(OrderTables.archived(connection));
+    long end = OrderTables.all(connection).orders();
+    if (verified.orders() > end) {
+      throw new DamagedFileException(
+          "order " + (verified.orders() - 1) + " is missing; the last is " + (end - 1));
+    }
+    if (end - verified.orders() <= maxRows) {
+      return verified;
+    }
+    LoggedOrder before = OrderTables.byNumber(connection, end - maxRows - 1);
+    if (before == null) {
+      throw new DamagedFileException("order " + (end - maxRows - 1) + " is missing");
+    }
+    return LogPrefix.upTo(before);
+  }
+
+  /**
+   * Recomputes the hashes of the rows that follow a verified prefix.
+   *
+   * @param maxRows the number of rows after which the check stops, rounded up to whole pages
+   * @param orderIds the index to check as well, or null
+   * @return the verified prefix, including the rows that this call has checked
+   */
+  private static LogPrefix verify(
+      Connection connection, LogPrefix from, int maxRows, @Nullable IdIndex<PlacedOrder> orderIds)
+      throws SQLException {
+    RunningHash hasher = new RunningHash();
+    LogPrefix reached = from;
+    while (reached.orders() - from.orders() < maxRows) {
+      List<LoggedOrder> rows =
+          OrderTables.after(connection, reached.orders() - 1, Math.min(PAGE_ROWS, maxRows));
+      if (rows.isEmpty()) {
+        return reached;
+      }
+      for (LoggedOrder row : rows) {
+        verifyRow(hasher, reached, row);
+        reached = LogPrefix.upTo(row);
+      }
+      if (orderIds != null) {
+        verifyIndex(connection, orderIds, rows);
+      }
+    }
+    return reached;
+  }
+
+  private static void verifyRow(RunningHash hasher, LogPrefix before, LoggedOrder row) {
+    if (row.number() != before.orders()) {
+      throw new DamagedFileException(
+          "order " + before.orders() + " is missing; the next is " + row.number());
+    }
+    if (!row.hashAfter(hasher, before.hash()).equals(row.hash())) {
+      throw new DamagedFileException(
+          "order " + row.number() + " does not match its running hash: the file is damaged");
+    }
+  }
+
+  /**
+   * Checks that the index of order ids leads to each row. If the index lacked an entry, a repeated
+   * purchase would create a second order. The second of two orders with one id also fails here.
+   */
+  private static void verifyIndex(
+      Connection connection, IdIndex<PlacedOrder> orderIds, List<? extends PlacedOrder> rows)
+      throws SQLException {
+    for (PlacedOrder row : rows) {
+      if (!orderIds.leadsTo(connection, row)) {
+        throw new DamagedFileException(
+            "the index of order ids lacks order " + row.number() + ": the file is damaged");
+      }
+    }
+  }
+}

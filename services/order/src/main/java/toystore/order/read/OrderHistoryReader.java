@@ -1,0 +1,73 @@
+package toystore.order.read;
+
+import org.jspecify.annotations.Nullable;
+import toystore.order.log.OrderLog;
+import toystore.order.log.catchup.FetchedOrders;
+import toystore.order.log.table.OrderRowChange;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.OrderHistory;
+import toystore.protocol.message.OrderHistory.Arrival;
+import toystore.protocol.message.OrderHistory.Way;
+
+/** Tells what this replica knows about the origin of an order. Reads at most one row. */
+public final class OrderHistoryReader {
+  private final String node;
+  private final OrderLog log;
+  private final long logEnd;
+  private final long startedAtMs;
+
+  /**
+   * Creates the reader of a replica that has just started.
+   *
+   * @param node the name of the replica
+   * @param logEnd index of the last entry in the replica's own log when the replica started
+   * @param startedAtMs the wall clock when the replica started, in milliseconds since 1970
+   */
+  public OrderHistoryReader(String node, OrderLog log, long logEnd, long startedAtMs) {
+    this.node = node;
+    this.log = log;
+    this.logEnd = logEnd;
+    this.startedAtMs = startedAtMs;
+  }
+
+  /**
+   * Reads the history of an order.
+   *
+   * @throws toystore.protocol.api.ApiException with status 410 if the order is archived
+   */
+  public OrderHistory read(long number) {
+    long orders = log.head().orders();
+    LoggedOrder row = log.lookup().byNumber(number);
+    log.lookup().requireKept(number);
+    if (row == null) {
+      return new OrderHistory(node, orders, null, null, null, null);
+    }
+    OrderRowChange.TermStarted term = log.terms().of(row.logIndex());
+    return new OrderHistory(
+        node,
+        orders,
+        row,
+        term == null ? null : term.term(),
+        term == null ? null : term.leader(),
+        arrival(row));
+  }
+
+  private Arrival arrival(LoggedOrder row) {
+    String member = fetchedFrom(row.number());
+    if (member != null) {
+      return new Arrival(Way.FETCHED, null, member);
+    }
+    // After a start, a replica applies entries of its own log again that its H2 file lacks.
+    return row.number() < log.ordersAtStart() || row.logIndex() <= logEnd
+        ? new Arrival(Way.STORED, startedAtMs, null)
+        : new Arrival(Way.APPLIED, log.applyTimes().of(row.logIndex()), null);
+  }
+
+  private @Nullable String fetchedFrom(long number) {
+    return log.fetched().stream()
+        .filter(range -> range.first() <= number && number <= range.last())
+        .map(FetchedOrders.Range::member)
+        .findFirst()
+        .orElse(null);
+  }
+}

@@ -1,0 +1,45 @@
+package toystore.order.report;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.time.Duration;
+import toystore.client.Deadline;
+import toystore.node.admission.Bulkhead;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestParameters;
+import toystore.node.replica.Replica;
+import toystore.order.log.OrderLog;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.checkout.CheckoutPaths;
+import toystore.protocol.checkout.RevenuePage;
+
+/** The endpoint of an order replica for the pages of a report. */
+public final class RevenuePageRoutes {
+  /** A page ends after this time, long before a front end would ask another replica. */
+  private static final Duration WORK = Duration.ofMillis(100);
+
+  private final Replica<OrderLog> replica;
+  private final Duration timeout;
+
+  /** A page keeps a core and a connection to H2 busy. The others remain for sales. */
+  private final Bulkhead pages = new Bulkhead(1, "reports");
+
+  public RevenuePageRoutes(Replica<OrderLog> replica, Duration timeout) {
+    this.replica = replica;
+    this.timeout = timeout;
+  }
+
+  public NodeRoutes addTo(NodeRoutes routes) {
+    return routes.get(CheckoutPaths.SALES, this::page);
+  }
+
+  private void page(ServerRequest request, ServerResponse response) throws Exception {
+    SalesQuery query = SalesQuery.parse(name -> RequestParameters.text(request, name));
+    String after = RequestParameters.text(request, RevenuePage.AFTER);
+    replica.readGuard().awaitAllCommitted(timeout);
+    RevenuePage page =
+        pages.run(() -> new RevenueScan(replica.state(), query).page(after, Deadline.in(WORK)));
+    ApiResponses.sendMessage(request, response, page);
+  }
+}

@@ -1,0 +1,141 @@
+package toystore.protocol.checkout;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Basket;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
+import toystore.protocol.message.Hold;
+
+/**
+ * A request of the order leader to hold all lines of a basket, or none.
+ *
+ * @param keyId the key of the only record that may use this hold
+ * @param claims what the customer has or wants besides this basket; a line without a claim has
+ *     none. If null, only the order log checks limits, as older replicas expect
+ * @param poolClaims likewise for pools, as far as the leader knows them
+ * @param orLess true if a total below the expected one is accepted, otherwise null
+ * @param inTurn true if the leader has checked the queues, otherwise null. Without this, a basket
+ *     with a pool that has a queue gets {@link #NOT_IN_TURN}
+ */
+public record BasketHold(
+    UUID holdId,
+    UUID keyId,
+    List<Basket.Line> lines,
+    boolean hasCustomer,
+    @Nullable Long expectedCents,
+    @Added @Nullable List<Claim> claims,
+    @Added @Nullable List<PoolClaim> poolClaims,
+    @Added @Nullable Boolean orLess,
+    @Added @Nullable Boolean inTurn)
+    implements CborRecord {
+
+  public BasketHold(
+      UUID holdId,
+      UUID keyId,
+      List<Basket.Line> lines,
+      boolean hasCustomer,
+      @Nullable Long expectedCents,
+      @Nullable List<Claim> claims) {
+    this(holdId, keyId, lines, hasCustomer, expectedCents, claims, null, null, null);
+  }
+
+  public BasketHold(
+      UUID holdId,
+      UUID keyId,
+      List<Basket.Line> lines,
+      boolean hasCustomer,
+      @Nullable Long expectedCents) {
+    this(holdId, keyId, lines, hasCustomer, expectedCents, null);
+  }
+
+  /**
+   * The customer's other units of the product in one line.
+   *
+   * @param owned the units that count against a limit
+   * @param pending the units that earlier baskets of the same batch want
+   */
+  public record Claim(int line, long owned, long pending) {}
+
+  /** Like a {@link Claim}, for a pool. */
+  public record PoolClaim(String name, long owned, long pending) {}
+
+  /** The leader did not know of a queue. It learns of it before the request is repeated. */
+  public static final Answer NOT_IN_TURN =
+      new Denied(new CheckoutAnswer.Undecided("a pool has got a queue"));
+
+  /** See {@link ByteBudget}. */
+  public int bytes() {
+    return ByteBudget.FIXED + lines.stream().mapToInt(line -> ByteBudget.of(line.name())).sum();
+  }
+
+  public BasketHold withClaims(List<Claim> ofLines, @Nullable List<PoolClaim> ofPools) {
+    return new BasketHold(
+        holdId, keyId, lines, hasCustomer, expectedCents, ofLines, ofPools, orLess, inTurn);
+  }
+
+  public BasketHold orCheaper() {
+    return new BasketHold(
+        holdId, keyId, lines, hasCustomer, expectedCents, claims, poolClaims, true, inTurn);
+  }
+
+  public BasketHold withTurn() {
+    return new BasketHold(
+        holdId, keyId, lines, hasCustomer, expectedCents, claims, poolClaims, orLess, true);
+  }
+
+  /** The hold of one line. */
+  public Hold line(int index) {
+    return new Hold(
+        CheckoutIds.line(holdId, index),
+        lines.get(index).name(),
+        lines.get(index).quantity(),
+        keyId);
+  }
+
+  /**
+   * One call to the catalog, which applies the moves, then the releases, then the holds.
+   *
+   * @param released holds of lines that no record will ever use
+   * @param ownedForMs the sender knows nothing of older holds, such as those of its predecessors
+   */
+  public record Batch(
+      StockMove.Page moves, List<UUID> released, List<BasketHold> holds, long ownedForMs)
+      implements CborRecord {}
+
+  /**
+   * The answers to a batch, one for each hold.
+   *
+   * @param followed the number of records whose moves every front end shows
+   */
+  public record Answers(long logTimeMs, long followed, List<Answer> answers)
+      implements CborRecord {}
+
+  /** The catalog's answer to one basket. */
+  public sealed interface Answer extends CborRecord {}
+
+  /** All lines are held, on these terms. */
+  @CborTag(0)
+  public record Granted(List<Terms> lines, @Added @Nullable List<PoolTerms> pools)
+      implements Answer {
+    public Granted(List<Terms> lines) {
+      this(lines, null);
+    }
+  }
+
+  /** Nothing is held. */
+  @CborTag(1)
+  public record Denied(CheckoutAnswer why) implements Answer {}
+
+  /**
+   * The terms of one line.
+   *
+   * @param limit the most units that one customer may have, or 0 for any number
+   */
+  public record Terms(long unitPriceCents, long version, long limit) {}
+
+  /** The held units of one pool, and its limit as in {@link Terms}. */
+  public record PoolTerms(PoolShare share, long limit) {}
+}

@@ -1,0 +1,151 @@
+package toystore.protocol.checkout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
+import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.pool.SaleTimes;
+
+/** The order leader's answer to a {@link CheckoutRequest}. */
+public sealed interface CheckoutAnswer extends CborRecord {
+  /** The request has succeeded, now or earlier. This is the checkout at a time of the log. */
+  @CborTag(0)
+  record Done(CheckoutRow checkout, long nowMs, boolean replayed, @Added @Nullable Long ahead)
+      implements CheckoutAnswer {
+    public Done(CheckoutRow checkout, long nowMs, boolean replayed) {
+      this(checkout, nowMs, replayed, null);
+    }
+
+    /** What the client sees. */
+    public Checkout view() {
+      return checkout.view(nowMs, ahead);
+    }
+  }
+
+  @CborTag(1)
+  record Cancelled(Cancellation cancellation, boolean replayed) implements CheckoutAnswer {}
+
+  /** The request may or may not have had an effect, and must be repeated. */
+  @CborTag(2)
+  record Undecided(String why) implements CheckoutAnswer {}
+
+  /** The checkout has expired, and a {@link CheckoutRequest.Retake} may still confirm it. */
+  @CborTag(3)
+  record Lapsed() implements CheckoutAnswer {}
+
+  @CborTag(4)
+  record OutOfStock(List<Refusal.Line> lines) implements CheckoutAnswer {}
+
+  @CborTag(5)
+  record OverLimit(List<Refusal.Line> lines) implements CheckoutAnswer {}
+
+  @CborTag(6)
+  record PriceChanged(long totalCents) implements CheckoutAnswer {}
+
+  /** The checkout has ended in another way than the request wants. */
+  @CborTag(7)
+  record Ended(Checkout.State state, @Added Refusal.@Nullable Reason cause)
+      implements CheckoutAnswer {
+    public Ended(Checkout.State state) {
+      this(state, null);
+    }
+  }
+
+  @CborTag(8)
+  record TooMany(int remaining) implements CheckoutAnswer {}
+
+  /** The product does not exist, or is retired. */
+  @CborTag(9)
+  record NoProduct(String name) implements CheckoutAnswer {}
+
+  /** Any other error. The request has had no effect. */
+  @CborTag(10)
+  record Failed(ApiProblem problem) implements CheckoutAnswer {}
+
+  /** The batch had no room for what this request concerns. At least one request always has. */
+  @CborTag(11)
+  record NoRoom() implements CheckoutAnswer {}
+
+  /**
+   * A sale time or a queue refuses the request.
+   *
+   * @param name the product or pool that refuses
+   */
+  @CborTag(12)
+  record Barred(Refusal.Reason reason, String name, @Nullable Long opensAtMs)
+      implements CheckoutAnswer {
+
+    /** The error without its reason. */
+    public ApiProblem problem() {
+      String message =
+          switch (reason) {
+            case NOT_OPEN -> "the sale of '" + name + "' opens at " + SaleTimes.format(opensAtMs);
+            case CLOSED -> "the sale of '" + name + "' has closed";
+            case OTHERS_WAITING ->
+                "others wait for '" + name + "'; a checkout with \"wait\":true joins the queue";
+            case ALREADY_WAITING ->
+                "this customer already waits for '"
+                    + name
+                    + "'; release that checkout to enter another one";
+            case QUEUE_FULL ->
+                "too many checkouts wait, so nobody can join the queue of '" + name + "' now";
+            case WAITING ->
+                "the checkout still waits for '" + name + "'; try again when it is reserved";
+            default ->
+                throw new IllegalStateException("no sale time or queue refuses with " + reason);
+          };
+      return new ApiProblem(409, message, name, null);
+    }
+  }
+
+  /** This refusal of a purchase without a customer, as the answer to that purchase has it. */
+  default PurchaseRequest.Why toPurchase() {
+    if (this instanceof OutOfStock lacking) {
+      return new PurchaseRequest.Why(lacking.lines(), null, null, null, null);
+    } else if (this instanceof Barred barred) {
+      return new PurchaseRequest.Why(
+          List.of(), barred.reason(), barred.name(), barred.opensAtMs(), null);
+    } else if (this instanceof Failed failed) {
+      return new PurchaseRequest.Why(List.of(), null, null, null, failed.problem());
+    }
+    throw new IllegalStateException("no purchase without a customer gets " + this);
+  }
+
+  /** The reverse of {@link #toPurchase}. */
+  static CheckoutAnswer of(PurchaseRequest.Why why) {
+    Refusal.Reason reason = why.reason();
+    if (reason != null) {
+      return new Barred(reason, requireNonNull(why.name()), why.opensAtMs());
+    }
+    return why.lacking().isEmpty()
+        ? new Failed(requireNonNull(why.problem()))
+        : new OutOfStock(why.lacking());
+  }
+
+  /** This answer in a form that a front end from before pools can read. */
+  default CheckoutAnswer withoutPools() {
+    if (this instanceof Done done) {
+      return done.checkout().state() == Checkout.State.WAITING
+          ? new Failed(
+              new ApiProblem(
+                  503, "this checkout waits in a queue, which needs an upgraded front end"))
+          : new Done(done.checkout().shown(), done.nowMs(), done.replayed());
+    } else if (this instanceof Ended ended) {
+      return new Ended(ended.state());
+    } else if (this instanceof Barred barred) {
+      return new Failed(barred.problem());
+    }
+    return this;
+  }
+
+  /** One answer for each request of a batch. */
+  record Batch(List<CheckoutAnswer> answers) implements CborRecord {}
+}

@@ -1,0 +1,48 @@
+package toystore.protocol.checkout;
+
+/** The paths between the processes of a store that came with checkouts. Older nodes lack all. */
+public final class CheckoutPaths {
+  /** The order leader decides {@link CheckoutRequest}s. */
+  public static final String REQUESTS = "/sale-requests";
+
+  /** Like {@link #REQUESTS}, for a front end that can read the answers about pools and queues. */
+  public static final String POOL_REQUESTS = "/pool-requests";
+
+  /** Like {@link #CHANGES}, for a front end that knows pools and sale times. */
+  public static final String POOL_EDITS = "/pool-edits";
+
+  /** The catalog leader returns {@link toystore.protocol.checkout.PoolChanges}. */
+  public static final String POOL_CHANGES = "/pool-changes";
+
+  /** The order leader returns {@link StockMove}s. */
+  public static final String MOVES = "/stock-moves";
+
+  /** The catalog leader follows the journal and grants {@link BasketHold}s. */
+  public static final String HOLDS = "/basket-holds";
+
+  /** The catalog leader makes those changes of products that older versions do not know. */
+  public static final String CHANGES = "/stock-changes";
+
+  /** Every order replica returns the records that it has. */
+  public static final String JOURNAL = "/journal";
+
+  /** Every order replica returns a {@link RevenuePage}. */
+  public static final String SALES = "/sales-pages";
+
+  /** Every replica answers with the highest feature level that it knows, or {@code true} for 1. */
+  public static final String KNOWN = "/knows-checkouts";
+
+  /** Comes before a public path to request its full view. Older nodes would ignore a parameter. */
+  public static final String FULL = "/full";
+
+  /** The parameter that adds the cancelled units to full orders. Older replicas ignore it. */
+  public static final String WITH_CANCELLED = "cancelled";
+
+  /** Comes before the path of a list of products or pools with a filter, for the same reason. */
+  public static final String FILTERED = "/filtered";
+
+  /** The status with which a node says that not all replicas are upgraded. Nobody retries it. */
+  public static final int NOT_UPGRADED = 501;
+
+  private CheckoutPaths() {}
+}

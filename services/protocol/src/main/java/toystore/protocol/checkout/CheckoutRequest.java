@@ -1,0 +1,125 @@
+package toystore.protocol.checkout;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Basket;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.CborTag;
+import toystore.protocol.codec.CborValue;
+
+/** A write that a front end passes to the order leader. Each can be repeated safely. */
+public sealed interface CheckoutRequest extends CborRecord {
+  /** See {@link ByteBudget}. */
+  default int bytes() {
+    return ByteBudget.FIXED;
+  }
+
+  /** A request that only its id tells from an equal one. */
+  interface Keyed extends CborValue {
+    UUID keyId();
+
+    default RequestKey key() {
+      return new RequestKey(keyId(), CheckoutIds.digest(this));
+    }
+  }
+
+  /** A request to an existing checkout. */
+  interface ToCheckout {
+    UUID checkout();
+  }
+
+  /**
+   * Reserves a basket, in which no product occurs twice.
+   *
+   * @param waits true if the checkout joins a queue, otherwise null
+   */
+  @CborTag(0)
+  record Create(
+      UUID keyId,
+      List<Basket.Line> lines,
+      @Nullable String customer,
+      @Nullable String reference,
+      int seconds,
+      @Nullable Long expectedCents,
+      boolean confirm,
+      @Added @Nullable Boolean waits)
+      implements CheckoutRequest, Keyed {
+
+    public Create(
+        UUID keyId,
+        List<Basket.Line> lines,
+        @Nullable String customer,
+        @Nullable String reference,
+        int seconds,
+        @Nullable Long expectedCents,
+        boolean confirm) {
+      this(keyId, lines, customer, reference, seconds, expectedCents, confirm, null);
+    }
+
+    @Override
+    public int bytes() {
+      return ByteBudget.FIXED
+          + ByteBudget.of(customer)
+          + ByteBudget.of(reference)
+          + lines.stream().mapToInt(line -> ByteBudget.of(line.name())).sum();
+    }
+  }
+
+  /**
+   * A purchase with a customer, or of a product with pools or sale times.
+   *
+   * @param keyId the order id
+   * @param client whose key has given this id; the leader removes it
+   */
+  @CborTag(1)
+  record Purchase(
+      UUID keyId, Basket.Line line, @Nullable String customer, @Added @Nullable String client)
+      implements CheckoutRequest, Keyed {
+    public Purchase(UUID keyId, Basket.Line line, @Nullable String customer) {
+      this(keyId, line, customer, null);
+    }
+
+    @Override
+    public int bytes() {
+      return ByteBudget.FIXED + ByteBudget.of(customer) + ByteBudget.of(line.name());
+    }
+  }
+
+  /**
+   * Confirms a checkout, without the catalog.
+   *
+   * @param retry whether an expired checkout stays open for a {@link Retake}
+   */
+  @CborTag(2)
+  record Confirm(UUID checkout, boolean retry) implements CheckoutRequest, ToCheckout {}
+
+  /** Confirms an expired checkout if its units can be had again, and otherwise closes it. */
+  @CborTag(3)
+  record Retake(UUID checkout) implements CheckoutRequest, ToCheckout {}
+
+  @CborTag(4)
+  record Release(UUID checkout) implements CheckoutRequest, ToCheckout {}
+
+  @CborTag(5)
+  record Extend(UUID keyId, UUID checkout, int seconds)
+      implements CheckoutRequest, Keyed, ToCheckout {}
+
+  @CborTag(6)
+  record Cancel(UUID keyId, long order, int quantity, boolean restock, @Nullable String reason)
+      implements CheckoutRequest, Keyed {
+    @Override
+    public int bytes() {
+      // The leader adds the product and the customer.
+      return 5 * ByteBudget.FIXED + ByteBudget.of(reason);
+    }
+  }
+
+  /**
+   * One call of a front end.
+   *
+   * @param budgetMs how long the front end waits for the answers
+   */
+  record Batch(long budgetMs, List<CheckoutRequest> requests) implements CborRecord {}
+}

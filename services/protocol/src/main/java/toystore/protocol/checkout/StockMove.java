@@ -1,0 +1,104 @@
+package toystore.protocol.checkout;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.CborRecord;
+import toystore.protocol.codec.Coded;
+import toystore.protocol.message.FeatureLevel;
+import toystore.protocol.message.OrdersSince;
+
+/**
+ * What one record of the journal does to the stock.
+ *
+ * @param holdId the hold of the basket
+ * @param firstOrder the order of the first line, if the units are sold
+ * @param cancelled the order from which the units return
+ */
+public record StockMove(
+    Way way,
+    @Nullable UUID holdId,
+    long firstOrder,
+    List<CheckoutRow.Line> lines,
+    OrdersSince.@Nullable Sale cancelled,
+    @Added @Nullable List<PoolShare> pools)
+    implements CborRecord {
+
+  public StockMove(
+      Way way,
+      @Nullable UUID holdId,
+      long firstOrder,
+      List<CheckoutRow.Line> lines,
+      OrdersSince.@Nullable Sale cancelled) {
+    this(way, holdId, firstOrder, lines, cancelled, null);
+  }
+
+  /** The units of pools that move with the lines. Their holds follow those of the lines. */
+  public List<PoolShare> shares() {
+    return requireNonNullElse(pools, List.of());
+  }
+
+  /** Where the units come from, and where they go. */
+  public enum Way implements Coded {
+    NONE(0, 0, 0),
+    HELD_TO_RESERVED(1, 1, 0),
+    HELD_TO_SOLD(2, 0, 1),
+    RESERVED_TO_SOLD(3, -1, 1),
+    RESERVED_TO_ON_HAND(4, -1, 0),
+    SOLD_TO_ON_HAND(5, 0, -1);
+
+    private final int code;
+    private final int reserved;
+    private final int sold;
+
+    Way(int code, int reserved, int sold) {
+      this.code = code;
+      this.reserved = reserved;
+      this.sold = sold;
+    }
+
+    @Override
+    public int code() {
+      return code;
+    }
+
+    /** By how much each unit changes the reserved units. */
+    public int reserved() {
+      return reserved;
+    }
+
+    /** By how much each unit changes the sold units. */
+    public int sold() {
+      return sold;
+    }
+
+    /** 1 if buyers get the units, -1 if they give them back, and otherwise 0. */
+    public int taken() {
+      return reserved + sold;
+    }
+  }
+
+  /** A request of the catalog for the moves of the records from a number on. */
+  public record Since(long from) implements CborRecord {}
+
+  /**
+   * The moves of consecutive records.
+   *
+   * @param from the number of the first of them
+   * @param count the number of all records in the journal
+   * @param level see {@link FeatureLevel#asAdded}
+   */
+  public record Page(long from, List<StockMove> moves, long count, @Added @Nullable Integer level)
+      implements CborRecord {
+    public Page(long from, List<StockMove> moves, long count) {
+      this(from, moves, count, null);
+    }
+
+    public long end() {
+      return from + moves.size();
+    }
+  }
+}

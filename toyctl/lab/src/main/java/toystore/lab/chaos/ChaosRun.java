@@ -1,0 +1,231 @@
+package toystore.lab.chaos;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import toystore.client.Deadline;
+import toystore.lab.check.AcknowledgementTimes;
+import toystore.lab.check.CheckoutChecker;
+import toystore.lab.check.CheckoutLedger;
+import toystore.lab.check.PoolLedger;
+import toystore.lab.check.RandomEvents;
+import toystore.lab.check.WorkloadMonitor;
+import toystore.lab.check.WorkloadProfile;
+import toystore.lab.report.ChartScale;
+import toystore.lab.report.PurchaseChart;
+import toystore.lab.store.ThrowawayStore;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ToyctlException;
+
+/**
+ * Injects random faults one after the other, until the given time has passed or a promise is
+ * broken.
+ */
+public final class ChaosRun {
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration LONGEST_FAULT = Duration.ofSeconds(30);
+  private static final int FAULTS_BETWEEN_CHECKS = 8;
+
+  /**
+   * Between two faults, the store must acknowledge this many purchases, multiplied by the number of
+   * clients.
+   */
+  private static final int RECOVERY_PURCHASES = 5;
+
+  /**
+   * The chart must show gaps of this length, because the election of a new leader takes about this
+   * long.
+   */
+  private static final int SHORTEST_VISIBLE_GAP_MS = 400;
+
+  private static final int STORM_PURCHASES = 10;
+  private static final int STORM_CLIENTS = 4;
+
+  /**
+   * Ten products, so that a product cache with eight entries has to evict entries. The last two
+   * products have little stock and sell out.
+   */
+  static final List<String> PRODUCTS =
+      List.of(
+          "Tux", "Fox", "Lego", "Whale", "Barbie", "Marbles", "Bicycle", "Kite", "Drum", "Puzzle");
+
+  /** Baskets compete with purchases for a product that sells out. A ticket has a limit. */
+  private static final List<String> IN_BASKETS =
+      List.of("Tux", "Fox", "Lego", "Whale", "Kite", "Puzzle", "Ticket");
+
+  /**
+   * When a run ends.
+   *
+   * @param duration the longest duration of the run
+   * @param faults the largest number of faults
+   */
+  public record Length(Duration duration, int faults) {}
+
+  private final ChaosExperiment experiment;
+  private final ThrowawayStore store;
+  private final RandomFaults randomFaults;
+  private final List<InjectedFault> faults = new ArrayList<>();
+  private int halts;
+
+  private ChaosRun(ChaosExperiment experiment, RandomFaults randomFaults) {
+    this.experiment = experiment;
+    this.store = experiment.store();
+    this.randomFaults = randomFaults;
+  }
+
+  /** The initial products of a store for this run, as CSV text. */
+  public static String catalog() {
+    StringBuilder csv = new StringBuilder("name,price,quantity,limit\n");
+    for (int i = 0; i < PRODUCTS.size(); i++) {
+      csv.append(PRODUCTS.get(i))
+          .append(",9.99,")
+          .append(i < 8 ? 1_000_000_000 : 100)
+          .append(",0\n");
+    }
+    return csv.append("Ticket,9.99,100,4\n").toString();
+  }
+
+  /**
+   * Injects random faults into the store, and reports the results.
+   *
+   * @param only which kinds of faults the run uses: those whose names contain one of these texts,
+   *     or all kinds if the list is empty
+   * @param listener receives each line of the timeline
+   */
+  public static ChaosReport run(
+      ThrowawayStore store,
+      Length length,
+      List<String> only,
+      int clients,
+      long seed,
+      Consumer<String> listener)
+      throws InterruptedException {
+    long start = System.nanoTime();
+    Duration tenth = length.duration.dividedBy(10);
+    RandomFaults randomFaults =
+        new RandomFaults(
+            store, seed, tenth.compareTo(LONGEST_FAULT) < 0 ? tenth : LONGEST_FAULT, only);
+    try (ChaosExperiment experiment =
+            ChaosExperiment.start(
+                store, PRODUCTS, WorkloadProfile.READERS, clients, seed, listener);
+        CheckoutChecker sales =
+            new CheckoutChecker(store.frontEnds(), experiment.monitor().violations());
+        RandomEvents events =
+            new RandomEvents(store.frontEnds(), experiment.monitor().violations(), seed)) {
+      sales.startRandom(clients, IN_BASKETS, seed);
+      ChaosRun chaos = new ChaosRun(experiment, randomFaults);
+      chaos.injectUntil(Deadline.in(length.duration), length.faults);
+      CheckoutLedger.Totals checkouts = sales.finish();
+      PoolLedger.Totals pools = events.finish();
+      PromiseReport proof = experiment.finish().with(checkouts).withPools(pools);
+      WorkloadMonitor monitor = experiment.monitor();
+      return new ChaosReport(
+          seed,
+          clients,
+          store.frontEnds().size(),
+          (System.nanoTime() - start) / 1e9,
+          FaultEffect.of(chaos.faults, monitor.problems().all(), experiment.timeline()),
+          randomFaults.unsupported(),
+          chaos.halts,
+          monitor.ledger().acknowledged(),
+          monitor.reads().sum(),
+          monitor.acknowledgements().latencies(),
+          monitor.unavailable().sum(),
+          monitor.unanswered().sum(),
+          monitor.acknowledgements().perSecond(start),
+          proof,
+          experiment.timeline().events(),
+          chaos.chart());
+    }
+  }
+
+  private void injectUntil(Deadline end, int maxFaults) throws InterruptedException {
+    int injected = 0;
+    try {
+      while (!end.passed()
+          && injected < maxFaults
+          && experiment.monitor().violations().count() == 0) {
+        experiment.awaitPurchases(RECOVERY_PURCHASES);
+        injectOne();
+        if (++injected % FAULTS_BETWEEN_CHECKS == 0) {
+          verify();
+        }
+      }
+      experiment.awaitPurchases(RECOVERY_PURCHASES);
+    } catch (InterruptedException _) {
+      experiment.endEarly();
+    } catch (IOException | ToyctlException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        // The interrupt has made a write or a connection fail.
+        experiment.endEarly();
+        return;
+      }
+      // A store that does not recover from a fault also violates a promise.
+      experiment.monitor().violations().add(ErrorText.reason(e));
+      experiment.timeline().add("the run ends early: " + ErrorText.reason(e));
+    }
+  }
+
+  private void injectOne() throws IOException, InterruptedException {
+    RandomFaults.RandomFault next = randomFaults.next(store.awaitLeader(null, ELECTION_TIMEOUT));
+    long injectedMs = nowMs();
+    try {
+      experiment.inject(
+          next.kind(),
+          next.fault(),
+          next.withRetryStorm()
+              ? () -> experiment.retryStorm(STORM_PURCHASES, STORM_CLIENTS)
+              : ChaosExperiment.FaultAction.waitFor(next.duration()));
+      restartHaltedNodes();
+    } finally {
+      faults.add(new InjectedFault(next.kind(), next.fault().description(), injectedMs, nowMs()));
+    }
+  }
+
+  private long nowMs() {
+    return experiment.timeline().msOf(System.nanoTime());
+  }
+
+  /** Starts each node that has halted. A node halts on purpose, for example when its disk fails. */
+  private void restartHaltedNodes() throws IOException, InterruptedException {
+    for (String node : store.names()) {
+      if (!store.isRunning(node)) {
+        halts++;
+        experiment.timeline().add(node + " had halted: " + store.exitReason(node));
+        store.start(List.of(node));
+      }
+    }
+  }
+
+  private void verify() throws InterruptedException {
+    PromiseReport report = experiment.verify();
+    if (!report.holds()) {
+      report.findings().forEach(experiment.monitor().violations()::add);
+    }
+    experiment
+        .timeline()
+        .add("checked: " + (report.holds() ? "all promises hold" : "A PROMISE IS BROKEN"));
+  }
+
+  private PurchaseChart chart() {
+    FaultTimeline timeline = experiment.timeline();
+    AcknowledgementTimes acknowledgements = experiment.monitor().acknowledgements();
+    long endMs = timeline.msOf(acknowledgements.lastNanos(timeline.nanosOf(0)));
+    long stepMs = ChartScale.stepMs(endMs, SHORTEST_VISIBLE_GAP_MS);
+    return new PurchaseChart(
+        "A bar shows when a fault was active, and a dashed line marks its beginning.",
+        "the start of the load",
+        0,
+        stepMs,
+        acknowledgements.steps(
+            timeline.nanosOf(0), timeline.nanosOf(endMs), Duration.ofMillis(stepMs)),
+        faults.stream()
+            .map(
+                fault ->
+                    new PurchaseChart.Span(
+                        fault.name(), fault.injectedMs(), fault.healedMs(), true))
+            .toList());
+  }
+}

@@ -1,0 +1,145 @@
+package toystore.lab.chaos;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import toystore.lab.check.AcknowledgementTimes;
+import toystore.lab.check.LatencySummary;
+import toystore.lab.check.WorkloadMonitor;
+import toystore.lab.check.WorkloadProfile;
+import toystore.lab.store.ThrowawayStore;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** Repeatedly kills a node of a throwaway store under load, and measures what clients notice. */
+public final class CrashDemo {
+  /** The target name for the order replica that is the leader at the time of each kill. */
+  public static final String LEADER = "leader";
+
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
+
+  /** The load counts as steady after this many acknowledgements for each client on average. */
+  private static final int STEADY = 5;
+
+  private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
+
+  private final ChaosExperiment experiment;
+  private final ThrowawayStore store;
+  private final AcknowledgementTimes acknowledgements;
+  private final String target;
+  private final List<Crash> crashes = new ArrayList<>();
+
+  private CrashDemo(ChaosExperiment experiment, String target) {
+    this.experiment = experiment;
+    this.store = experiment.store();
+    this.acknowledgements = experiment.monitor().acknowledgements();
+    this.target = target;
+  }
+
+  /**
+   * Kills the target the given number of times. This method waits before each kill until the load
+   * is steady, and until the previously killed node has caught up. A kill can happen during a
+   * transfer of leadership.
+   *
+   * @param listener receives each line of the timeline
+   */
+  public static CrashDemoReport run(
+      ThrowawayStore store,
+      String target,
+      int times,
+      int clients,
+      long seed,
+      Consumer<String> listener)
+      throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    try (ChaosExperiment experiment =
+        ChaosExperiment.start(store, PRODUCTS, WorkloadProfile.BUYERS, clients, seed, listener)) {
+      CrashDemo demo = new CrashDemo(experiment, target);
+      demo.crash(times);
+      PromiseReport proof = experiment.finish();
+      WorkloadMonitor monitor = experiment.monitor();
+      return new CrashDemoReport(
+          seed,
+          target,
+          clients,
+          (System.nanoTime() - start) / 1e9,
+          demo.crashes,
+          monitor.ledger().acknowledged(),
+          monitor.reads().sum(),
+          monitor.acknowledgements().latencies(),
+          summary(demo.crashes.stream().map(Crash::gap).toList()),
+          summary(demo.crashes.stream().map(Crash::slowest).toList()),
+          summary(demo.crashes.stream().map(Crash::returnGap).toList()),
+          monitor.unavailable().sum(),
+          monitor.unanswered().sum(),
+          monitor.acknowledgements().perSecond(start),
+          proof,
+          experiment.timeline().events(),
+          new CrashCharts(monitor.acknowledgements(), experiment.timeline(), demo.crashes).all());
+    }
+  }
+
+  private static LatencySummary summary(List<Double> millis) {
+    LatencySummary.Collector collector = new LatencySummary.Collector();
+    millis.forEach(value -> collector.add(Duration.ofNanos((long) (value * 1e6))));
+    return collector.summary();
+  }
+
+  private void crash(int times) throws IOException, InterruptedException {
+    try {
+      for (int number = 1; number <= times; number++) {
+        experiment.awaitPurchases(STEADY);
+        crashOnce(number);
+      }
+      experiment.awaitPurchases(STEADY);
+    } catch (InterruptedException _) {
+      experiment.endEarly();
+    } catch (IOException | ToyctlException e) {
+      if (!Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      // The interrupt has made a write or a connection fail.
+      experiment.endEarly();
+    }
+  }
+
+  private void crashOnce(int number) throws IOException, InterruptedException {
+    String leader = store.awaitLeader(null, ELECTION_TIMEOUT);
+    String victim = target.equals(LEADER) ? leader : target;
+    boolean wasLeader = victim.equals(leader);
+    long killed = System.nanoTime();
+    store.kill(List.of(victim));
+    experiment.timeline().add("crash " + number + ": " + victim + " is killed");
+    String successor = wasLeader ? store.awaitLeader(victim, ELECTION_TIMEOUT) : null;
+    long elected = System.nanoTime();
+    experiment.awaitPurchases(1);
+    long restarted = System.nanoTime();
+    if (successor != null) {
+      experiment.timeline().add(successor + " leads, and purchases are acknowledged again");
+    }
+    store.start(List.of(victim));
+    long caughtUp = System.nanoTime();
+    experiment.timeline().add(victim + " runs again and has caught up");
+    experiment.awaitPurchases(STEADY);
+    AcknowledgementTimes.Gap gap = acknowledgements.longestGap(killed, restarted);
+    crashes.add(
+        new Crash(
+            number,
+            victim,
+            experiment.timeline().msOf(killed),
+            millis(killed, gap.lastNanos()),
+            wasLeader ? millis(killed, elected) : null,
+            successor,
+            millis(killed, gap.firstNanos()),
+            millis(killed, restarted),
+            millis(killed, caughtUp),
+            gap.length().toNanos() / 1e6,
+            acknowledgements.slowest(killed, restarted).toNanos() / 1e6,
+            acknowledgements.longestGap(restarted, System.nanoTime()).length().toNanos() / 1e6));
+  }
+
+  private static double millis(long from, long to) {
+    return (to - from) / 1e6;
+  }
+}

@@ -1,0 +1,158 @@
+package toystore.lab.chaos;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.config.StoreConfig;
+import toystore.lab.check.AcknowledgedOrders;
+import toystore.lab.check.CheckoutLedger;
+import toystore.lab.check.PoolLedger;
+import toystore.lab.check.WorkloadMonitor;
+import toystore.protocol.codec.Added;
+import toystore.protocol.message.LoggedOrder;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.verify.LogCursor;
+import toystore.toyctl.cluster.verify.Verifier;
+import toystore.toyctl.cluster.verify.VerifyReport;
+
+/**
+ * The results of checking the promises of the store.
+ *
+ * @param ledger the comparison of the acknowledged orders with the order log
+ * @param replicasEqual whether all replicas were running and contained the same rows (promise P4)
+ * @param stockExact whether the stock matches the orders (promise P3)
+ * @param findings descriptions of the first violations, including violations that clients observed
+ * @param findingCount the number of all violations
+ * @param sales the checkouts with which promises P9 to P11 were checked, or null
+ * @param pools the pools and queues with which promises P12 and P13 were checked, or null
+ */
+public record PromiseReport(
+    AcknowledgedOrders.Result ledger,
+    boolean replicasEqual,
+    boolean stockExact,
+    List<String> findings,
+    long findingCount,
+    @Added CheckoutLedger.@Nullable Totals sales,
+    @Added PoolLedger.@Nullable Totals pools) {
+  public PromiseReport {
+    findings = List.copyOf(findings);
+  }
+
+  /** A report about clients that used no checkouts. */
+  public PromiseReport(
+      AcknowledgedOrders.Result ledger,
+      boolean replicasEqual,
+      boolean stockExact,
+      List<String> findings,
+      long findingCount) {
+    this(ledger, replicasEqual, stockExact, findings, findingCount, null, null);
+  }
+
+  public PromiseReport with(CheckoutLedger.@Nullable Totals checked) {
+    return new PromiseReport(
+        ledger, replicasEqual, stockExact, findings, findingCount, checked, pools);
+  }
+
+  public PromiseReport withPools(PoolLedger.Totals checked) {
+    return new PromiseReport(
+        ledger, replicasEqual, stockExact, findings, findingCount, sales, checked);
+  }
+
+  /** Whether all promises held. */
+  public boolean holds() {
+    return ledger.clean() && replicasEqual && stockExact && findingCount == 0;
+  }
+
+  /**
+   * Compares the data of the store with the answers that clients received. All replicas must run.
+   *
+   * @param soleClients whether only the clients of this workload have ever bought products in the
+   *     store
+   * @param timeout the time limit of each step, such as reading a page of rows; see {@link
+   *     Verifier}
+   */
+  public static PromiseReport of(
+      StoreConfig config,
+      NodeClient client,
+      WorkloadMonitor monitor,
+      boolean soleClients,
+      Duration timeout)
+      throws InterruptedException {
+    // The audit must begin before the verifier appends its fence (a log entry that marks an index).
+    // Then all orders that the audit expects precede the fence in the log.
+    AcknowledgedOrders.Audit audit = monitor.ledger().audit(soleClients);
+    Verifier verifier = new Verifier(config, client, timeout);
+    VerifyReport report = verifier.verify();
+    List<String> findings = new ArrayList<>(verifier.findings());
+    AcknowledgedOrders.Result ledger = audit(config, client, report, audit, timeout, findings);
+    findings.addAll(monitor.violations().first());
+    return new PromiseReport(
+        ledger,
+        report.replicas().stream().allMatch(r -> r.result() == VerifyReport.Result.EQUAL),
+        !report.stock().isEmpty()
+            && Stream.concat(report.stock().stream(), report.pools().stream())
+                .allMatch(p -> Boolean.TRUE.equals(p.exact())),
+        findings,
+        monitor.violations().count() + verifier.findings().size());
+  }
+
+  private static AcknowledgedOrders.Result audit(
+      StoreConfig config,
+      NodeClient client,
+      VerifyReport report,
+      AcknowledgedOrders.Audit audit,
+      Duration timeout,
+      List<String> findings)
+      throws InterruptedException {
+    VerifyReport.Replica read =
+        report.replicas().reversed().stream()
+            .filter(replica -> replica.result() == VerifyReport.Result.EQUAL)
+            .findFirst()
+            .orElse(report.replicas().getLast());
+    Long orders = read.orders();
+    try (ExecutorService fetcher = Executors.newVirtualThreadPerTaskExecutor()) {
+      long first = client.archived(config.node(read.node()), timeout).count();
+      audit.beginAt(first);
+      LogCursor log = new LogCursor(client, config.node(read.node()), first - 1, timeout, fetcher);
+      for (long row = first; orders != null && row < orders; row++) {
+        LoggedOrder order = log.next();
+        if (order == null) {
+          break;
+        }
+        audit.row(order);
+      }
+      fetcher.shutdownNow();
+    } catch (IOException e) {
+      findings.add("the log of " + read.node() + " cannot be read: " + ErrorText.reason(e));
+    }
+    return audit.finish();
+  }
+
+  /** The results as text, for a terminal. */
+  public String text() {
+    return (sales == null ? "" : sales.text() + "\n")
+        + (pools == null
+            ? ""
+            : "checked for P12 shared stock and P13 fair turns:\n" + pools.text().indent(2))
+        + String.format(
+            Locale.ROOT,
+            "orders: acknowledged %d, found %d, lost %d, duplicated %d, wrong %d, missing numbers %d\n"
+                + "replicas equal: %s; stock exact: %s; violations: %d",
+            ledger.acknowledged(),
+            ledger.found(),
+            ledger.lost(),
+            ledger.duplicated(),
+            ledger.wrong(),
+            ledger.gaps(),
+            replicasEqual ? "yes" : "NO",
+            stockExact ? "yes" : "NO",
+            findingCount);
+  }
+}

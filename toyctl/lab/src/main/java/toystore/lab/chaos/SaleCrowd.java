@@ -1,0 +1,185 @@
+package toystore.lab.chaos;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import toystore.lab.check.CheckoutChecker;
+import toystore.lab.check.PoolLedger;
+import toystore.lab.check.Shopper;
+import toystore.lab.check.Venue;
+import toystore.lab.check.Visitor;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+
+/** The buyers of a {@link SaleDemo}. Each has a thread, and they share the shop's connections. */
+final class SaleCrowd {
+  static final String HALL = "Hall";
+
+  /** The most places for one buyer, over all kinds of ticket. */
+  static final int LIMIT = 4;
+
+  private static final String ADULT = "Adult";
+  private static final String REDUCED = "Reduced";
+  private static final String FAMILY = "Family";
+
+  /** The number of buyers that the shop's server lets enter at once. */
+  private static final int CONNECTIONS = 64;
+
+  private final CheckoutChecker check;
+  private final PoolLedger ledger;
+  private final int places;
+  private final int reservedSeconds;
+  private final Random seeds;
+  private final Semaphore connections = new Semaphore(CONNECTIONS, true);
+  private final AtomicInteger arrived = new AtomicInteger();
+  private final AtomicInteger turnsBegun = new AtomicInteger();
+  private final AtomicInteger turnsEnded = new AtomicInteger();
+  private int buyers;
+  private int atTheDoor;
+
+  SaleCrowd(CheckoutChecker check, PoolLedger ledger, int places, long seed) {
+    this.check = check;
+    this.ledger = ledger;
+    this.places = places;
+    this.reservedSeconds = Math.clamp(places / 200, 2, 15);
+    this.seeds = new Random(seed);
+  }
+
+  /** Three kinds of ticket that share the places. Each alone could fill the hall. */
+  static Venue venue(int places) {
+    return new Venue(
+        HALL,
+        0,
+        Map.of(HALL, new Venue.Capacity(places, LIMIT)),
+        Map.of(
+            ADULT, new Venue.Ticket(40, places, Map.of(HALL, 1)),
+            REDUCED, new Venue.Ticket(25, places, Map.of(HALL, 1)),
+            FAMILY, new Venue.Ticket(90, places, Map.of(HALL, 3))));
+  }
+
+  /** Lets further buyers come. */
+  void add(int count) {
+    for (int i = 0; i < count; i++) {
+      int number = buyers++;
+      long seed = seeds.nextLong();
+      check.start(shopper -> visit(new Visitor(shopper, ledger), number, new Random(seed)));
+    }
+  }
+
+  /** The number of buyers who have their first answers. */
+  int arrived() {
+    return arrived.get();
+  }
+
+  private void visit(Visitor visitor, int number, Random random) throws InterruptedException {
+    Basket basket = basket("buyer-" + number, wish(random));
+    boolean greedy = number % 25 == 0;
+    List<@Nullable Checkout> checkouts = new ArrayList<>();
+    connections.acquire();
+    try {
+      if (number % 25 == 1) {
+        checkouts.add(visitor.enter(tab(basket, "without waiting")));
+      }
+      if (greedy) {
+        Basket tooMany =
+            basket("buyer-" + number, new Basket.Line(FAMILY, 1), new Basket.Line(ADULT, 2));
+        checkouts.add(visitor.enter(tab(tooMany, "too many").waiting()));
+        checkouts.add(visitor.enter(tab(basket, "other tab").waiting()));
+      }
+      checkouts.add(visitor.enter(basket.waiting()));
+    } finally {
+      connections.release();
+      arrived.incrementAndGet();
+    }
+    for (Checkout checkout : checkouts) {
+      if (takeTurn(visitor, checkout, random) && greedy) {
+        Basket more =
+            tab(
+                basket("buyer-" + number, wish(random)),
+                "more after " + requireNonNull(checkout).id());
+        var _ = takeTurn(visitor, visitor.enter(more.waiting()), random);
+      }
+    }
+  }
+
+  private static Basket.Line[] wish(Random random) {
+    Basket.Line adult = new Basket.Line(ADULT, 1);
+    Basket.Line reduced = new Basket.Line(REDUCED, 1);
+    return switch (random.nextInt(10)) {
+      case 0, 1, 2 -> new Basket.Line[] {adult};
+      case 3 -> new Basket.Line[] {reduced};
+      case 4, 5 -> new Basket.Line[] {adult, reduced};
+      case 6, 7 -> new Basket.Line[] {new Basket.Line(ADULT, 2 + random.nextInt(LIMIT - 1))};
+      case 8 -> new Basket.Line[] {new Basket.Line(FAMILY, 1)};
+      default -> new Basket.Line[] {new Basket.Line(FAMILY, 1), reduced};
+    };
+  }
+
+  private Basket basket(String customer, Basket.Line... lines) {
+    return Basket.of(lines)
+        .forCustomer(customer)
+        .withReference(customer)
+        .expiringIn(reservedSeconds);
+  }
+
+  private static Basket tab(Basket basket, String name) {
+    return basket.withReference(basket.customer() + " " + name);
+  }
+
+  /** Waits for the turn of a checkout, and ends it. Returns whether it had a turn. */
+  private boolean takeTurn(Visitor visitor, @Nullable Checkout checkout, Random random)
+      throws InterruptedException {
+    Checkout reserved = checkout == null ? null : visitor.awaitTurn(checkout);
+    if (reserved == null) {
+      return false;
+    }
+    int turn = turnsBegun.getAndIncrement();
+    try {
+      // The sale must end, so everybody pays once the hall has been filled about one and a half
+      // times.
+      boolean reliable = turn > places * 6 / 10;
+      Shopper.Fate fate =
+          reliable || random.nextBoolean() ? Shopper.Fate.PAYS : Shopper.Fate.any(random);
+      visitor.finish(
+          reserved,
+          !reliable && turn % 10 == 0 ? Shopper.Fate.WALKS_AWAY : fate,
+          Duration.ofMillis(random.nextInt(reservedSeconds * (reliable ? 100 : 400))));
+    } finally {
+      turnsEnded.incrementAndGet();
+    }
+    return true;
+  }
+
+  /** Whether all places are sold, and nobody can give one back any more. */
+  boolean isSoldOut() throws InterruptedException {
+    if (ledger.totals().sold() < places) {
+      return false;
+    }
+    int ended = turnsEnded.get();
+    check.catchUp();
+    return ledger.totals().sold() >= places && turnsBegun.get() == ended;
+  }
+
+  /**
+   * Offers one place to somebody who does not wait. The store allows that only if the place is of
+   * no use to anybody in the queue.
+   */
+  void offerAtTheDoor() {
+    Basket basket = basket("at the door " + ++atTheDoor, new Basket.Line(ADULT, 1));
+    check.start(
+        shopper -> {
+          Visitor visitor = new Visitor(shopper, ledger);
+          Checkout reserved = visitor.enter(basket);
+          if (reserved != null) {
+            visitor.finish(reserved, Shopper.Fate.PAYS, Duration.ZERO);
+          }
+        });
+  }
+}

@@ -1,0 +1,241 @@
+package toystore.lab.check;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.client.ApiHttpClient;
+import toystore.client.Sales;
+import toystore.client.StoreClient;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullProduct;
+import toystore.toyctl.cluster.ErrorText;
+
+/**
+ * Runs shoppers, and follows the feed for a {@link CheckoutLedger} while nodes fail. At the end,
+ * every front end must give the sequence that was read on the way (promise P11).
+ */
+public final class CheckoutChecker implements AutoCloseable {
+  /** Longer than any fault. */
+  static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  private static final int CUSTOMERS_AT_ONCE = 4;
+  private static final int BASKETS_PER_CUSTOMER = 6;
+
+  private final ApiHttpClient http = new ApiHttpClient();
+  private final List<String> frontEnds;
+  private final Violations violations;
+  private final CheckoutLedger ledger;
+  private final @Nullable Consumer<FeedEvent> fullFeed;
+  private final Lock reading = new ReentrantLock(true);
+  private final String start;
+  private final List<Integer> sequence = new ArrayList<>();
+  private final List<Thread> shoppers = new ArrayList<>();
+  private final Thread follower;
+  private String lastRead;
+  private volatile boolean shopping = true;
+  private volatile boolean following = true;
+
+  /** What one thread does. */
+  @FunctionalInterface
+  public interface Errand {
+    void run(Shopper shopper) throws InterruptedException;
+  }
+
+  /** Begins to follow the feed of a store. */
+  public CheckoutChecker(List<String> frontEnds, Violations violations)
+      throws InterruptedException {
+    this(frontEnds, violations, null);
+  }
+
+  /**
+   * Begins to follow the feed of a store.
+   *
+   * @param fullFeed gets each event of the full view; null for a store that may not know this view
+   */
+  public CheckoutChecker(
+      List<String> frontEnds, Violations violations, @Nullable Consumer<FeedEvent> fullFeed)
+      throws InterruptedException {
+    this.fullFeed = fullFeed;
+    this.frontEnds = List.copyOf(frontEnds);
+    this.violations = violations;
+    this.ledger =
+        new CheckoutLedger(
+            violations,
+            sales(0).products().stream()
+                .filter(product -> product.limit() > 0)
+                .collect(Collectors.toMap(FullProduct::name, FullProduct::limit)));
+    this.start = sales(0).endOfFeed();
+    this.lastRead = start;
+    this.follower = thread(0, _ -> follow());
+  }
+
+  /** A client that prefers one of the front ends. */
+  public Sales sales(int number) {
+    return new Sales(client(number), PATIENCE, true);
+  }
+
+  /** Like {@link #sales}, for the other requests. */
+  public StoreClient client(int number) {
+    return new StoreClient(http, frontEnds, number % frontEnds.size());
+  }
+
+  public CheckoutLedger.Totals totals() {
+    return ledger.totals();
+  }
+
+  private Thread thread(int number, Errand errand) {
+    return Thread.ofVirtual()
+        .name("shopper " + number)
+        .start(
+            () -> {
+              try {
+                errand.run(new Shopper(sales(number), ledger));
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              } catch (RuntimeException e) {
+                violations.add("a client of checkouts failed: " + ErrorText.reason(e));
+              }
+            });
+  }
+
+  /** Starts a shopper. Only one thread may call this method. */
+  public void start(Errand errand) {
+    shoppers.add(thread(shoppers.size(), errand));
+  }
+
+  /** Starts shoppers that fill random baskets until {@link #finish}. They share their customers. */
+  public void startRandom(int count, List<String> products, long seed) {
+    String run = UUID.randomUUID().toString().substring(0, 8);
+    AtomicLong baskets = new AtomicLong();
+    for (int i = 0; i < count; i++) {
+      Random random = new Random(seed - i - 1);
+      start(
+          shopper -> {
+            while (shopping) {
+              long number = baskets.getAndIncrement();
+              Basket basket =
+                  Basket.of(
+                          random
+                              .ints(3, 0, products.size())
+                              .distinct()
+                              .mapToObj(
+                                  at -> new Basket.Line(products.get(at), 1 + random.nextInt(3)))
+                              .toArray(Basket.Line[]::new))
+                      .forCustomer(
+                          run
+                              + "-"
+                              + (number / BASKETS_PER_CUSTOMER + random.nextInt(CUSTOMERS_AT_ONCE)))
+                      .withReference(run + "-" + number)
+                      .expiringIn(1);
+              Shopper.Fate fate = Shopper.Fate.any(random);
+              Duration think = Duration.ofMillis(random.nextInt(100));
+              Checkout checkout = shopper.reserve(basket);
+              if (checkout != null) {
+                shopper.finish(checkout, fate, think);
+              } else {
+                Thread.sleep(think);
+              }
+            }
+          });
+    }
+  }
+
+  private void follow() throws InterruptedException {
+    for (int turn = 0; following; turn++) {
+      Thread.sleep(readPage(turn) > 100 ? 0 : 100);
+    }
+    catchUp();
+  }
+
+  /** Checks all events that the feed has by now. */
+  public void catchUp() throws InterruptedException {
+    int turn = 0;
+    while (readPage(turn) > 0) {
+      turn++;
+    }
+  }
+
+  /** Checks the next events, and returns their number. */
+  private int readPage(int turn) throws InterruptedException {
+    reading.lockInterruptibly();
+    try {
+      List<FeedEvent> events = events(sales(turn), lastRead, FeedEvent.MAX_PAGE);
+      for (FeedEvent event : events) {
+        ledger.saw(event);
+        if (fullFeed != null) {
+          fullFeed.accept(event);
+        }
+        sequence.add(event.hashCode());
+        lastRead = event.id();
+      }
+      return events.size();
+    } finally {
+      reading.unlock();
+    }
+  }
+
+  private List<FeedEvent> events(Sales sales, String after, int limit) throws InterruptedException {
+    return fullFeed == null ? sales.events(after, limit) : sales.fullEvents(after, limit);
+  }
+
+  /** Waits until all shoppers so far have ended. */
+  public void awaitShoppers() throws InterruptedException {
+    for (Thread shopper : shoppers) {
+      shopper.join();
+    }
+  }
+
+  /** Lets the shoppers end, and makes the final checks. */
+  public CheckoutLedger.Totals finish() throws InterruptedException {
+    shopping = false;
+    awaitShoppers();
+    following = false;
+    follower.join();
+    ledger.finish();
+    for (int i = 0; i < frontEnds.size(); i++) {
+      String frontEnd = frontEnds.get(i);
+      thread(i, shopper -> readAgain(shopper.sales(), frontEnd)).join();
+    }
+    return totals();
+  }
+
+  private void readAgain(Sales sales, String frontEnd) throws InterruptedException {
+    String place = start;
+    for (int read = 0; read < sequence.size(); ) {
+      List<FeedEvent> events =
+          events(sales, place, Math.min(FeedEvent.MAX_PAGE, sequence.size() - read));
+      if (events.isEmpty()
+          || !events.stream()
+              .map(FeedEvent::hashCode)
+              .toList()
+              .equals(sequence.subList(read, read + events.size()))) {
+        violations.add(
+            "after the event "
+                + place
+                + ", the feed of "
+                + frontEnd
+                + " is not the one that was read before");
+        return;
+      }
+      read += events.size();
+      place = events.getLast().id();
+    }
+  }
+
+  @Override
+  public void close() {
+    shoppers.forEach(Thread::interrupt);
+    follower.interrupt();
+    http.close();
+  }
+}

@@ -1,0 +1,115 @@
+package toystore.lab.check;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the units of a {@link Venue} along the feed, and finds too many (promise P12). */
+final class PoolStock {
+  private static final class Units {
+    long now;
+
+    /** Never falls. A decision that was made earlier than it was logged has seen no more. */
+    long ever;
+
+    void add(long units) {
+      now += units;
+      ever += Math.max(0, units);
+    }
+  }
+
+  private final Venue venue;
+  private final Violations violations;
+  private final Map<String, Long> stocked = new HashMap<>();
+  private final Map<String, Units> taken = new HashMap<>();
+  private final Map<List<String>, Units> ofCustomers = new HashMap<>();
+  private long mostPerCustomer;
+
+  PoolStock(Venue venue, Violations violations) {
+    this.venue = venue;
+    this.violations = violations;
+    venue.pools().forEach((name, pool) -> restock(name, pool.quantity()));
+    venue.tickets().forEach((name, ticket) -> restock(name, ticket.quantity()));
+  }
+
+  void restock(String name, long units) {
+    stocked.merge(name, units, Long::sum);
+  }
+
+  void take(Map<String, Long> needs, @Nullable String customer) {
+    needs.forEach(
+        (name, units) -> {
+          taken(name).add(units);
+          if (taken(name).now > stocked(name)) {
+            violations.add(
+                name
+                    + " is oversold: "
+                    + taken(name).now
+                    + " of "
+                    + stocked(name)
+                    + " units are taken");
+          }
+          if (customer != null) {
+            Units has = of(customer, name);
+            has.add(units);
+            mostPerCustomer = Math.max(mostPerCustomer, name.equals(venue.hall()) ? has.now : 0);
+            if (has.now > venue.limit(name)) {
+              violations.add(
+                  customer + " has " + has.now + " of " + name + ", more than the limit");
+            }
+          }
+        });
+  }
+
+  void giveBack(Map<String, Long> needs, @Nullable String customer, boolean restock) {
+    needs.forEach(
+        (name, units) -> {
+          taken(name).add(restock ? -units : 0);
+          if (customer != null) {
+            of(customer, name).add(-units);
+          }
+        });
+  }
+
+  /**
+   * Whether a waiting checkout could certainly have been filled when the store chose another
+   * basket. The store may have chosen before any of the returns that precede this choice in the
+   * feed. So only the units that were never taken count as free, or those that the other basket
+   * got.
+   */
+  boolean surelyFits(Map<String, Long> needs, String customer, Map<String, Long> chosen) {
+    return needs.entrySet().stream()
+        .allMatch(
+            need -> {
+              String name = need.getKey();
+              long free = Math.max(stocked(name) - taken(name).ever, chosen.getOrDefault(name, 0L));
+              return need.getValue() <= free
+                  && of(customer, name).ever + need.getValue() <= venue.limit(name);
+            });
+  }
+
+  /** The reserved and sold units of the hall. */
+  long takenOfHall() {
+    return taken(venue.hall()).now;
+  }
+
+  /** The most units of the hall that a customer has ever had. */
+  long mostPerCustomer() {
+    return mostPerCustomer;
+  }
+
+  private long stocked(String name) {
+    return requireNonNull(stocked.get(name));
+  }
+
+  private Units taken(String name) {
+    return taken.computeIfAbsent(name, _ -> new Units());
+  }
+
+  private Units of(String customer, String name) {
+    return ofCustomers.computeIfAbsent(List.of(customer, name), _ -> new Units());
+  }
+}

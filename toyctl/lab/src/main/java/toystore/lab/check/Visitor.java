@@ -1,0 +1,93 @@
+package toystore.lab.check;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.client.StoreClient;
+import toystore.client.StoreException;
+import toystore.client.StoreResult;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+
+/** A {@link Shopper} at a {@link Venue}. It learns of its turn from the feed, as a shop would. */
+public record Visitor(Shopper shopper, PoolLedger ledger) {
+  private static final Duration OVERDUE_CHECK = Duration.ofSeconds(20);
+
+  /** Returns the reserved or waiting checkout, or null if the store refuses the basket. */
+  public @Nullable Checkout enter(Basket basket) throws InterruptedException {
+    ledger.requested(basket);
+    Checkout checkout = shopper.reserve(basket, ledger::refused);
+    if (checkout != null) {
+      ledger.told(checkout);
+    }
+    return checkout;
+  }
+
+  /** Reads a checkout, for the number of those ahead of it. */
+  public void look(Checkout checkout) throws InterruptedException {
+    ledger.told(shopper.sales().checkout(checkout.id()));
+  }
+
+  /** Returns a checkout as it is when it waits no more, or as it was if this time passes first. */
+  Checkout waitAtMost(Checkout checkout, Duration time) throws InterruptedException {
+    if (checkout.state() != Checkout.State.WAITING) {
+      return checkout;
+    }
+    try {
+      return ledger.afterWaiting(checkout).get(time.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException _) {
+      return checkout;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns the reserved checkout, or null if it has ended without a turn. */
+  public @Nullable Checkout awaitTurn(Checkout checkout) throws InterruptedException {
+    Checkout now = checkout;
+    // The sale ledger reports one that still waits in the end.
+    while (now.state() == Checkout.State.WAITING && !ledger.isOverdue(checkout)) {
+      now = waitAtMost(checkout, OVERDUE_CHECK);
+    }
+    return now.state() == Checkout.State.RESERVED ? now : null;
+  }
+
+  /** Like {@link Shopper#finish}, for a checkout that nobody has tried to pay for. */
+  public void finish(Checkout checkout, Shopper.Fate fate, Duration think)
+      throws InterruptedException {
+    ledger.unpaid(checkout);
+    shopper.finish(checkout, fate, think);
+  }
+
+  /** Buys without a checkout, and without a customer if none is given. */
+  void buy(StoreClient store, Basket.Line line, @Nullable String customer, String key)
+      throws InterruptedException {
+    int period = ledger.period();
+    if (customer != null) {
+      try {
+        ledger.bought(
+            shopper.sales().buy(line.name(), line.quantity(), customer, key).orderNumber(),
+            line,
+            period);
+      } catch (StoreException e) {
+        if (e.status() != 409) {
+          throw e;
+        }
+      }
+      return;
+    }
+    switch (store.sendUntilAnswered(
+        (client, deadline) -> client.buy(line.name(), line.quantity(), key, deadline),
+        Deadline.in(CheckoutChecker.PATIENCE),
+        true)) {
+      case StoreResult.Answered<StoreClient.Purchase>(var purchase) ->
+          ledger.bought(purchase.orderNumber(), line, period);
+      case StoreResult.Refused<?> refused when refused.status() == 409 -> {}
+      case StoreResult.Failed<?> failed ->
+          throw new IllegalStateException("a purchase of " + line.name() + " failed: " + failed);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package toystore.lab.cli;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+import toystore.lab.missing.MissingPart;
+import toystore.lab.missing.MissingPartDemo;
+import toystore.lab.missing.MissingPartReport;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
+import toystore.toyctl.cluster.ExitCode;
+
+/** {@code toyctl demo broken} */
+@Command(
+    name = "broken",
+    description = {
+      "Shows which promise the store breaks if one of its parts is missing.",
+      "Starts a throwaway store without this part, injects the fault for which the store needs the"
+          + " part, and checks all promises. The exit code is 0 if the store broke the expected"
+          + " promise, or if no part was missing and the store kept all promises."
+    })
+public final class BrokenDemoCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Option(
+      names = "--without",
+      paramLabel = "PART",
+      required = true,
+      converter = PartConverter.class,
+      description =
+          "The missing part: fsync (needs root), quorum, duplicate-check, lease, or nothing for a"
+              + " complete store.")
+  private MissingPart missing = MissingPart.NOTHING;
+
+  @Mixin private final SeedOption seed = new SeedOption();
+
+  public BrokenDemoCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** Parses the name of a part, such as duplicate-check. */
+  static final class PartConverter implements ITypeConverter<MissingPart> {
+    @Override
+    public MissingPart convert(String text) {
+      return Arrays.stream(MissingPart.values())
+          .filter(part -> name(part).equals(text))
+          .findAny()
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "must be "
+                          + Arrays.stream(MissingPart.values())
+                              .map(PartConverter::name)
+                              .collect(Collectors.joining(" or "))
+                          + ", not '"
+                          + text
+                          + "'"));
+    }
+
+    private static String name(MissingPart part) {
+      return part.inWords().replace(' ', '-');
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    context.interruption().interruptThisThread();
+    context.output().progress("starting a throwaway store; seed " + seed.value());
+    if (missing != MissingPart.NOTHING) {
+      context
+          .output()
+          .warn("WARNING: this store has no " + missing.inWords() + ": " + missing.effect());
+    }
+    boolean asExpected =
+        new MissingPartDemo(missing, seed.value(), context.output()::progress)
+            .run(
+                context.distribution(),
+                context.checkedConfigFile(),
+                Interruption.LIMIT,
+                this::print);
+    return asExpected ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+  }
+
+  private void print(MissingPartReport report) {
+    context.output().data(report, report::text);
+  }
+}

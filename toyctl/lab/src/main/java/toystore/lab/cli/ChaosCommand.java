@@ -1,0 +1,100 @@
+package toystore.lab.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.lab.chaos.ChaosRun;
+import toystore.lab.store.ThrowawayStorePlan;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.SeedOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl chaos} */
+@Command(
+    name = "chaos",
+    description =
+        "Starts a throwaway store under load, injects all faults that this machine supports, and"
+            + " checks every promise of the store.")
+public final class ChaosCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "Length of the run, such as 30s, 10m, 1h (default: 10m).")
+  private Duration duration = Duration.ofMinutes(10);
+
+  @Option(
+      names = "--faults",
+      paramLabel = "N",
+      description = "End the run after this number of faults (default: no limit).")
+  private int faults = Integer.MAX_VALUE;
+
+  @Option(
+      names = "--only",
+      paramLabel = "KIND",
+      split = ",",
+      description =
+          "Inject only faults whose names contain one of these texts, such as 'front end,kill"
+              + " catalog'.")
+  private List<String> only = List.of();
+
+  @Mixin private final SeedOption seed = new SeedOption();
+
+  @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 6).")
+  private int clients = 6;
+
+  @Option(
+      names = "--frontends",
+      paramLabel = "N",
+      description = "Number of front ends (default: 2).")
+  private int frontEnds = 2;
+
+  @Mixin private final FaultReportOption report = new FaultReportOption();
+
+  public ChaosCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (clients < 1 || clients > 1000 || frontEnds < 1 || frontEnds > 9) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "chaos",
+          "--clients must be from 1 to 1000, and --frontends must be from 1 to 9",
+          "toyctl chaos --help");
+    }
+    if (faults < 1) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--faults", "must be at least 1", "toyctl chaos --help");
+    }
+    if (only.stream().anyMatch(String::isBlank)) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--only", "contains an empty name", "toyctl chaos --only 'front end'");
+    }
+    if (duration.isZero()) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--duration", "must be longer than 0", "toyctl chaos --help");
+    }
+    ThrowawayStorePlan plan =
+        ThrowawayStorePlan.minimal(seed.value())
+            .withFrontEnds(frontEnds)
+            .withCatalog(ChaosRun.catalog())
+            .withAllFaults();
+    ChaosRun.Length length = new ChaosRun.Length(duration, faults);
+    return report.run(
+        context,
+        "chaos",
+        plan,
+        store ->
+            ChaosRun.run(store, length, only, clients, seed.value(), context.output()::progress));
+  }
+}

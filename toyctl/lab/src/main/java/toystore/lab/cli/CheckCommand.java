@@ -1,0 +1,157 @@
+package toystore.lab.cli;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.client.Sales;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.lab.chaos.PromiseReport;
+import toystore.lab.check.CheckoutChecker;
+import toystore.lab.check.CheckoutLedger;
+import toystore.lab.check.LatencySummary;
+import toystore.lab.check.Workload;
+import toystore.lab.check.WorkloadMonitor;
+import toystore.lab.check.WorkloadProfile;
+import toystore.protocol.api.FullProduct;
+import toystore.protocol.api.Product;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
+import toystore.toyctl.cli.terms.TermsWords;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl check} */
+@Command(
+    name = "check",
+    description =
+        "Runs clients against the running store and checks every promise of the store. You may"
+            + " stop or kill nodes during the check. The clients buy, so do not check a real sale.")
+public final class CheckCommand implements Callable<Integer> {
+  private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(60);
+
+  private final CommandContext context;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "Length of the check, such as 30s, 10m, 1h (default: 30s).")
+  private Duration duration = Duration.ofSeconds(30);
+
+  @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 8).")
+  private int clients = 8;
+
+  @Mixin private final SeedOption seed = new SeedOption();
+
+  public CheckCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON output. */
+  record Checked(
+      long seed,
+      int clients,
+      double seconds,
+      long orders,
+      long reads,
+      LatencySummary purchases,
+      long errors,
+      long disturbances,
+      PromiseReport proof) {
+    String text() {
+      return String.format(
+          Locale.ROOT,
+          "seed %d, %d clients, %.0f s, %d orders, %d reads\npurchases, retries included: %s\n"
+              + "%d answers with status 503, %d requests without an answer\n%s",
+          seed,
+          clients,
+          seconds,
+          orders,
+          reads,
+          purchases.inWords(),
+          errors,
+          disturbances,
+          proof.text());
+    }
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (clients < 1 || clients > 1000) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--clients", "must be from 1 to 1000", "toyctl check --help");
+    }
+    StoreConfig config = context.settings(OWN_PORTS);
+    List<String> frontEnds = config.nodes(Role.FRONTEND).stream().map(config::url).toList();
+    long begun = System.nanoTime();
+    WorkloadMonitor monitor = new WorkloadMonitor();
+    ThrowingStoreClient store = context.store(config);
+    List<String> products = store.products(context.timeout()).stream().map(Product::name).toList();
+
+    List<FullProduct> full = store.ifKnown(context.timeout(), Sales::products);
+    List<String> withoutLimit =
+        full == null
+            ? products
+            : full.stream()
+                .filter(product -> product.limit() == 0 && TermsWords.uses(product).isEmpty())
+                .map(FullProduct::name)
+                .toList();
+    if (full == null) {
+      context.output().warn("check: not all nodes know checkouts, so they are left out");
+    }
+    CheckoutLedger.Totals checkouts;
+    try (Workload workload =
+            new Workload(frontEnds, withoutLimit, WorkloadProfile.READERS, seed.value(), monitor);
+        CheckoutChecker sales =
+            full == null ? null : new CheckoutChecker(frontEnds, monitor.violations())) {
+      Interruption interruption = context.interruption();
+      interruption.awaitEndOfCommand();
+      context
+          .output()
+          .describeProgress(
+              () ->
+                  monitor.ledger().acknowledged()
+                      + " orders, "
+                      + monitor.reads().sum()
+                      + " reads, "
+                      + monitor.violations().count()
+                      + " violations");
+      workload.start(withoutLimit.isEmpty() ? 0 : clients);
+      if (sales != null) {
+        sales.startRandom(clients, products, seed.value());
+      }
+      interruption.sleep(duration);
+      if (!workload.stop(DECISION_TIMEOUT) || monitor.ledger().undecided() > 0) {
+        monitor.violations().add(monitor.ledger().undecided() + " purchases have no known outcome");
+      }
+      checkouts = sales == null ? null : sales.finish();
+    }
+    PromiseReport proof =
+        PromiseReport.of(config, context.nodeClient(config), monitor, false, context.timeout())
+            .with(checkouts);
+    Checked checked =
+        new Checked(
+            seed.value(),
+            clients,
+            (System.nanoTime() - begun) / 1e9,
+            monitor.ledger().acknowledged(),
+            monitor.reads().sum(),
+            monitor.acknowledgements().latencies(),
+            monitor.unavailable().sum(),
+            monitor.unanswered().sum(),
+            proof);
+    context.output().data(checked, checked::text);
+    proof.findings().forEach(finding -> context.output().warn("check: " + finding));
+    return proof.holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+  }
+}

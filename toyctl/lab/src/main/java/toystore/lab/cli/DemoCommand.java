@@ -1,0 +1,200 @@
+package toystore.lab.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.lab.chaos.CrashDemo;
+import toystore.lab.demo.InteractiveDemo;
+import toystore.lab.store.ThrowawayStore;
+import toystore.lab.store.ThrowawayStorePlan;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.SeedOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl demo …} */
+@Command(
+    name = "demo",
+    description = {
+      "Starts a throwaway store with clients, and a console in which you can kill its nodes.",
+      "The store runs until you press Ctrl-C. Then the command deletes the data of the store,"
+          + " unless you keep them. The subcommands show experiments that run by themselves."
+    },
+    synopsisSubcommandLabel = "[sale | crash | recorded | broken]")
+public final class DemoCommand implements Callable<Integer> {
+  private static final int MAX_PORT = 65_535;
+  private static final double MAX_RATE = 1_000;
+  private static final Duration FOREVER = Duration.ofDays(365);
+
+  private final CommandContext context;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "Port of the console on the loopback address (default: any free port).")
+  private int port;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description = "Purchases per second of the simulated clients, or 0 for none (default: 20).")
+  private double rate = 20;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "End after this time, such as 30s, 5m (default: when you press Ctrl-C).")
+  private @Nullable Duration duration;
+
+  @Option(
+      names = "--keep",
+      description =
+          "Keep the data at the end, and show the command that starts the store again. You can also"
+              + " decide this in the console.")
+  private boolean keep;
+
+  public DemoCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON form of the addresses. */
+  private record Addresses(String store, String console) {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (port < 0 || port > MAX_PORT) {
+      throw usage("--port", "must be from 0 to " + MAX_PORT);
+    }
+    if (!(rate >= 0 && rate <= MAX_RATE)) {
+      throw usage("--rate", "must be from 0 to 1000");
+    }
+    Interruption interruption = context.interruption();
+    interruption.interruptThisThread();
+    context.output().progress("starting a throwaway store");
+    Path kept = null;
+    try (ThrowawayStore store =
+        ThrowawayStore.start(
+            InteractiveDemo.plan().withConfigFile(context.checkedConfigFile()),
+            context.distribution(),
+            Interruption.LIMIT)) {
+      // From now on, a signal ends the wait below, and the store is closed in an orderly way.
+      interruption.awaitEndOfCommand();
+      if (run(store, interruption)) {
+        kept = store.data();
+      }
+    }
+    if (kept != null) {
+      context.output().hint("toyctl up --data " + ShellWord.quoted(kept.toString()));
+    }
+    return ExitCode.OK;
+  }
+
+  /** Runs the demo until the user ends it, and returns whether to keep the data. */
+  private boolean run(ThrowawayStore store, Interruption interruption)
+      throws IOException, InterruptedException {
+    try (InteractiveDemo demo = new InteractiveDemo(store, port, rate, keep)) {
+      context
+          .output()
+          .data(
+              new Addresses(demo.url(), demo.consoleUrl()),
+              () -> "store    " + demo.url() + "\nconsole  " + demo.consoleUrl());
+      context.output().say("press Ctrl-C to end the demo");
+      interruption.sleep(duration == null ? FOREVER : duration);
+      return demo.kept();
+    }
+  }
+
+  private static ToyctlException usage(String what, String why) {
+    return new ToyctlException(ExitCode.USAGE, what, why, "toyctl demo --help");
+  }
+
+  /** {@code toyctl demo crash} */
+  @Command(
+      name = "crash",
+      description =
+          "Kills a node repeatedly under load. Reports what the clients observed and whether the"
+              + " store kept its promises.")
+  public static final class CrashCommand implements Callable<Integer> {
+    private static final int MAX_TIMES = 100_000;
+    private static final int MAX_CLIENTS = 1_000;
+
+    private final CommandContext context;
+
+    @Option(
+        names = "--target",
+        paramLabel = "leader|NODE",
+        completionCandidates = Targets.class,
+        description = "The node to kill (default: leader).")
+    private String target = CrashDemo.LEADER;
+
+    @Option(names = "--times", paramLabel = "N", description = "Number of kills (default: 3).")
+    private int times = 3;
+
+    @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 8).")
+    private int clients = 8;
+
+    @Mixin private final SeedOption seed = new SeedOption();
+
+    @Mixin private final FaultReportOption report = new FaultReportOption();
+
+    public CrashCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      check();
+      return report.run(
+          context,
+          "demo crash",
+          ThrowawayStorePlan.minimal(seed.value()),
+          store ->
+              CrashDemo.run(
+                  store, target, times, clients, seed.value(), context.output()::progress));
+    }
+
+    private void check() {
+      if (times < 1 || times > MAX_TIMES) {
+        throw wrong("--times", "must be from 1 to " + MAX_TIMES);
+      }
+      if (clients < 1 || clients > MAX_CLIENTS) {
+        throw wrong("--clients", "must be from 1 to " + MAX_CLIENTS);
+      }
+      List<String> nodes =
+          StoreConfig.load(context.configFile()).nodes().stream().map(Node::name).toList();
+      if (!target.equals(CrashDemo.LEADER) && !nodes.contains(target)) {
+        throw wrong("--target", "must be leader or one of " + String.join(", ", nodes));
+      }
+    }
+
+    private static ToyctlException wrong(String what, String why) {
+      return new ToyctlException(ExitCode.USAGE, what, why, "toyctl demo crash --help");
+    }
+  }
+
+  /** The nodes, and the word for whichever leads. */
+  static final class Targets implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      List<String> targets = new ArrayList<>();
+      new NodeNameCandidates().forEach(targets::add);
+      targets.add(CrashDemo.LEADER);
+      return targets.iterator();
+    }
+  }
+}

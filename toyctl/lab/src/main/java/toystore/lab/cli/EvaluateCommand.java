@@ -1,0 +1,130 @@
+package toystore.lab.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.lab.evaluation.Evaluation;
+import toystore.lab.evaluation.EvaluationReport;
+import toystore.lab.report.ReportPage;
+import toystore.lab.store.ThrowawayStorePlan;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
+import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cli.context.SeedOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl evaluate} */
+@Command(
+    name = "evaluate",
+    description = {
+      "Measures the latency of each kind of request on throwaway stores, and writes a report.",
+      "Clients query random products, and buy them with a probability p. The command measures each"
+          + " p with and without a cache in turns, and then while random order replicas crash."
+    })
+public final class EvaluateCommand implements Callable<Integer> {
+  private static final int MAX_CLIENTS = 1_000;
+  private static final Duration MAX_DURATION = Duration.ofHours(1);
+
+  private final CommandContext context;
+
+  @Option(names = "--clients", paramLabel = "N", description = "Number of clients (default: 5).")
+  private int clients = 5;
+
+  @Option(
+      names = "--probabilities",
+      paramLabel = "P,P…",
+      split = ",",
+      description = "The values of p to measure (default: 0,0.2,0.4,0.6,0.8).")
+  private List<String> probabilities = List.of("0", "0.2", "0.4", "0.6", "0.8");
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "Length of each measurement, such as 10s, 1m (default: 10s). A measurement with crashes"
+              + " also waits until the killed replica runs again.")
+  private Duration duration = Duration.ofSeconds(10);
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "How long the clients use each store before the measurements (default: 20s).")
+  private Duration warmUp = Duration.ofSeconds(20);
+
+  @Mixin private final SeedOption seed = new SeedOption();
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "The file for the HTML page (default: evaluation.html). The same measurements are written"
+              + " next to this file as JSON and CSV.")
+  private Path report = Path.of("evaluation.html");
+
+  public EvaluateCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Evaluation.Plan plan =
+        new Evaluation.Plan(
+            ThrowawayStorePlan.minimal(seed.value()).withConfigFile(context.checkedConfigFile()),
+            clients,
+            probabilities.stream().map(EvaluateCommand::probability).distinct().sorted().toList(),
+            duration,
+            warmUp,
+            seed.value());
+    check();
+    FaultReportOption.requireWritable("evaluate", report);
+    context.interruption().interruptThisThread();
+    EvaluationReport result =
+        Evaluation.run(
+            plan, context.distribution(), Interruption.LIMIT, context.output()::progress);
+    ReportPage.write(report, result, result.page());
+    Files.writeString(ReportPage.sibling(report, ".csv"), result.csv(), UTF_8);
+    context.output().data(result, result::text);
+    result.findings().forEach(finding -> context.output().warn("evaluate: " + finding));
+    context.output().say("the report is in " + report);
+    return result.holds() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+  }
+
+  private static double probability(String text) {
+    try {
+      double value = Double.parseDouble(text.strip());
+      if (value >= 0 && value <= 1) {
+        return value;
+      }
+    } catch (NumberFormatException _) {
+      // The message below also describes this mistake.
+    }
+    throw usage("--probabilities", "must be numbers from 0 to 1, not '" + text + "'");
+  }
+
+  private void check() {
+    if (clients < 1 || clients > MAX_CLIENTS) {
+      throw usage("--clients", "must be from 1 to " + MAX_CLIENTS);
+    }
+    if (duration.compareTo(Duration.ofSeconds(1)) < 0 || duration.compareTo(MAX_DURATION) > 0) {
+      throw usage("--duration", "must be from 1s to 1h");
+    }
+    if (warmUp.compareTo(MAX_DURATION) > 0) {
+      throw usage("--warm-up", "must be at most 1h");
+    }
+  }
+
+  private static ToyctlException usage(String what, String why) {
+    return new ToyctlException(ExitCode.USAGE, what, why, "toyctl evaluate --help");
+  }
+}

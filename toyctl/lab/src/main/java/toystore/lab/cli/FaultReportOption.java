@@ -1,0 +1,94 @@
+package toystore.lab.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import toystore.lab.chaos.FaultReport;
+import toystore.lab.report.ReportPage;
+import toystore.lab.store.StoreExperiment;
+import toystore.lab.store.ThrowawayStore;
+import toystore.lab.store.ThrowawayStorePlan;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** The option {@code --report} of the commands that inject faults, and the run that it reports. */
+final class FaultReportOption {
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write the report as an HTML page to this file, and as JSON next to this file.")
+  private @Nullable Path page;
+
+  /** Injects faults into a store. */
+  interface Run {
+    FaultReport on(ThrowawayStore store) throws IOException, InterruptedException;
+  }
+
+  /**
+   * Starts a throwaway store for the run, and prints the report and all problems that it has.
+   *
+   * @param command the command without the name of the program, for example "demo crash"
+   * @return the exit code, which says whether the store kept all its promises
+   */
+  int run(CommandContext context, String command, ThrowawayStorePlan plan, Run run)
+      throws IOException, InterruptedException {
+    ThrowawayStorePlan configured = plan.withConfigFile(context.checkedConfigFile());
+    requireWritable(command, page);
+    context.interruption().interruptThisThread();
+    context.output().progress("starting a throwaway store; seed " + plan.seed());
+    boolean holds =
+        StoreExperiment.run(
+            configured,
+            context.distribution(),
+            Interruption.LIMIT,
+            store -> print(context, command.split(" ", 2)[0], run.on(store)));
+    return holds ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+  }
+
+  private boolean print(CommandContext context, String command, FaultReport report)
+      throws IOException {
+    if (page != null) {
+      ReportPage.write(page, report, report.page());
+    }
+    context.output().data(report, report::text);
+    report.proof().findings().forEach(finding -> context.output().warn(command + ": " + finding));
+    return report.holds();
+  }
+
+  /**
+   * Throws an exception if the report cannot be written to this file. Commands call this method
+   * before a long run.
+   *
+   * @param command the command without the name of the program, for example "demo crash"
+   */
+  static void requireWritable(String command, @Nullable Path file) {
+    if (file == null) {
+      return;
+    }
+    Path directory = file.toAbsolutePath().getParent();
+    String problem =
+        directory == null || Files.isDirectory(file)
+            ? file + " is a directory"
+            : !Files.isDirectory(directory)
+                ? "the directory " + directory + " does not exist"
+                : !Files.isWritable(Files.exists(file) ? file : directory)
+                    ? "permission denied for " + file
+                    : file.toString().endsWith(".json")
+                        ? "the name of the HTML report must not end with .json"
+                        : null;
+    if (problem != null) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--report",
+          problem,
+          directory == null || Files.isDirectory(directory)
+              ? "toyctl " + command + " --help"
+              : "mkdir -p " + ShellWord.quoted(directory.toString()));
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package toystore.lab.cli;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import toystore.lab.recorded.RecordedExperiment;
+import toystore.lab.recorded.RecordedReport;
+import toystore.lab.store.StoreExperiment;
+import toystore.lab.store.ThrowawayStore;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.Interruption;
+import toystore.toyctl.cluster.ExitCode;
+
+/** {@code toyctl demo recorded} */
+@Command(
+    name = "recorded",
+    description = {
+      "Repeats a recorded experiment with the reference system, and its 19 test cases.",
+      "Clients place 20 orders while a follower and the leader crash and return. At the end, the"
+          + " command shows the order logs of all replicas side by side."
+    })
+public final class RecordedDemoCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  public RecordedDemoCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    context.interruption().interruptThisThread();
+    context.output().progress("starting a throwaway store");
+    boolean holds =
+        StoreExperiment.run(
+            RecordedExperiment.plan().withConfigFile(context.checkedConfigFile()),
+            context.distribution(),
+            Interruption.LIMIT,
+            this::holds);
+    return holds ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
+  }
+
+  private boolean holds(ThrowawayStore store) throws IOException, InterruptedException {
+    RecordedReport report = RecordedExperiment.run(store, context.output()::progress);
+    context.output().data(report, () -> "\n" + report.text());
+    report.findings().forEach(finding -> context.output().warn("demo: " + finding));
+    return report.holds();
+  }
+}

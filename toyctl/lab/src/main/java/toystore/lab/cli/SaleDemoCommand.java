@@ -1,0 +1,50 @@
+package toystore.lab.cli;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.lab.chaos.SaleDemo;
+import toystore.lab.store.ThrowawayStorePlan;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.SeedOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** {@code toyctl demo sale} */
+@Command(
+    name = "sale",
+    description = {
+      "Lets buyers queue for a tenth as many places while nodes are killed.",
+      "Three kinds of ticket share the places. Most buyers enter before the opening, and a draw orders them."
+          + " Some pay, some pay late, some have left at their turn, and some are refunded. The command fails unless exactly all"
+          + " places are sold, nobody has more than four, nothing is sold early, and the turns follow the draw."
+    })
+public final class SaleDemoCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Option(names = "--buyers", paramLabel = "N", description = "Number of buyers (default: 10000).")
+  private int buyers = 10_000;
+
+  @Mixin private final SeedOption seed = new SeedOption();
+
+  @Mixin private final FaultReportOption report = new FaultReportOption();
+
+  public SaleDemoCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (buyers < 100 || buyers > 50_000) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--buyers", "must be from 100 to 50000", "toyctl demo sale --help");
+    }
+    return report.run(
+        context,
+        "demo sale",
+        ThrowawayStorePlan.minimal(seed.value()),
+        store -> SaleDemo.run(store, buyers, seed.value(), context.output()::progress));
+  }
+}

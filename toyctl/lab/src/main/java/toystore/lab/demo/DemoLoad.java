@@ -1,0 +1,80 @@
+package toystore.lab.demo;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.lab.load.BenchRequest;
+import toystore.lab.load.BenchRun;
+
+/** Clients that read and buy products at a moderate rate, and that can be stopped and started. */
+final class DemoLoad implements AutoCloseable {
+  private static final int CLIENTS = 8;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** Longer than any demo. */
+  private static final Duration FOREVER = Duration.ofDays(365);
+
+  /** Several queries for each purchase, as in a usual store. */
+  private static final int QUERIES_PER_PURCHASE = 3;
+
+  private final List<String> frontEnds;
+  private final List<String> products;
+  private final double purchasesPerSecond;
+  private @Nullable Run run;
+
+  /** The clients of one period. */
+  private static final class Run {
+    volatile boolean ends;
+  }
+
+  DemoLoad(List<String> frontEnds, List<String> products, double purchasesPerSecond) {
+    this.frontEnds = List.copyOf(frontEnds);
+    this.products = List.copyOf(products);
+    this.purchasesPerSecond = purchasesPerSecond;
+  }
+
+  synchronized boolean isRunning() {
+    return run != null;
+  }
+
+  double purchasesPerSecond() {
+    return purchasesPerSecond;
+  }
+
+  synchronized void start() {
+    if (run == null) {
+      Run started = new Run();
+      run = started;
+      start(started, BenchRequest.PURCHASE, purchasesPerSecond);
+      start(started, BenchRequest.READ, QUERIES_PER_PURCHASE * purchasesPerSecond);
+    }
+  }
+
+  private void start(Run period, BenchRequest request, double rate) {
+    BenchRun clients = new BenchRun(frontEnds, products, request, CLIENTS, rate, TIMEOUT);
+    Thread.ofVirtual()
+        .name("demo-load")
+        .start(
+            () -> {
+              try {
+                // The console shows what the clients experience, so their measurements are not
+                // needed.
+                var _ = clients.run(FOREVER, () -> period.ends);
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              }
+            });
+  }
+
+  synchronized void stop() {
+    if (run != null) {
+      run.ends = true;
+      run = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    stop();
+  }
+}

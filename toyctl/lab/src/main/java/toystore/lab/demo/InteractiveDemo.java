@@ -1,0 +1,94 @@
+package toystore.lab.demo;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import toystore.config.Role;
+import toystore.lab.faults.FaultyNetwork;
+import toystore.lab.faults.LinkConditions;
+import toystore.lab.faults.NetworkFault;
+import toystore.lab.recorded.RecordedRun;
+import toystore.lab.store.ThrowawayStore;
+import toystore.lab.store.ThrowawayStorePlan;
+
+/**
+ * A throwaway store with load, whose nodes a person can kill, pause, cut off and restart in the
+ * console. The console needs a front end for its live data. Therefore the store has one more front
+ * end, which has no buttons, and the console continues when the other one is dead.
+ */
+public final class InteractiveDemo implements AutoCloseable {
+  private static final List<String> PRODUCTS =
+      RecordedRun.load().finalStock().keySet().stream().sorted().toList();
+
+  private final ThrowawayStore store;
+  private final NodeFaults faults;
+  private final DemoLoad load;
+  private final DemoActions actions;
+  private final DemoServer server;
+
+  /**
+   * Starts the load and the console.
+   *
+   * @param store a store that was started with {@link #plan}
+   * @param port the port of the console, or 0 for any free port
+   * @param purchasesPerSecond the rate of purchases, or 0 to start without load
+   * @param kept whether the data are kept when the demo ends, unless the user decides otherwise
+   * @throws IOException if the port is in use
+   */
+  public InteractiveDemo(ThrowawayStore store, int port, double purchasesPerSecond, boolean kept)
+      throws IOException {
+    this.store = store;
+    FaultyNetwork network = store.network().orElseThrow();
+    String ofConsole = store.names(Role.FRONTEND).getFirst();
+    List<String> frontEnds = new ArrayList<>(store.frontEnds().reversed());
+    this.faults =
+        new NodeFaults(
+            store,
+            node -> NetworkFault.bothWays(network, node, store.names(), LinkConditions.CUT),
+            store.names(),
+            Set.of(ofConsole));
+    this.load = new DemoLoad(frontEnds, PRODUCTS, Math.max(1, purchasesPerSecond));
+    this.actions = new DemoActions(faults, load, kept);
+    this.server = new DemoServer(port, actions, frontEnds);
+    if (purchasesPerSecond > 0) {
+      load.start();
+    }
+  }
+
+  /** The store of a demo: the shipped products, two front ends, and a network that can fail. */
+  public static ThrowawayStorePlan plan() {
+    return ThrowawayStorePlan.minimal(0)
+        .withCatalog(RecordedRun.load().startCatalog())
+        .withFrontEnds(2)
+        .withNetworkFaults();
+  }
+
+  /** The address of the store's page. */
+  public String url() {
+    return server.url();
+  }
+
+  /** The address of the console. Whoever knows this address can kill nodes. */
+  public String consoleUrl() {
+    return server.consoleUrl();
+  }
+
+  /** Stops the console and the load, and removes all faults. The store continues to run. */
+  @Override
+  public void close() throws IOException {
+    server.close();
+    load.close();
+    store.keepFiles(actions.kept());
+    try {
+      faults.end();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Whether the user wants to keep the data of the store. */
+  public boolean kept() {
+    return actions.kept();
+  }
+}

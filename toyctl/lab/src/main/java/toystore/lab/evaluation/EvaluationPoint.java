@@ -1,0 +1,83 @@
+package toystore.lab.evaluation;
+
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import toystore.lab.load.LoadReport;
+
+/**
+ * One measurement.
+ *
+ * @param probability the probability that a client buys a product that it found in stock
+ * @param crashes the replicas that were killed during the measurement, in this order
+ * @param hitRate the share of the product queries that the cache answered, from 0 to 1
+ * @param roundsMs the latencies of each round; {@code load} has those of all rounds together
+ */
+public record EvaluationPoint(
+    Scenario scenario,
+    double probability,
+    List<String> crashes,
+    LoadReport load,
+    double hitRate,
+    List<LoadReport.Latencies> roundsMs) {
+  public EvaluationPoint {
+    crashes = List.copyOf(crashes);
+    roundsMs = List.copyOf(roundsMs);
+  }
+
+  /** The kinds of request that clients send. */
+  enum Kind {
+    QUERY("Product queries"),
+    PURCHASE("Purchases"),
+    ORDER("Order queries");
+
+    private final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+
+    String words() {
+      return words;
+    }
+  }
+
+  LoadReport.Latency latency(Kind kind) {
+    return latency(load.latencyMs(), kind);
+  }
+
+  private static LoadReport.Latency latency(LoadReport.Latencies all, Kind kind) {
+    return switch (kind) {
+      case QUERY -> all.query();
+      case PURCHASE -> all.buy();
+      case ORDER -> all.order();
+    };
+  }
+
+  /** The medians of the rounds that had such requests. */
+  DoubleSummaryStatistics medians(Kind kind) {
+    return roundsMs.stream()
+        .map(round -> latency(round, kind))
+        .filter(latency -> latency.count() > 0)
+        .mapToDouble(LoadReport.Latency::p50)
+        .summaryStatistics();
+  }
+
+  String inWords() {
+    return String.format(
+        Locale.ROOT,
+        "%s, p = %s: median of %d queries %.2f ms%s%s",
+        scenario,
+        probability,
+        load.queries(),
+        load.latencyMs().query().p50(),
+        load.orders() == 0
+            ? ""
+            : String.format(
+                Locale.ROOT,
+                ", of %d purchases %.2f ms",
+                load.orders(),
+                load.latencyMs().buy().p50()),
+        crashes.isEmpty() ? "" : "; killed " + String.join(", ", crashes));
+  }
+}

@@ -1,0 +1,23 @@
+package toystore.lab.faults;
+
+import java.io.IOException;
+
+/** A fault that can be injected into a store and healed again. */
+public sealed interface Fault
+    permits KillFault,
+        PauseFault,
+        NetworkFault,
+        DiskFault,
+        DroppedSyncFault,
+        FullDiskFault,
+        PowerLossFault,
+        ResourceLimitFault {
+  /** Injects the fault. If this method fails after some steps, {@link #heal} undoes these steps. */
+  void inject() throws IOException, InterruptedException;
+
+  /** Heals the fault and waits until all affected nodes serve again. */
+  void heal() throws IOException, InterruptedException;
+
+  /** A description for the timeline, for example "order-3 is killed". */
+  String description();
+}

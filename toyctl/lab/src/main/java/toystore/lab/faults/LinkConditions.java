@@ -1,0 +1,62 @@
+package toystore.lab.faults;
+
+import java.time.Duration;
+
+/**
+ * The conditions in one direction of the network between two nodes.
+ *
+ * @param cut whether no bytes arrive; the sender sees no error, and the bytes wait until the
+ *     direction is no longer cut, as if TCP retransmitted them
+ * @param delay the delay of every byte. In a direction that is cut, the time for which the waiting
+ *     bytes still wait after the cut has ended, while other connections already work
+ * @param jitter the largest random additional delay of a chunk of bytes; chunks still arrive in
+ *     order
+ * @param loss the probability that a chunk is lost; a lost chunk arrives 200 ms later, like a
+ *     retransmission by TCP
+ */
+public record LinkConditions(boolean cut, Duration delay, Duration jitter, double loss) {
+  public static final LinkConditions NORMAL =
+      new LinkConditions(false, Duration.ZERO, Duration.ZERO, 0);
+  public static final LinkConditions CUT =
+      new LinkConditions(true, Duration.ZERO, Duration.ZERO, 0);
+
+  public LinkConditions {
+    if (delay.isNegative() || jitter.isNegative() || !(loss >= 0 && loss <= 1)) {
+      throw new IllegalArgumentException(
+          "delay and jitter must not be negative; loss must be from 0 to 1");
+    }
+  }
+
+  /** A cut after which TCP needs this time for its next retransmission. */
+  public static LinkConditions cutAndLate(Duration late) {
+    return new LinkConditions(true, late, Duration.ZERO, 0);
+  }
+
+  public static LinkConditions slow(Duration delay, Duration jitter) {
+    return new LinkConditions(false, delay, jitter, 0);
+  }
+
+  public static LinkConditions lossy(double loss) {
+    return new LinkConditions(false, Duration.ZERO, Duration.ZERO, loss);
+  }
+
+  /** The conditions in words, for example "cut", "delayed by 50 to 80 ms", or "losing 10 %". */
+  String inWords() {
+    if (cut) {
+      return delay.isZero() ? "cut" : "cut, with messages " + delay.toMillis() + " ms late,";
+    }
+    StringBuilder words = new StringBuilder();
+    if (!delay.isZero() || !jitter.isZero()) {
+      words.append("delayed by ").append(delay.toMillis());
+      if (!jitter.isZero()) {
+        words.append(" to ").append(delay.plus(jitter).toMillis());
+      }
+      words.append(" ms");
+    }
+    if (loss > 0) {
+      words.append(words.isEmpty() ? "" : ", ").append("losing ").append(Math.round(loss * 100));
+      words.append(" %");
+    }
+    return words.isEmpty() ? "normal" : words.toString();
+  }
+}

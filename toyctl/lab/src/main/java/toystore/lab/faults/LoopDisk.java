@@ -1,0 +1,191 @@
+package toystore.lab.faults;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A small file system in an image file, which is mounted as the data directory of a node. An
+ * experiment can fill the file system or simulate a loss of power. Mounting needs root.
+ *
+ * <p>The image file represents the disk. Until the kernel writes data to the image file, the data
+ * exist only in memory. A copy of the image therefore has the same content as a disk after a power
+ * loss: all synced data, and those unsynced data that the kernel had already written.
+ */
+public final class LoopDisk {
+  private static final Duration UNMOUNT_TIMEOUT = Duration.ofSeconds(10);
+  private static final long UNMOUNT_RETRY_MS = 20;
+  private static final int MEBIBYTE = 1 << 20;
+
+  private final Path image;
+  private final Path mountPoint;
+  private final List<DroppedPages> droppedPages = new ArrayList<>();
+  private UnsyncedPages unsynced = UnsyncedPages.NONE;
+
+  /** Pages that a failed sync has dropped, and the later writes. */
+  private record DroppedPages(UnsyncedPages pages, RecordedWrites writes) {}
+
+  private LoopDisk(Path image, Path mountPoint) {
+    this.image = image;
+    this.mountPoint = mountPoint;
+  }
+
+  /**
+   * Whether this machine can mount an image file. This method tries to mount an image file, because
+   * some containers do not allow mounts even for root.
+   */
+  public static boolean isSupported(Path temporary) throws IOException, InterruptedException {
+    if (!ExternalProgram.exists("mkfs.ext4")
+        || !ExternalProgram.exists("mount")
+        || !ExternalProgram.exists("losetup")) {
+      return false;
+    }
+    Path image = temporary.resolve("trial.img");
+    try {
+      mount(image, temporary.resolve("trial"), 8).unmount();
+      return true;
+    } catch (IOException e) {
+      System.getLogger(LoopDisk.class.getName())
+          .log(System.Logger.Level.INFO, "no file system can be mounted: {0}", e.getMessage());
+      return false;
+    } finally {
+      Files.deleteIfExists(image);
+      Files.deleteIfExists(temporary.resolve("trial"));
+    }
+  }
+
+  /** Creates an empty file system and mounts it. */
+  public static LoopDisk mount(Path image, Path mountPoint, int megabytes)
+      throws IOException, InterruptedException {
+    try (FileChannel file =
+        FileChannel.open(image, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      // The file is sparse, so it occupies disk space only where data were written.
+      file.write(ByteBuffer.allocate(1), (long) megabytes * MEBIBYTE - 1);
+    }
+    ExternalProgram.run(
+        "mkfs.ext4", "-q", "-F", "-m", "0", "-E", "lazy_itable_init=1", image.toString());
+    Files.createDirectories(mountPoint);
+    LoopDisk disk = new LoopDisk(image, mountPoint);
+    disk.mount();
+    return disk;
+  }
+
+  private void mount() throws IOException, InterruptedException {
+    ExternalProgram.run("mount", "-o", "loop", image.toString(), mountPoint.toString());
+  }
+
+  private Path filler() {
+    return mountPoint.resolve("ballast");
+  }
+
+  /** Uses all free space of the file system. */
+  void fill() throws IOException, InterruptedException {
+    long left = Files.getFileStore(mountPoint).getUsableSpace();
+    if (left > MEBIBYTE) {
+      ExternalProgram.run("fallocate", "-l", Long.toString(left - MEBIBYTE), filler().toString());
+    }
+    try (FileChannel file =
+        FileChannel.open(
+            filler(),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.APPEND)) {
+      ByteBuffer zeros = ByteBuffer.allocate(4096);
+      while (true) {
+        zeros.clear();
+        file.write(zeros);
+      }
+    } catch (IOException e) {
+      if (!String.valueOf(e.getMessage()).contains("No space")) {
+        throw e;
+      }
+    }
+  }
+
+  /** Frees the space that {@link #fill} used. */
+  void free() throws IOException {
+    Files.deleteIfExists(filler());
+  }
+
+  /**
+   * Copies the current content of the image file, without data that exist only in memory. Also
+   * notes these data.
+   */
+  void takeSnapshot() throws IOException, InterruptedException {
+    ExternalProgram.run("cp", "--sparse=always", image.toString(), snapshot().toString());
+    LoopDisk copy =
+        new LoopDisk(snapshot(), mountPoint.resolveSibling(mountPoint.getFileName() + ".disk"));
+    Files.createDirectories(copy.mountPoint);
+    copy.mount();
+    try {
+      unsynced = UnsyncedPages.of(mountPoint, copy.mountPoint);
+    } finally {
+      copy.unmount();
+      Files.delete(copy.mountPoint);
+    }
+  }
+
+  private Path snapshot() {
+    return image.resolveSibling(image.getFileName() + ".lost-power");
+  }
+
+  /**
+   * Replaces the image file with the copy from {@link #takeSnapshot}. No process may have open
+   * files on the file system.
+   *
+   * @param random chooses a part of the data that existed only in memory, which is restored too,
+   *     because a disk writes pages in any order; null to restore none of them
+   */
+  void restoreSnapshot(@Nullable Random random) throws IOException, InterruptedException {
+    unmount();
+    Files.move(snapshot(), image, StandardCopyOption.REPLACE_EXISTING);
+    mount();
+    if (random != null) {
+      unsynced.writeSome(mountPoint, random);
+    }
+    unsynced = UnsyncedPages.NONE;
+    for (DroppedPages dropped : droppedPages) {
+      dropped.pages().remove(mountPoint, dropped.writes().pages());
+    }
+    droppedPages.clear();
+  }
+
+  /**
+   * Drops the data that exist only in memory: the disk will never contain them, although processes
+   * still read them. No process may be writing to the file system.
+   *
+   * @param writes the writes from now on, which also write dropped pages again
+   */
+  void dropUnsyncedPages(RecordedWrites writes) throws IOException, InterruptedException {
+    takeSnapshot();
+    Files.delete(snapshot());
+    droppedPages.add(new DroppedPages(unsynced, writes));
+    unsynced = UnsyncedPages.NONE;
+  }
+
+  /** Unmounts the file system and keeps the image file. */
+  public void unmount() throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + UNMOUNT_TIMEOUT.toNanos();
+    while (true) {
+      try {
+        ExternalProgram.run("umount", mountPoint.toString());
+        return;
+      } catch (IOException e) {
+        // A process that was just killed might still have files open.
+        if (System.nanoTime() - deadline > 0) {
+          throw e;
+        }
+        Thread.sleep(UNMOUNT_RETRY_MS);
+      }
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package toystore.lab.faults;
+
+import java.io.IOException;
+import java.util.List;
+
+/** The operations that faults perform on the processes of a store. */
+public interface StoreProcesses {
+  /**
+   * Returns the running process of a node.
+   *
+   * @throws IOException if the node is not running
+   */
+  ProcessHandle process(String node) throws IOException;
+
+  /** Whether the process of the node is alive. */
+  boolean isRunning(String node);
+
+  /** Whether both HTTP listeners of the node accept connections. */
+  boolean listens(String node) throws IOException;
+
+  /** Sends SIGKILL to the nodes and waits until their processes have ended. */
+  void kill(Iterable<String> nodes) throws IOException, InterruptedException;
+
+  /**
+   * Starts the nodes, except those that already run, and waits until all the nodes have caught up.
+   */
+  void start(Iterable<String> nodes) throws IOException, InterruptedException;
+
+  /**
+   * Brings a node back after a fault that can end its process. If the process still runs, this
+   * method waits until it has caught up, kills it, and starts a new process.
+   *
+   * <p>A process that is about to end still answers while it writes its log or its crash report. No
+   * request can tell it from a healthy process, and its end would look like an effect of the next
+   * fault.
+   */
+  default void recover(String node) throws IOException, InterruptedException {
+    List<String> nodes = List.of(node);
+    if (isRunning(node)) {
+      start(nodes);
+      kill(nodes);
+    }
+    start(nodes);
+  }
+}

@@ -1,0 +1,157 @@
+package toystore.lab.load;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import toystore.call.HttpConnection;
+import toystore.call.NodeAddress;
+import toystore.call.SilentNodePolicy;
+import toystore.client.Deadline;
+import toystore.protocol.message.NodeReply;
+
+/** One client of a benchmark. The client uses one connection at a time. */
+final class BenchClient {
+  private static final int CONNECT_MS = 1_000;
+  private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** A client sleeps at most this long before it checks again whether it must end early. */
+  private static final long LONGEST_SLEEP_NANOS = 100_000_000;
+
+  /** A client disconnects if it must pause longer than this. Front ends close idle connections. */
+  private static final long LONGEST_IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  private final int index;
+  private final URI frontEnd;
+  private final List<BenchRequest.Turn> requests;
+  private final Duration timeout;
+  private final BenchMeasurements measurements;
+
+  private @Nullable HttpConnection connection;
+
+  /**
+   * Determines when the clients send their requests. Times are values of {@link System#nanoTime}.
+   *
+   * @param rate the number of requests that all clients together send each second, or null if each
+   *     client sends its next request when the response to its last request has arrived
+   * @param endsEarly whether the clients must end before the planned time
+   */
+  record Schedule(
+      long beginNanos,
+      long endNanos,
+      int clients,
+      @Nullable Double rate,
+      BooleanSupplier endsEarly) {
+    boolean isOver(long nanos) {
+      return nanos - endNanos >= 0 || endsEarly.getAsBoolean();
+    }
+
+    /**
+     * The time at which a client must send its next request. Clients send in turn, which avoids
+     * bursts.
+     */
+    private long due(long turn, int client) {
+      return rate == null
+          ? System.nanoTime()
+          : beginNanos + (long) ((turn * clients + client) * (1e9 / rate));
+    }
+  }
+
+  /**
+   * @param index the number of this client, from 0
+   * @param requests the requests that the client sends one after the other, again and again
+   * @param timeout the time limit of one request
+   */
+  BenchClient(
+      int index,
+      URI frontEnd,
+      List<BenchRequest.Turn> requests,
+      Duration timeout,
+      BenchMeasurements measurements) {
+    this.index = index;
+    this.frontEnd = frontEnd;
+    this.requests = List.copyOf(requests);
+    this.timeout = timeout;
+    this.measurements = measurements;
+  }
+
+  /** Connects before the measurement begins. */
+  void prepare() {
+    try {
+      var _ = connect();
+    } catch (IOException _) {
+      // The first request tries again, and counts as unanswered if it cannot connect either.
+    }
+  }
+
+  /** Sends requests until the schedule is over, and then disconnects. */
+  void run(Schedule schedule) {
+    try {
+      for (long turn = 0; ; turn++) {
+        long due = schedule.due(turn, index);
+        if (schedule.isOver(due)) {
+          return;
+        }
+        if (due - System.nanoTime() > LONGEST_IDLE_NANOS) {
+          disconnect();
+        }
+        sleepUntil(due, schedule.endsEarly);
+        long sent = System.nanoTime();
+        if (schedule.isOver(sent)) {
+          return;
+        }
+        String answer = send(requests.get((int) ((turn + index) % requests.size())));
+        long now = System.nanoTime();
+        measurements.record(answer, now - (schedule.rate == null ? sent : due), now - sent);
+      }
+    } finally {
+      disconnect();
+    }
+  }
+
+  private static void sleepUntil(long nanoTime, BooleanSupplier endsEarly) {
+    long left = nanoTime - System.nanoTime();
+    while (left > 0 && !endsEarly.getAsBoolean()) {
+      LockSupport.parkNanos(Math.min(left, LONGEST_SLEEP_NANOS));
+      left = nanoTime - System.nanoTime();
+    }
+  }
+
+  /** Sends a request and returns the status of the response, or "no answer". */
+  private String send(BenchRequest.Turn turn) {
+    try {
+      return Integer.toString(turn.take(this::exchange));
+    } catch (IOException _) {
+      disconnect();
+      LockSupport.parkNanos(RECONNECT_NANOS);
+      return "no answer";
+    }
+  }
+
+  private NodeReply exchange(byte[] request) throws IOException {
+    HttpConnection open = connect();
+    NodeReply reply = open.exchange(request, Deadline.in(timeout), SilentNodePolicy.NONE);
+    if (!open.reusable()) {
+      disconnect();
+    }
+    return reply;
+  }
+
+  private HttpConnection connect() throws IOException {
+    if (connection == null) {
+      connection = new HttpConnection(NodeAddress.of(frontEnd.toString()), CONNECT_MS);
+    }
+    return connection;
+  }
+
+  private void disconnect() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package toystore.lab.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import toystore.client.StoreClient;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Basket;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.NodeReply;
+
+/** The kind of request that a benchmark sends. */
+public enum BenchRequest {
+  /** A purchase with a new key. */
+  PURCHASE,
+  READ,
+  /**
+   * Two requests: a basket of three lines with a key, a customer and a reference, and its confirm.
+   */
+  CHECKOUT;
+
+  /** Sends the bytes of an HTTP request, and returns the response. */
+  @FunctionalInterface
+  interface Wire {
+    NodeReply exchange(byte[] request) throws IOException;
+  }
+
+  /** What a client does in one turn. Returns the status of its last response. */
+  @FunctionalInterface
+  interface Turn {
+    int take(Wire wire) throws IOException;
+  }
+
+  /** The turn that begins with one of the products. */
+  Turn turn(URI frontEnd, List<String> products, int index) {
+    if (this == CHECKOUT) {
+      Basket basket =
+          Basket.of(
+              IntStream.range(index, index + 3)
+                  .mapToObj(i -> new Basket.Line(products.get(i % products.size()), 1))
+                  .toArray(Basket.Line[]::new));
+      return wire -> checkOut(wire, frontEnd, basket);
+    }
+    if (this == PURCHASE) {
+      byte[] body = StoreClient.purchaseBody(products.get(index), 1);
+      return wire ->
+          wire.exchange(post(frontEnd, ApiPaths.ORDERS, keyHeader(newKey()), body)).status();
+    }
+    byte[] request = head("GET", frontEnd, StoreClient.productPath(products.get(index)), "");
+    return wire -> wire.exchange(request).status();
+  }
+
+  private static String newKey() {
+    return Long.toHexString(ThreadLocalRandom.current().nextLong());
+  }
+
+  private static String keyHeader(String key) {
+    return ApiPaths.IDEMPOTENCY_KEY + ": " + key + "\r\n";
+  }
+
+  private static int checkOut(Wire wire, URI frontEnd, Basket basket) throws IOException {
+    String key = newKey();
+    NodeReply reserved =
+        wire.exchange(
+            post(
+                frontEnd,
+                ApiPaths.CHECKOUTS,
+                keyHeader(key),
+                Json.toJson(basket.forCustomer(key).withReference(key))));
+    if (!reserved.ok()) {
+      return reserved.status();
+    }
+    String id = Json.tree(reserved.body()).at("/data/id").asText();
+    return wire.exchange(
+            post(frontEnd, ApiPaths.CHECKOUTS + "/" + id + "/confirm", "", new byte[0]))
+        .status();
+  }
+
+  private static byte[] post(URI frontEnd, String path, String headers, byte[] body) {
+    byte[] head =
+        head(
+            "POST",
+            frontEnd,
+            path,
+            headers + "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n");
+    return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
+  }
+
+  private static byte[] head(String method, URI frontEnd, String path, String headers) {
+    return (method
+            + " "
+            + path
+            + " HTTP/1.1\r\n"
+            + headers
+            + "Host: "
+            + frontEnd.getAuthority()
+            + "\r\n\r\n")
+        .getBytes(UTF_8);
+  }
+}

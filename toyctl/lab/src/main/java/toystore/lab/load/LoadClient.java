@@ -1,0 +1,176 @@
+package toystore.lab.load;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.client.PurchaseOutcome;
+import toystore.client.StoreClient;
+import toystore.client.StoreResult;
+import toystore.protocol.api.Order;
+import toystore.protocol.api.Product;
+import toystore.toyctl.cluster.ErrorText;
+
+/**
+ * A client that repeatedly queries a random product. If the product is in stock, the client buys it
+ * with a given probability. At the end, the client reads each of its orders and compares the order
+ * with the acknowledged purchase.
+ */
+public final class LoadClient {
+  private static final int MAX_QUANTITY = 5;
+
+  private final StoreClient store;
+  private final LoadStatistics statistics;
+  private final List<String> names;
+  private final double buyProbability;
+  private final Duration timeout;
+  private final Random random;
+  private final List<Order> acknowledged = new ArrayList<>();
+  private @Nullable String firstError;
+
+  public LoadClient(
+      StoreClient store,
+      LoadStatistics statistics,
+      List<String> names,
+      double buyProbability,
+      Duration timeout,
+      Random random) {
+    this.store = store;
+    this.statistics = statistics;
+    this.names = List.copyOf(names);
+    this.buyProbability = buyProbability;
+    this.timeout = timeout;
+    this.random = random;
+  }
+
+  /**
+   * Sends requests while the first condition is true, and then checks the orders while the second
+   * condition is true.
+   *
+   * @return the first error, or null if no error occurred
+   */
+  public @Nullable String run(BooleanSupplier shouldContinue, BooleanSupplier shouldCheck)
+      throws InterruptedException {
+    while (shouldContinue.getAsBoolean()) {
+      step();
+    }
+    for (Order order : acknowledged) {
+      if (!shouldCheck.getAsBoolean()) {
+        break;
+      }
+      check(order);
+    }
+    return firstError;
+  }
+
+  private void step() throws InterruptedException {
+    String name = names.get(random.nextInt(names.size()));
+    // All random numbers are drawn first, so that the choices do not depend on the answers of the
+    // store.
+    boolean wantsToBuy = random.nextDouble() < buyProbability;
+    int drawn = random.nextInt(MAX_QUANTITY);
+    Product product = query(name);
+    if (product != null && wantsToBuy && product.quantity() > 0) {
+      buy(name, 1 + (int) (drawn % Math.min(product.quantity(), MAX_QUANTITY)));
+    }
+  }
+
+  private @Nullable Product query(String name) throws InterruptedException {
+    statistics.queries.increment();
+    long start = System.nanoTime();
+    StoreResult<StoreClient.ProductWithVersion> result =
+        store.readWithFailover(
+            (client, deadline) -> client.product(name, deadline), Deadline.in(timeout));
+    statistics.recordQuery(since(start));
+    return switch (result) {
+      case StoreResult.Answered<StoreClient.ProductWithVersion>(var answer) -> {
+        Product product = answer.product();
+        if (!product.name().equals(name)) {
+          error("asked for " + name + ", but the answer is about " + product.name());
+          yield null;
+        }
+        yield product;
+      }
+      case StoreResult.Failed<StoreClient.ProductWithVersion> failed -> {
+        error("product " + name + ": " + ErrorText.reason(failed));
+        yield null;
+      }
+    };
+  }
+
+  private void buy(String name, int quantity) throws InterruptedException {
+    String key = UUID.randomUUID().toString();
+    long start = System.nanoTime();
+    // The client also retries while no front end accepts connections, because a front end might
+    // start before the deadline.
+    PurchaseOutcome outcome =
+        store.buyUntilDecided(name, quantity, key, Deadline.in(timeout), () -> true);
+    statistics.recordPurchase(since(start));
+    switch (outcome) {
+      case PurchaseOutcome.Placed placed -> {
+        statistics.orders.increment();
+        statistics.retries.add(placed.attempts() - 1L);
+        acknowledged.add(new Order(placed.purchase().orderNumber(), name, quantity));
+      }
+      case PurchaseOutcome.Failed(StoreResult.Refused<?> refused) when refused.status() == 409 ->
+          statistics.outOfStock.increment();
+      case PurchaseOutcome.Undecided(StoreResult.Refused<?> refused) when refused.status() == 409 ->
+          statistics.outOfStock.increment();
+      case PurchaseOutcome.Failed(var failure) -> error("buy: " + ErrorText.reason(failure));
+      case PurchaseOutcome.Undecided(var last) ->
+          error(
+              "buy: no answer in time ("
+                  + ErrorText.reason(last)
+                  + "); the purchase may still happen");
+    }
+  }
+
+  private void check(Order order) throws InterruptedException {
+    long start = System.nanoTime();
+    StoreResult<Order> result =
+        store.readWithFailover(
+            (client, deadline) -> client.order(order.number(), deadline), Deadline.in(timeout));
+    statistics.recordOrderQuery(since(start));
+    switch (result) {
+      case StoreResult.Answered<Order>(Order found) -> {
+        if (found.equals(order)) {
+          statistics.verified.increment();
+        } else {
+          mismatch("the store acknowledged " + inWords(order) + ", but returned " + inWords(found));
+        }
+      }
+      case StoreResult.Refused<Order> refused when refused.status() == 404 ->
+          mismatch("the store acknowledged " + inWords(order) + ", but this order does not exist");
+      case StoreResult.Failed<Order> failed ->
+          error("order " + order.number() + ": " + ErrorText.reason(failed));
+    }
+  }
+
+  private static String inWords(Order order) {
+    return "order " + order.number() + ": " + order.quantity() + " " + order.name();
+  }
+
+  private void mismatch(String error) {
+    statistics.mismatches.increment();
+    keepFirst(error);
+  }
+
+  private void error(String error) {
+    statistics.errors.increment();
+    keepFirst(error);
+  }
+
+  private void keepFirst(String error) {
+    if (firstError == null) {
+      firstError = error;
+    }
+  }
+
+  private static Duration since(long startNanos) {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
+  }
+}

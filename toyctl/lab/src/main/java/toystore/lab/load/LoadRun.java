@@ -1,0 +1,71 @@
+package toystore.lab.load;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import toystore.client.ApiHttpClient;
+import toystore.client.StoreClient;
+import toystore.toyctl.cluster.ParallelTasks;
+
+/**
+ * Runs several {@link LoadClient}s at the same time.
+ *
+ * @param frontEnds the URLs of the front ends, over which the clients are distributed
+ * @param names the products that the clients query and buy
+ * @param buyProbability the probability that a client buys a product that it found in stock
+ * @param seed the seed of the random choices
+ * @param timeout the time limit of one request, including its retries
+ */
+public record LoadRun(
+    List<String> frontEnds,
+    List<String> names,
+    int clients,
+    double buyProbability,
+    long seed,
+    Duration timeout) {
+  public LoadRun {
+    frontEnds = List.copyOf(frontEnds);
+    names = List.copyOf(names);
+  }
+
+  /**
+   * Runs all clients until the first condition is false, and then lets them check their orders
+   * while the second condition is true.
+   *
+   * @return the first error of each client, without duplicates
+   */
+  public List<String> run(
+      LoadStatistics statistics, BooleanSupplier shouldContinue, BooleanSupplier shouldCheck)
+      throws InterruptedException {
+    List<Integer> ids = IntStream.range(0, clients).boxed().toList();
+    return ParallelTasks.forEach(ids, id -> client(id, statistics, shouldContinue, shouldCheck))
+        .values()
+        .stream()
+        .filter(error -> !error.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  private String client(
+      int id,
+      LoadStatistics statistics,
+      BooleanSupplier shouldContinue,
+      BooleanSupplier shouldCheck)
+      throws InterruptedException {
+    // Each client uses its own connections, as a separate process would.
+    try (ApiHttpClient http = new ApiHttpClient()) {
+      String error =
+          new LoadClient(
+                  new StoreClient(http, frontEnds, id % frontEnds.size()),
+                  statistics,
+                  names,
+                  buyProbability,
+                  timeout,
+                  new Random(seed + id))
+              .run(shouldContinue, shouldCheck);
+      return error == null ? "" : error;
+    }
+  }
+}

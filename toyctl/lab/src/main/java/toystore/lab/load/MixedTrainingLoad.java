@@ -1,0 +1,108 @@
+package toystore.lab.load;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import toystore.client.Deadline;
+import toystore.rehearsal.Crowd;
+import toystore.toyctl.cli.extension.TrainingLoad;
+
+/** Sends all kinds of requests. Failed ones are ignored, because only the AOT caches matter. */
+public final class MixedTrainingLoad implements TrainingLoad {
+  /** The number of clients that each send all kinds of requests. */
+  private static final int CLIENTS = 2;
+
+  /** The number of clients that only buy. */
+  private static final int BUYERS = 24;
+
+  /** The number of clients that behave like the buyers at an opening. */
+  private static final int CROWD = 100;
+
+  /** The number of clients that only read products. */
+  private static final int READERS = 4;
+
+  private static final double READS_PER_SECOND = 400;
+
+  /**
+   * How long the load continues after the {@link Work} has ended. The store must run its code
+   * often, because the JVM cannot use a profile of only a few calls.
+   */
+  private static final Duration TIME_AFTER_WORK = Duration.ofSeconds(15);
+
+  /** The interval at which buyers and readers check whether they must end. */
+  private static final Duration BENCH_RUN = Duration.ofSeconds(1);
+
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  @Override
+  public void run(String frontEnd, Duration timeout, Work work)
+      throws IOException, InterruptedException {
+    AtomicBoolean ending = new AtomicBoolean();
+    List<Thread> threads = new ArrayList<>();
+    List<String> frontEnds = List.of(frontEnd);
+    LoadRun mixed = new LoadRun(frontEnds, PRODUCTS, CLIENTS, 1.0, 0, timeout);
+    threads.add(Thread.ofPlatform().start(() -> runMixed(mixed, ending)));
+    threads.add(
+        startBench(
+            new BenchRun(frontEnds, PRODUCTS, BenchRequest.PURCHASE, BUYERS, null, timeout),
+            ending));
+    threads.add(
+        startBench(
+            new BenchRun(
+                frontEnds, PRODUCTS, BenchRequest.READ, READERS, READS_PER_SECOND, timeout),
+            ending));
+    threads.add(
+        startBench(
+            new BenchRun(frontEnds, PRODUCTS, BenchRequest.CHECKOUT, CLIENTS, null, timeout),
+            ending));
+
+    try {
+      work.run();
+      // Earlier, the crowd would take the cores from the nodes that start.
+      threads.add(Thread.ofPlatform().start(() -> runOpening(new Crowd(frontEnd, null), ending)));
+      Deadline end = Deadline.in(TIME_AFTER_WORK);
+      while (!end.passed()) {
+        end.pause(POLL);
+      }
+    } finally {
+      ending.set(true);
+      for (Thread thread : threads) {
+        thread.join();
+      }
+    }
+  }
+
+  private static Thread startBench(BenchRun bench, AtomicBoolean ending) {
+    return Thread.ofPlatform()
+        .start(
+            () -> {
+              try {
+                while (!ending.get()) {
+                  var _ = bench.run(BENCH_RUN, ending::get);
+                }
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              }
+            });
+  }
+
+  private static void runOpening(Crowd crowd, AtomicBoolean ending) {
+    try {
+      if (crowd.addProducts(() -> !ending.get())) {
+        var _ = crowd.buy(CROWD, Duration.ZERO, () -> !ending.get());
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void runMixed(LoadRun load, AtomicBoolean ending) {
+    try {
+      var _ = load.run(new LoadStatistics(), () -> !ending.get(), () -> true);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package toystore.lab.missing;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import toystore.config.Role;
+import toystore.lab.missing.ChangedFile.Method;
+import toystore.lab.missing.ChangedFile.Result;
+
+/** A part of the store without which the store breaks a promise. */
+public enum MissingPart {
+  /** The store is complete, so no finding shows a broken promise. */
+  NOTHING(Role.ORDER, "no part is missing", "none", ""),
+
+  /** H2 also syncs its file when it opens the file. This sync remains. */
+  FSYNC(
+      Role.ORDER,
+      "replicas write orders to their disks, but do not sync them",
+      "P1 durable: no acknowledged order is lost",
+      "order \\d+ is lost",
+      new Method("toystore.db.raft.log.Segment", "sync", Result.NOTHING),
+      new Method("toystore.db.storage.WriterConnection", "syncIfDue", Result.NOTHING)),
+
+  QUORUM(
+      Role.ORDER,
+      "the leader acknowledges an order as soon as its own disk contains the order",
+      "P1 durable: no acknowledged order is lost",
+      "order \\d+ is lost",
+      new Method(
+          "toystore.db.raft.core.FollowerProgress", "majorityIndex", Result.FIRST_PARAMETER)),
+
+  DUPLICATE_CHECK(
+      Role.ORDER,
+      "the order replicas do not notice that a client repeats a purchase",
+      "P2 once: a purchase happens at most once",
+      "the same key was answered with order \\d+ and with order \\d+",
+      new Method("toystore.order.log.table.UnwrittenOrders", "byOrderId", Result.NULL),
+      new Method("toystore.db.storage.IdIndex", "mayContain", Result.FALSE),
+      // Otherwise the scrub would find the second order, and halt the node.
+      new Method("toystore.db.storage.IdIndex", "leadsTo", Result.TRUE)),
+
+  LEASE(
+      Role.FRONTEND,
+      "front ends answer from their caches even after their leases have ended",
+      "P5 fresh reads: no reader sees an older state than anyone has seen before",
+      "stale read of .*",
+      new Method("toystore.cache.ProductCache", "isLeaseValid", Result.TRUE));
+
+  private final Role role;
+  private final String effect;
+  private final String promise;
+  private final String evidence;
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  private final List<ChangedFile> changes;
+
+  /**
+   * @param role the role of the nodes that lack this part
+   * @param evidence a regular expression that matches the findings which show that the promise is
+   *     broken
+   */
+  MissingPart(Role role, String effect, String promise, String evidence, ChangedFile... changes) {
+    this.role = role;
+    this.effect = effect;
+    this.promise = promise;
+    this.evidence = evidence;
+    this.changes = List.of(changes);
+  }
+
+  /** The name of this part in words, for example "duplicate check". */
+  public String inWords() {
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /** The role of the nodes that lack this part. */
+  Role role() {
+    return role;
+  }
+
+  /** What the store does without this part. */
+  public String effect() {
+    return effect;
+  }
+
+  /** The promise that the store breaks without this part. */
+  public String promise() {
+    return promise;
+  }
+
+  /** Those findings of a check which show that the promise is broken. */
+  List<String> evidence(List<String> findings) {
+    return findings.stream().filter(finding -> finding.matches(evidence)).toList();
+  }
+
+  /** Writes the changed files of the nodes below this directory. */
+  void writeChangesTo(Path directory) throws IOException {
+    for (ChangedFile change : changes) {
+      change.writeTo(directory);
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package toystore.lab.recorded;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.client.StoreClient;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.codec.Json;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.MessageFrames;
+import toystore.protocol.message.NodeReply;
+
+/** Sends the requests of the recorded test cases, to the front end and directly to other nodes. */
+public final class CaseClient {
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+
+  /** The HTTP status with which a node asks the client to repeat the request later. */
+  private static final int NOT_NOW = 503;
+
+  /** The HTTP status with which a replica says that it is not the leader. */
+  private static final int MISDIRECTED = 421;
+
+  private final ApiHttpClient http;
+  private final StoreConfig config;
+
+  public CaseClient(ApiHttpClient http, StoreConfig config) {
+    this.http = http;
+    this.config = config;
+  }
+
+  /** An HTTP response whose body is JSON. */
+  record Answer(int status, JsonNode json) {
+    String text(String pointer) {
+      return json.at(pointer).asText();
+    }
+  }
+
+  Node frontEnd() {
+    return config.nodes(Role.FRONTEND).getFirst();
+  }
+
+  Node catalog() {
+    return config.nodes(Role.CATALOG).getFirst();
+  }
+
+  List<Node> orderReplicas() {
+    return config.nodes(Role.ORDER);
+  }
+
+  /** The order replica with the highest id, which leads while all replicas run. */
+  Node preferredLeader() {
+    return orderReplicas().getFirst();
+  }
+
+  /** Reads from a node. Repeats the request while the node answers that it cannot answer now. */
+  Answer get(Node node, String path) throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(TIMEOUT);
+    while (true) {
+      ApiHttpClient.Response response = http.get(config.url(node) + path, deadline.timeLimit());
+      if (response.status() != NOT_NOW || deadline.passed()) {
+        return answer(response);
+      }
+      deadline.pause(RETRY_PAUSE);
+    }
+  }
+
+  /**
+   * Repeats a check until it passes or the time is up. On a busy machine, an election can change
+   * the leader and the health of the store for some seconds.
+   */
+  void eventually(RecordedCase.Check check) throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(TIMEOUT);
+    while (true) {
+      try {
+        check.run(this);
+        return;
+      } catch (CaseFailedException e) {
+        if (deadline.passed()) {
+          throw e;
+        }
+      }
+      deadline.pause(RETRY_PAUSE);
+    }
+  }
+
+  Answer health(Node node) throws IOException, InterruptedException {
+    return answer(http.get(config.observeUrl(node) + ApiPaths.HEALTH, TIMEOUT));
+  }
+
+  Answer product(String name) throws IOException, InterruptedException {
+    return get(frontEnd(), ApiPaths.product(name));
+  }
+
+  long quantity(String name) throws IOException, InterruptedException {
+    return product(name).json().at("/data/quantity").asLong();
+  }
+
+  /**
+   * Sends a purchase to the front end.
+   *
+   * @param path the path of purchases, which the reference system also accepts with a final slash
+   */
+  Answer buy(String path, String name, long quantity) throws IOException, InterruptedException {
+    return answer(
+        http.post(
+            config.url(frontEnd()) + path,
+            StoreClient.purchaseBody(name, quantity),
+            null,
+            TIMEOUT));
+  }
+
+  /** Buys a product at the front end, and returns the order number. */
+  long buy(String name, int quantity) throws IOException, InterruptedException {
+    Answer answer = buy(ApiPaths.ORDERS, name, quantity);
+    CaseFailedException.expect("the status of a purchase", answer.status(), 200);
+    return answer.json().at("/data/order_number").asLong();
+  }
+
+  private static Answer answer(ApiHttpClient.Response response) throws IOException {
+    return new Answer(response.status(), Json.mapper().readTree(response.body()));
+  }
+
+  /**
+   * Sends a message as another node of the store would. Repeats the message while the node does not
+   * lead or cannot answer now.
+   */
+  public <T> T call(Node node, String path, Object message, Class<T> type)
+      throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(TIMEOUT);
+    NodeReply reply = send(node, path, message);
+    while ((reply.status() == MISDIRECTED || reply.status() == NOT_NOW) && !deadline.passed()) {
+      deadline.pause(RETRY_PAUSE);
+      reply = send(node, path, message);
+    }
+    CaseFailedException.expect("the status of " + node.name() + path, reply.status(), 200);
+    return MessageCodec.fromCbor(reply.body(), type);
+  }
+
+  /** Sends a message on a connection of its own. */
+  private NodeReply send(Node node, String path, Object message) throws IOException {
+    try (Socket socket = new Socket()) {
+      int millis = (int) TIMEOUT.toMillis();
+      socket.connect(new InetSocketAddress(node.host(), config.httpPort(node)), millis);
+      socket.setSoTimeout(millis);
+      socket.getOutputStream().write(MessageFrames.preamble());
+      socket.getOutputStream().write(MessageFrames.request(path, MessageCodec.toCbor(message)));
+      DataInputStream in = new DataInputStream(socket.getInputStream());
+      byte[] frame = in.readNBytes(MessageFrames.length(in.readNBytes(MessageFrames.LENGTH)));
+      return MessageFrames.decodeResponse(ByteBuffer.wrap(frame));
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package toystore.lab.recorded;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.client.StoreClient;
+import toystore.cluster.ProbeResult;
+import toystore.config.Role;
+import toystore.config.Topology.Node;
+import toystore.lab.recorded.RecordedReport.CaseResult;
+import toystore.lab.store.ThrowawayStore;
+import toystore.lab.store.ThrowawayStorePlan;
+import toystore.protocol.api.Order;
+import toystore.protocol.api.Product;
+import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.message.NodeStatus;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.verify.Verifier;
+
+/**
+ * Repeats the recorded experiment on a throwaway store, with the same purchases and crashes. Then
+ * it runs the recorded test cases on the same store.
+ */
+public final class RecordedExperiment {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration POLL = Duration.ofMillis(50);
+
+  private final ThrowawayStore store;
+  private final Consumer<String> listener;
+  private final ApiHttpClient http;
+  private final ThrowingStoreClient client;
+  private final RecordedRun recorded = RecordedRun.load();
+  private final List<String> findings = new ArrayList<>();
+  private final List<String> missed = new ArrayList<>();
+  private int bought;
+
+  private RecordedExperiment(ThrowawayStore store, Consumer<String> listener, ApiHttpClient http) {
+    this.store = store;
+    this.listener = listener;
+    this.http = http;
+    this.client = new ThrowingStoreClient(new StoreClient(http, store.frontEnds(), 0));
+  }
+
+  /** A store with the products of the recorded experiment. */
+  public static ThrowawayStorePlan plan() {
+    return ThrowawayStorePlan.minimal(0).withCatalog(RecordedRun.load().startCatalog());
+  }
+
+  /**
+   * Runs the experiment and the test cases.
+   *
+   * @param store a new store that was started with {@link #plan}
+   * @param listener receives a line for each step and each case
+   */
+  public static RecordedReport run(ThrowawayStore store, Consumer<String> listener)
+      throws IOException, InterruptedException {
+    try (ApiHttpClient http = new ApiHttpClient()) {
+      return new RecordedExperiment(store, listener, http).run();
+    }
+  }
+
+  private RecordedReport run() throws IOException, InterruptedException {
+    for (RecordedRun.Step step : recorded.steps()) {
+      replay(step);
+    }
+    readAllOrders();
+    compareStock();
+    Map<String, List<Order>> logs = logs();
+    logs.forEach(
+        (node, log) -> {
+          if (!log.equals(recorded.finalOrders())) {
+            findings.add("the log of " + node + " differs from the recorded log");
+          }
+        });
+    List<CaseResult> cases = cases();
+    Verifier verifier = new Verifier(store.config(), store.client(), TIMEOUT);
+    var _ = verifier.verify();
+    findings.addAll(verifier.findings());
+    return new RecordedReport(recorded.finalOrders(), logs, cases, findings);
+  }
+
+  private void replay(RecordedRun.Step step) throws IOException, InterruptedException {
+    switch (step) {
+      case RecordedRun.Buy buy -> {
+        long number =
+            client
+                .buy(
+                    buy.name(),
+                    buy.quantity(),
+                    UUID.randomUUID().toString(),
+                    Deadline.in(TIMEOUT),
+                    () -> true)
+                .orderNumber();
+        bought++;
+        listener.accept("order " + number + ": " + buy.quantity() + " " + buy.name());
+        if (number != buy.number()) {
+          findings.add("order " + number + " was recorded as order " + buy.number());
+        }
+      }
+      case RecordedRun.Kill kill -> {
+        // Two replicas suffice for a purchase, so the third one can lag. It would then miss more
+        // orders than it did in the recorded experiment.
+        var _ = awaitOrders(store.config().node(kill.node()), bought);
+        store.kill(List.of(kill.node()));
+        listener.accept("killed " + kill.node() + ": " + kill.why());
+      }
+      case RecordedRun.Start start -> start(start);
+    }
+  }
+
+  private void start(RecordedRun.Start start) throws InterruptedException {
+    store.start(List.of(start.node()));
+    Node node = store.config().node(start.node());
+    String report = "no answer";
+    if (store.client().probe(node, TIMEOUT) instanceof ProbeResult.Answered(NodeStatus status)) {
+      report = String.valueOf(status.missed());
+    }
+    missed.add(report);
+    listener.accept("started " + start.node() + ": " + report);
+    // The replica with the highest id becomes leader again after it has caught up.
+    if (node.equals(store.config().nodes(Role.ORDER).getFirst())) {
+      Deadline deadline = Deadline.in(TIMEOUT);
+      while (!store.awaitLeader(null, TIMEOUT).equals(node.name())) {
+        if (deadline.passed()) {
+          findings.add(node.name() + " did not lead again within " + deadline.inWords());
+          return;
+        }
+        deadline.pause(POLL);
+      }
+      listener.accept(node.name() + " leads again");
+    }
+  }
+
+  /** Reads each order and compares it, as the client of the reference system did at the end. */
+  private void readAllOrders() throws InterruptedException {
+    for (Order order : recorded.finalOrders()) {
+      Order found = client.order(order.number(), TIMEOUT);
+      if (!found.equals(order)) {
+        findings.add("a client reads " + found + " instead of " + order);
+      }
+    }
+  }
+
+  private void compareStock() throws InterruptedException {
+    Map<String, Long> stock = new TreeMap<>();
+    for (Product product : client.products(TIMEOUT)) {
+      stock.put(product.name(), product.quantity());
+    }
+    if (!stock.equals(recorded.finalStock())) {
+      findings.add("the stock is " + stock + " instead of " + new TreeMap<>(recorded.finalStock()));
+    }
+  }
+
+  /** The log of each replica, lowest id first. Waits until each replica has all orders. */
+  private Map<String, List<Order>> logs() throws IOException, InterruptedException {
+    Map<String, List<Order>> logs = new TreeMap<>();
+    int count = recorded.finalOrders().size();
+    for (Node node : store.config().nodes(Role.ORDER)) {
+      logs.put(node.name(), awaitOrders(node, count));
+    }
+    return logs;
+  }
+
+  /** Waits until a replica has this number of orders or the time is up, and returns its orders. */
+  private List<Order> awaitOrders(Node node, int count) throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(TIMEOUT);
+    List<LoggedOrder> rows = List.of();
+    do {
+      try {
+        rows = store.client().log(node, -1, count + 1, TIMEOUT).orders();
+      } catch (IOException e) {
+        if (deadline.passed()) {
+          throw e;
+        }
+      }
+      deadline.pause(POLL);
+    } while (rows.size() < count && !deadline.passed());
+    return rows.stream().map(row -> new Order(row.number(), row.name(), row.quantity())).toList();
+  }
+
+  private List<CaseResult> cases() throws InterruptedException {
+    List<CaseResult> results = new ArrayList<>();
+    CaseClient caseClient = new CaseClient(http, store.config());
+    for (RecordedCase each : RecordedCase.all()) {
+      String problem = null;
+      try {
+        each.run(caseClient);
+      } catch (CaseFailedException | ToyctlException e) {
+        problem = e.getMessage();
+      } catch (IOException e) {
+        problem = ErrorText.reason(e);
+      }
+      results.add(new CaseResult(each.part(), each.name(), problem));
+    }
+    boolean fetched = missed.size() == 2 && missed.getFirst().startsWith("5 missed orders");
+    results.add(
+        new CaseResult(
+            "order replicas",
+            "a restarted replica gets the orders that it missed",
+            fetched ? null : "after their starts, the replicas reported: " + missed));
+    results.forEach(result -> listener.accept(result.text()));
+    return results;
+  }
+}

@@ -1,0 +1,81 @@
+package toystore.lab.recorded;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import toystore.protocol.api.Order;
+import toystore.protocol.codec.Json;
+
+/**
+ * The recorded experiment: its steps, and the state that the reference system had at the end.
+ *
+ * @param startCatalog the products at the beginning, as CSV text
+ * @param finalStock the quantity of each product at the end
+ */
+public record RecordedRun(
+    String startCatalog, List<Step> steps, List<Order> finalOrders, Map<String, Long> finalStock) {
+
+  /** One step of the experiment. */
+  public sealed interface Step {}
+
+  /** A client buys a product and gets the given order number. */
+  public record Buy(String name, int quantity, long number) implements Step {}
+
+  /** An order replica is killed. */
+  public record Kill(String node, String why) implements Step {}
+
+  /** An order replica is started, and the experiment waits until it serves. */
+  public record Start(String node, String why) implements Step {}
+
+  public RecordedRun {
+    steps = List.copyOf(steps);
+    finalOrders = List.copyOf(finalOrders);
+    finalStock = Map.copyOf(finalStock);
+  }
+
+  /** The recorded experiment. */
+  public static RecordedRun load() {
+    try (InputStream in = RecordedRun.class.getResourceAsStream("recorded-run.json")) {
+      return read(Json.mapper().readTree(in));
+    } catch (IOException e) {
+      throw new UncheckedIOException("the recorded experiment cannot be read", e);
+    }
+  }
+
+  private static RecordedRun read(JsonNode run) {
+    List<Step> steps = new ArrayList<>();
+    run.get("steps").forEach(step -> steps.add(step(step)));
+    List<Order> orders = new ArrayList<>();
+    run.get("final_orders")
+        .forEach(
+            order ->
+                orders.add(
+                    new Order(
+                        order.get("number").asLong(),
+                        order.get("name").asText(),
+                        order.get("quantity").asInt())));
+    Map<String, Long> stock = new TreeMap<>();
+    run.get("final_catalog")
+        .properties()
+        .forEach(product -> stock.put(product.getKey(), product.getValue().asLong()));
+    return new RecordedRun(run.get("start_catalog").asText(), steps, orders, stock);
+  }
+
+  private static Step step(JsonNode step) {
+    if (step.has("buy")) {
+      return new Buy(
+          step.get("buy").asText(),
+          step.get("quantity").asInt(),
+          step.get("expect_order_number").asLong());
+    }
+    String why = step.path("why").asText();
+    return step.has("crash")
+        ? new Kill(step.get("crash").asText(), why)
+        : new Start(step.get("start").asText(), why);
+  }
+}

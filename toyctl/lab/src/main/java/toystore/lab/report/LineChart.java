@@ -1,0 +1,51 @@
+package toystore.lab.report;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A chart with several lines over the same values of one parameter.
+ *
+ * @param caption the content of the chart in words, also for people who cannot see the chart
+ * @param quantity what the vertical axis shows, with its unit
+ * @param parameter what the horizontal axis shows
+ * @param values the values of the parameter, as text
+ * @param lines at most {@link #MAX_LINES} lines
+ */
+public record LineChart(
+    String caption, String quantity, String parameter, List<String> values, List<Line> lines) {
+  public static final int MAX_LINES = 3;
+
+  /**
+   * One line.
+   *
+   * @param heights a value of at least 0 for each value of the parameter, or null where nothing was
+   *     measured
+   */
+  public record Line(String name, List<@Nullable Double> heights) {}
+
+  public LineChart {
+    values = List.copyOf(values);
+    lines = List.copyOf(lines);
+    if (lines.size() > MAX_LINES) {
+      throw new IllegalArgumentException("a chart has at most " + MAX_LINES + " lines");
+    }
+    for (Line line : lines) {
+      if (line.heights.size() != values.size()) {
+        throw new IllegalArgumentException(line.name + " needs " + values.size() + " heights");
+      }
+    }
+  }
+
+  String html() {
+    Plot plot =
+        new Plot(
+            LongStream.range(0, values.size()).boxed().toList(),
+            values,
+            false,
+            List.of(),
+            lines.stream().map(line -> new Plot.Curve(line.name, false, line.heights)).toList());
+    return Plot.figure(caption, plot.html(quantity), parameter);
+  }
+}

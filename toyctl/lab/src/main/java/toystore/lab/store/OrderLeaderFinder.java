@@ -1,0 +1,56 @@
+package toystore.lab.store;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.cluster.LeaderFinder;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.protocol.message.NodeStatus;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ParallelTasks;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+
+/** Asks all replicas of a group for their status to find its leader. */
+final class OrderLeaderFinder {
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
+  private final StoreConfig config;
+  private final NodeClient client;
+
+  OrderLeaderFinder(StoreConfig config, NodeClient client) {
+    this.config = config;
+    this.client = client;
+  }
+
+  private Optional<String> current(Role role) throws InterruptedException {
+    var probes =
+        ParallelTasks.forEach(config.nodes(role), node -> client.probe(node, PROBE_TIMEOUT));
+    return LeaderFinder.among(probes.values().stream(), role).map(NodeStatus::node);
+  }
+
+  String await(Role role, @Nullable String excluded, Duration timeout) throws InterruptedException {
+    Deadline deadline = Deadline.in(timeout);
+    while (true) {
+      Optional<String> leader = current(role).filter(name -> !name.equals(excluded));
+      if (leader.isPresent()) {
+        return leader.get();
+      }
+      if (deadline.passed()) {
+        throw new ToyctlException(
+            ExitCode.TIMED_OUT,
+            "throwaway store",
+            "no "
+                + role.name().toLowerCase(Locale.ROOT)
+                + " replica is the leader after "
+                + deadline.inWords(),
+            null);
+      }
+      deadline.pause(POLL_INTERVAL);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package toystore.lab.store;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+
+/**
+ * Writes the settings files of a throwaway store: one file for this process, and one file for each
+ * node.
+ */
+final class SettingsFiles {
+  private static final String HOST = "127.0.0.1";
+
+  /**
+   * Smaller offsets are reserved for catalog nodes and front ends that {@link StoreConfig} adds.
+   */
+  private static final int MIN_PORT_OFFSET = 30;
+
+  private final ThrowawayStorePlan plan;
+  private final Path directory;
+
+  SettingsFiles(ThrowawayStorePlan plan, Path directory) {
+    this.plan = plan;
+    this.directory = directory;
+  }
+
+  /**
+   * The nodes of the settings. The number of front ends is the number in the plan or the setting
+   * {@code frontends}, whichever is larger. All nodes run on this machine, even if the settings
+   * contain other hosts.
+   */
+  List<Node> plannedNodes() {
+    StoreConfig config = StoreConfig.load(plan.configFile());
+    // If this list had fewer front ends than the setting requires, each process would add the rest.
+    int wanted = Math.max(plan.frontEnds(), config.frontends());
+    List<Node> nodes = new ArrayList<>();
+    int frontEnds = 0;
+    for (Node node : config.nodes()) {
+      if (node.role() != Role.FRONTEND || ++frontEnds <= wanted) {
+        add(nodes, node.name(), node.role(), node.id());
+      }
+    }
+    for (int id = frontEnds + 1; id <= wanted; id++) {
+      add(nodes, "frontend-" + id, Role.FRONTEND, id);
+    }
+    return List.copyOf(nodes);
+  }
+
+  private static void add(List<Node> nodes, String name, Role role, int id) {
+    nodes.add(new Node(name, role, id, HOST, MIN_PORT_OFFSET + nodes.size()));
+  }
+
+  /** Writes the settings file of this process, and loads the settings from this file. */
+  StoreConfig writeCommon(List<Node> nodes) throws IOException {
+    Path file = directory.resolve("common.yaml");
+    write(file, nodes);
+    return StoreConfig.load(file);
+  }
+
+  /**
+   * Writes the settings file of one node. The list contains all nodes with the addresses at which
+   * this node must reach them.
+   */
+  void write(Node node, List<Node> nodes) throws IOException {
+    write(of(node), nodes);
+  }
+
+  /** The settings file of a node. */
+  Path of(Node node) {
+    return directory.resolve(node.name() + ".yaml");
+  }
+
+  private void write(Path file, List<Node> nodes) throws IOException {
+    YAMLMapper yaml = new YAMLMapper();
+    ObjectNode root = userSettings(yaml);
+    ArrayNode array = root.putArray("nodes");
+    for (Node node : nodes) {
+      array
+          .addObject()
+          .put("name", node.name())
+          .put("role", node.role().name().toLowerCase(Locale.ROOT))
+          .put("id", node.id())
+          .put("host", node.host())
+          .put("port-offset", node.portOffset());
+    }
+    for (Map.Entry<String, String> setting : plan.settings().entrySet()) {
+      String key = setting.getKey();
+      int dot = key.indexOf('.');
+      if (dot < 0) {
+        root.put(key, setting.getValue());
+      } else {
+        root.withObject("/" + key.substring(0, dot))
+            .put(key.substring(dot + 1), setting.getValue());
+      }
+    }
+    yaml.writeValue(file.toFile(), root);
+  }
+
+  private ObjectNode userSettings(YAMLMapper yaml) throws IOException {
+    Path file = plan.configFile();
+    return file != null && yaml.readTree(file.toFile()) instanceof ObjectNode settings
+        ? settings
+        : yaml.createObjectNode();
+  }
+}

@@ -1,0 +1,40 @@
+package toystore.lab.store;
+
+import java.io.IOException;
+import java.time.Duration;
+import toystore.toyctl.cluster.process.Distribution;
+
+/** An experiment that checks whether a throwaway store keeps its promises. */
+@FunctionalInterface
+public interface StoreExperiment {
+  /** Runs the experiment, and returns whether all promises held. */
+  boolean holds(ThrowawayStore store) throws IOException, InterruptedException;
+
+  /**
+   * Starts a store, runs an experiment on the store, and deletes the store. If a promise does not
+   * hold or the experiment fails, this method keeps the files and logs of the store, and prints
+   * their path. If the thread is interrupted, this method deletes the store.
+   *
+   * @param ownerTime how long the experiment may continue after this process has begun to shut
+   *     down; after this time, the store closes itself
+   * @return whether all promises held
+   */
+  static boolean run(
+      ThrowawayStorePlan plan,
+      Distribution distribution,
+      Duration ownerTime,
+      StoreExperiment experiment)
+      throws IOException, InterruptedException {
+    try (ThrowawayStore store = ThrowawayStore.start(plan, distribution, ownerTime)) {
+      store.keepFiles(true);
+      try {
+        boolean holds = experiment.holds(store);
+        store.keepFiles(!holds);
+        return holds;
+      } catch (InterruptedException e) {
+        store.keepFiles(false);
+        throw e;
+      }
+    }
+  }
+}

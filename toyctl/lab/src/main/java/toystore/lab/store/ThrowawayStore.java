@@ -1,0 +1,327 @@
+package toystore.lab.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import toystore.client.ApiHttpClient;
+import toystore.client.Deadline;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.db.log.files.DurableFiles;
+import toystore.lab.faults.DiskFaultShim;
+import toystore.lab.faults.FaultyNetwork;
+import toystore.lab.faults.LoopDisk;
+import toystore.lab.faults.StoreProcesses;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.Distribution;
+import toystore.toyctl.cluster.process.NodeLauncher;
+import toystore.toyctl.cluster.process.NodeOverrides;
+import toystore.toyctl.cluster.process.NodePorts;
+import toystore.toyctl.cluster.process.NodeProcess;
+import toystore.toyctl.cluster.process.NotReadyException;
+
+/**
+ * A complete store of real processes for fault injection. The store uses a temporary directory and
+ * free ports. The store stops all nodes and deletes the directory when a caller closes the store,
+ * or when this process ends.
+ */
+public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
+  private final ThrowawayStorePlan plan;
+  private final Path directory;
+  private final Path data;
+  private final StoreConfig config;
+  private final ApiHttpClient http = new ApiHttpClient();
+  private final NodeClient client;
+  private final Cluster cluster;
+  private final LocalNodes nodes;
+  private final OrderLeaderFinder leaderFinder;
+  private final NodeLogCollector logCollector;
+  private final @Nullable FaultyNetwork network;
+  private final FaultyDisks disks;
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final CountDownLatch released = new CountDownLatch(1);
+  private final Duration ownerTime;
+  private volatile boolean keepFiles;
+  private final Thread shutdownHook = Thread.ofPlatform().unstarted(this::closeAtShutdown);
+
+  private ThrowawayStore(ThrowawayStorePlan plan, Distribution distribution, Duration ownerTime)
+      throws IOException {
+    this.plan = plan;
+    this.ownerTime = ownerTime;
+    this.directory = Files.createTempDirectory("toystore-throwaway");
+    this.data = Files.createDirectory(directory.resolve("data"));
+    SettingsFiles settings = new SettingsFiles(plan, directory);
+    List<Node> planned = settings.plannedNodes();
+    this.config = NodePorts.withFreePorts(settings.writeCommon(planned).withoutCertificates());
+    this.client = new NodeClient(http, config);
+    this.network = plan.networkFaults() ? FaultyNetwork.between(config, plan.seed()) : null;
+    this.disks = new FaultyDisks(directory, data);
+    for (Node node : planned) {
+      settings.write(node, network == null ? planned : network.addressesFor(node.name()));
+    }
+    NodeLauncher launcher =
+        new NodeLauncher(distribution, config, overrides(settings), data, distribution.aotCaches());
+    this.cluster = new Cluster(config, data, () -> launcher, client);
+    this.nodes = new LocalNodes(config, cluster);
+    this.leaderFinder = new OrderLeaderFinder(config, client);
+    this.logCollector = new NodeLogCollector(config, cluster);
+  }
+
+  private NodeOverrides overrides(SettingsFiles settings) {
+    return new NodeOverrides() {
+      @Override
+      public Path settings(Node node) {
+        return settings.of(node);
+      }
+
+      @Override
+      public Map<String, String> environment(Node node) {
+        Map<String, String> variables = new HashMap<>(disks.environment(node.name()));
+        // The nodes listen on the loopback interface, for which the user's certificates are not
+        // valid.
+        variables.put(StoreConfig.ENVIRONMENT_PREFIX + "SECURITY_CERTIFICATES", "");
+        return variables;
+      }
+
+      @Override
+      public List<Path> classes(Node node) {
+        return plan.overridingClasses().getOrDefault(node.role(), List.of());
+      }
+    };
+  }
+
+  /** Starts a store of the installed distribution and waits until it accepts purchases. */
+  public static ThrowawayStore start(ThrowawayStorePlan plan)
+      throws IOException, InterruptedException {
+    return start(plan, Distribution.installed(), Duration.ZERO);
+  }
+
+  /**
+   * Starts a store and waits until it accepts purchases. If the store is not ready in time, this
+   * method stops the nodes, keeps their files and logs, and prints the path of these files.
+   *
+   * @param ownerTime how long the caller may take to close the store when this process ends. After
+   *     this time, the store closes itself
+   * @throws IOException if this machine cannot provide the files, ports or disks of the store
+   */
+  public static ThrowawayStore start(
+      ThrowawayStorePlan plan, Distribution distribution, Duration ownerTime)
+      throws IOException, InterruptedException {
+    ThrowawayStore store = new ThrowawayStore(plan, distribution, ownerTime);
+    try {
+      Runtime.getRuntime().addShutdownHook(store.shutdownHook);
+      store.startNodes();
+      return store;
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private void startNodes() throws IOException, InterruptedException {
+    List<String> withData =
+        config.nodes().stream()
+            .filter(node -> node.role() != Role.FRONTEND)
+            .map(Node::name)
+            .toList();
+    if (plan.loopDisks()) {
+      disks.mountLoopDisks(withData);
+    }
+    if (plan.diskFaults()) {
+      disks.compileLibraries(withData);
+    }
+    Path catalog = Files.writeString(directory.resolve("catalog.csv"), plan.catalog(), UTF_8);
+    Deadline deadline = Deadline.in(START_TIMEOUT);
+    List<NodeProcess> started = cluster.launch(config.nodes(), catalog, deadline);
+    try {
+      var _ = cluster.awaitReady(config.nodes(), started, deadline);
+    } catch (ToyctlException e) {
+      if (e.exitCode() != ExitCode.TIMED_OUT) {
+        throw e;
+      }
+      // A failed start stops the nodes, so only their logs can show why they were not ready.
+      keepFiles = true;
+      String why = e instanceof NotReadyException late ? late.reasons() : e.why();
+      throw new ToyctlException(e.exitCode(), e.what(), why, null, e);
+    }
+  }
+
+  public StoreConfig config() {
+    return config;
+  }
+
+  /** The directory in which the nodes keep their data and logs. */
+  public Path data() {
+    return data;
+  }
+
+  /** The URLs of the front ends, lowest id first. */
+  public List<String> frontEnds() {
+    return config.nodes(Role.FRONTEND).reversed().stream().map(config::url).toList();
+  }
+
+  /** The names of all nodes with this role. */
+  public List<String> names(Role role) {
+    return config.nodes(role).stream().map(Node::name).toList();
+  }
+
+  /** The names of all nodes. */
+  public List<String> names() {
+    return config.nodes().stream().map(Node::name).toList();
+  }
+
+  /** The network between the nodes, or empty if the plan has no network faults. */
+  public Optional<FaultyNetwork> network() {
+    return Optional.ofNullable(network);
+  }
+
+  /**
+   * The disk fault library of each node; empty if the plan or the machine does not support disk
+   * faults.
+   */
+  public Map<String, DiskFaultShim> diskFaultLibraries() {
+    return disks.libraries();
+  }
+
+  /** The file system of each node; empty if the plan or the machine does not support loop disks. */
+  public Map<String, LoopDisk> loopDisks() {
+    return disks.loopDisks();
+  }
+
+  /** A client of the internal HTTP interface of the nodes. */
+  public NodeClient client() {
+    return client;
+  }
+
+  @Override
+  public ProcessHandle process(String node) throws IOException {
+    return nodes.process(node);
+  }
+
+  @Override
+  public boolean isRunning(String node) {
+    return nodes.isRunning(node);
+  }
+
+  @Override
+  public boolean listens(String node) throws IOException {
+    return nodes.listens(node);
+  }
+
+  @Override
+  public void kill(Iterable<String> names) throws IOException, InterruptedException {
+    nodes.kill(names);
+  }
+
+  @Override
+  public void start(Iterable<String> names) throws InterruptedException {
+    nodes.start(names);
+  }
+
+  /**
+   * Waits until an order replica is the leader.
+   *
+   * @param excluded a replica that does not count as leader, or null
+   * @throws ToyctlException if no replica is the leader within the timeout
+   */
+  public String awaitLeader(@Nullable String excluded, Duration timeout)
+      throws InterruptedException {
+    return leaderFinder.await(Role.ORDER, excluded, timeout);
+  }
+
+  /** Waits until a replica with this role is the leader. */
+  public String awaitLeaderOf(Role role, Duration timeout) throws InterruptedException {
+    return leaderFinder.await(role, null, timeout);
+  }
+
+  /** The last logged reason why the process of a node ended. */
+  public String exitReason(String node) {
+    return logCollector.exitReason(node);
+  }
+
+  /** The end of the log of each node, with a thread dump of each running node. */
+  public String nodeLogs() throws InterruptedException {
+    return logCollector.collect();
+  }
+
+  /** Sets whether {@link #close} keeps the files of the store for an investigation. */
+  public void keepFiles(boolean keep) {
+    keepFiles = keep;
+  }
+
+  /**
+   * Waits until the owner has closed the store. If this takes longer than {@code ownerTime}, closes
+   * the store and deletes all files. A user who interrupts an experiment does not need the files.
+   */
+  private void closeAtShutdown() {
+    try {
+      if (released.await(ownerTime.toMillis(), TimeUnit.MILLISECONDS)) {
+        return;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    keepFiles = false;
+    close();
+  }
+
+  /** Stops all nodes, and deletes all files unless an experiment failed. */
+  @Override
+  public void close() {
+    if (!closed.compareAndSet(false, true)) {
+      return;
+    }
+    try {
+      if (keepFiles) {
+        // This call makes the nodes write thread dumps into their logs.
+        var _ = nodeLogs();
+        System.err.println("toyctl: the files and logs of the store are kept in " + directory);
+      }
+      var _ = cluster.stop(names(), true, Deadline.in(STOP_TIMEOUT));
+      if (network != null) {
+        network.close();
+      }
+      disks.unmount();
+      if (!keepFiles) {
+        DurableFiles.deleteTree(directory);
+      }
+    } catch (IOException e) {
+      System.err.println("toyctl: " + directory + " cannot be deleted: " + ErrorText.reason(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      http.close();
+      released.countDown();
+      removeShutdownHook();
+    }
+  }
+
+  private void removeShutdownHook() {
+    if (!Thread.currentThread().equals(shutdownHook)) {
+      try {
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
+      } catch (IllegalStateException _) {
+        // The process is ending. The shutdown hook does nothing, because the store is closed.
+      }
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** An interactive throwaway store: its load, its console and the actions of the console. */
-@NullMarked
-package toystore.toyctl.chaos.demo;
-
-import org.jspecify.annotations.NullMarked;

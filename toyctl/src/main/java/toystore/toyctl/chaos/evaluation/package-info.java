@@ -1,5 +1,0 @@
-/** Measures the latency of each kind of request, with and without the cache and with crashes. */
-@NullMarked
-package toystore.toyctl.chaos.evaluation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Throwaway stores that lack one part, such as fsync, and the faults after which these stores break
- * a promise.
- */
-@NullMarked
-package toystore.toyctl.chaos.missing;
-
-import org.jspecify.annotations.NullMarked;

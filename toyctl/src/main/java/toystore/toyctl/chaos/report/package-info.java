@@ -1,5 +1,0 @@
-/** HTML pages with charts and tables about experiments. */
-@NullMarked
-package toystore.toyctl.chaos.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package toystore.toyctl.cli.order;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import toystore.client.Deadline;
+import toystore.client.StoreClient;
+import toystore.config.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cluster.ExitCode;
+
+/** {@code toyctl buy NAME QUANTITY} */
+@Command(
+    name = "buy",
+    description = "Buys a product exactly once, with retries, and prints the order number.")
+public final class BuyCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the product, such as Tux.")
+  private String name = "";
+
+  @Parameters(index = "1", paramLabel = "QUANTITY", description = "Quantity, from 1 to 1000000.")
+  private long quantity;
+
+  @Mixin private final CustomerOption customer = new CustomerOption();
+
+  @Mixin private final KeyOption key = new KeyOption();
+
+  public BuyCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON output. */
+  record Bought(
+      long orderNumber,
+      String name,
+      long quantity,
+      @Nullable Long productVersion,
+      boolean replayed,
+      String key) {}
+
+  @Override
+  public Integer call() throws InterruptedException {
+    String idempotencyKey = key.value();
+    StoreConfig config = context.settings(OWN_PORTS);
+    context.interruption().interruptThisThread();
+    String buyer = customer.value();
+    StoreClient.Purchase bought =
+        buyer != null
+            ? context.sales(
+                "buy", key.howToRepeat(), sales -> sales.buy(name, quantity, buyer, idempotencyKey))
+            : context
+                .store(config)
+                .buy(
+                    name,
+                    quantity,
+                    idempotencyKey,
+                    Deadline.in(context.timeout()),
+                    () -> context.isFrontEndRunning(config));
+    context
+        .output()
+        .data(
+            new Bought(
+                bought.orderNumber(),
+                name,
+                quantity,
+                bought.productVersion(),
+                bought.replayed(),
+                idempotencyKey),
+            () ->
+                context.output().isQuiet()
+                    ? Long.toString(bought.orderNumber())
+                    : "order "
+                        + bought.orderNumber()
+                        + ": "
+                        + quantity
+                        + " "
+                        + name
+                        + (bought.replayed() ? " (already bought with this key)" : ""));
+    return ExitCode.OK;
+  }
+}

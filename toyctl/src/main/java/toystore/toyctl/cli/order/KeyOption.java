@@ -1,0 +1,42 @@
+package toystore.toyctl.cli.order;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import toystore.protocol.api.ApiException;
+import toystore.protocol.api.Uuids;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** The option {@code --key} of the commands that write once for each key. */
+final class KeyOption {
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description =
+          "Idempotency-Key. Several requests with the same key have one effect (default: a new key).")
+  private @Nullable String given;
+
+  private final String fresh = UUID.randomUUID().toString();
+
+  String value() {
+    return given == null ? fresh : checked(given);
+  }
+
+  /** What a user must do if the outcome is not known. */
+  String howToRepeat() {
+    return "repeat the command with --key " + ShellWord.quoted(value());
+  }
+
+  // A key that no front end would accept is a usage error.
+  private static String checked(String key) {
+    try {
+      var _ = Uuids.fromIdempotencyKey(key);
+      return key;
+    } catch (ApiException e) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--key", String.valueOf(e.getMessage()), "toyctl buy --help", e);
+    }
+  }
+}

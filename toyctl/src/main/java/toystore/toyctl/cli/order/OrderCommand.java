@@ -1,0 +1,323 @@
+package toystore.toyctl.cli.order;
+
+import static java.util.Objects.requireNonNullElse;
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import toystore.client.Deadline;
+import toystore.config.StoreConfig;
+import toystore.config.logs.LogTime;
+import toystore.productfile.CsvForm;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.Order;
+import toystore.protocol.api.Price;
+import toystore.protocol.api.Restore;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DataText;
+import toystore.toyctl.cli.context.WatchOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ThrowingStoreClient;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.origin.OrderOrigin;
+import toystore.toyctl.cluster.origin.OrderOriginReader;
+
+/** {@code toyctl order …} */
+@Command(
+    name = "order",
+    description = "Shows and cancels orders.",
+    synopsisSubcommandLabel = "(get | list | export | why | cancel)")
+public final class OrderCommand {
+  private static final int PAGE = 1_000;
+
+  private static TextTable table(List<Order> orders) {
+    TextTable table = new TextTable("NUMBER", "NAME", "QUANTITY");
+    for (Order order : orders) {
+      table.row(order.number(), order.name(), order.quantity());
+    }
+    return table;
+  }
+
+  /** Tells somebody who continues after this order that a restore has given its number again. */
+  private static void warnOfRestores(
+      CommandContext context, ThrowingStoreClient store, @Nullable Long after)
+      throws InterruptedException {
+    if (after == null) {
+      return;
+    }
+    for (Restore restore : store.restores(context.timeout())) {
+      if (restore.concerns(after)) {
+        context
+            .output()
+            .warn(
+                "the store was restored at "
+                    + LogTime.text(Instant.ofEpochMilli(restore.timeMs()))
+                    + "; orders from "
+                    + restore.firstOrder()
+                    + " on that you read before then are lost");
+      }
+    }
+  }
+
+  /** {@code toyctl order get NUMBER} */
+  @Command(name = "get", description = "Shows one order.")
+  public static final class GetCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(
+        paramLabel = "NUMBER",
+        description = "Number of the order; the first order has number 0.")
+    private long number;
+
+    public GetCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      if (context.output().isWide()) {
+        FullOrder full = context.sales("order " + number, null, sales -> sales.order(number));
+        TextTable table =
+            new TextTable(
+                    "NUMBER",
+                    "NAME",
+                    "QUANTITY",
+                    "UNIT PRICE",
+                    "PLACED AT",
+                    "CUSTOMER",
+                    "REFERENCE",
+                    "CANCELLED")
+                .row(
+                    number,
+                    full.name(),
+                    full.quantity(),
+                    full.unitPrice().amount(),
+                    full.placedAt(),
+                    full.customer(),
+                    full.reference(),
+                    full.cancelled());
+        context.output().data(full, table::render);
+        return ExitCode.OK;
+      }
+      Order order = context.store().order(number, context.timeout());
+      context.output().data(order, () -> table(List.of(order)).render());
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl order why NUMBER} */
+  @Command(
+      name = "why",
+      description = {
+        "Explains how an order came into the order log.",
+        "Shows which replica placed the order, its log entry, what became of the stock that was"
+            + " held for it, and when each replica got the order."
+      })
+  public static final class WhyCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Parameters(
+        paramLabel = "NUMBER",
+        description = "Number of the order; the first order has number 0.")
+    private long number;
+
+    public WhyCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      Deadline deadline = Deadline.in(context.timeout());
+      StoreConfig config = context.settings(OWN_PORTS);
+      OrderOriginReader reader = new OrderOriginReader(config, context.nodeClient(config));
+      Optional<OrderOrigin> origin = number < 0 ? Optional.empty() : reader.read(number, deadline);
+      if (origin.isEmpty()) {
+        // This read fails with the reason, unless the order was placed a moment ago.
+        Order _ = context.store(config).order(number, deadline.timeLimit());
+        origin = reader.read(number, deadline);
+      }
+      OrderOrigin found =
+          origin.orElseThrow(
+              () ->
+                  new ToyctlException(
+                      ExitCode.STATE_UNKNOWN,
+                      "order " + number,
+                      "the order exists, but no order replica answers this command",
+                      "toyctl status"));
+      OrderOrigin whole =
+          requireNonNullElse(
+              context.store(config).ifKnown(context.timeout(), found::withSale), found);
+      context.output().data(whole, () -> whole.text(ZoneId.systemDefault()));
+      return ExitCode.OK;
+    }
+  }
+
+  /** {@code toyctl order export} */
+  @Command(
+      name = "export",
+      description = {
+        "Prints all orders that are not archived, as comma-separated values unless --output"
+            + " selects another format.",
+        "Quantities include cancelled units; --full shows how many these are.",
+        "The time limit of --timeout applies to each 1000 orders."
+      })
+  public static final class ExportCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Option(
+        names = "--after",
+        paramLabel = "NUMBER",
+        description = "Print only orders whose number is higher than NUMBER.")
+    private @Nullable Long after;
+
+    @Option(
+        names = "--full",
+        description =
+            "Add the price, the time, the checkout, the customer, the reference and the cancelled units.")
+    private boolean full;
+
+    /** Every order has all columns, because the first page determines the header. */
+    record Row(
+        long number,
+        String name,
+        int quantity,
+        Price unitPrice,
+        String placedAt,
+        @Nullable String checkout,
+        @Nullable String customer,
+        @Nullable String reference,
+        @Nullable Integer cancelled) {
+      static Row of(FullOrder o) {
+        return new Row(
+            o.number(),
+            o.name(),
+            o.quantity(),
+            o.unitPrice(),
+            o.placedAt(),
+            o.checkout(),
+            o.customer(),
+            o.reference(),
+            o.cancelled());
+      }
+    }
+
+    public ExportCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+      ThrowingStoreClient store = context.store();
+      warnOfRestores(context, store, after);
+      Long last = after;
+      boolean first = true;
+      List<?> page;
+      do {
+        Long from = last;
+        page =
+            full
+                ? store
+                    .sales(
+                        "order export", null, context.timeout(), sales -> sales.orders(from, PAGE))
+                    .stream()
+                    .map(Row::of)
+                    .toList()
+                : store.orders(last, PAGE, context.timeout());
+        if (page.isEmpty()) {
+          if (first) {
+            context.output().noElements(full ? Row.class : Order.class, true);
+          }
+          break;
+        }
+        if (last == null && number(page.getFirst()) > 0) {
+          context.output().warn("the orders before " + number(page.getFirst()) + " are archived");
+        }
+        last = number(page.getLast());
+        List<?> orders = page;
+        boolean header = first;
+        if (!context
+            .output()
+            .elements(orders, header, () -> DataText.csv(orders, header, CsvForm.COMMAS))) {
+          break;
+        }
+        first = false;
+      } while (page.size() == PAGE);
+      return ExitCode.OK;
+    }
+
+    private static long number(Object order) {
+      return order instanceof Row row ? row.number() : ((Order) order).number();
+    }
+  }
+
+  /** {@code toyctl order list} */
+  @Command(name = "list", description = "Lists orders by number.")
+  public static final class ListCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Option(
+        names = "--after",
+        paramLabel = "NUMBER",
+        description = "List only orders whose number is higher than NUMBER.")
+    private @Nullable Long after;
+
+    @Option(
+        names = "--limit",
+        paramLabel = "N",
+        description =
+            "Maximum number of orders (default: 100). If more orders follow, a message says so.")
+    private int limit = 100;
+
+    @Mixin private final WatchOption watch = new WatchOption();
+
+    public ListCommand(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+      return watch.repeat(context, this::list);
+    }
+
+    private int list() throws InterruptedException {
+      if (limit < 1) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "--limit", "must be at least 1", "toyctl order list --help");
+      }
+      List<Order> orders = new ArrayList<>();
+      Deadline deadline = Deadline.in(context.timeout());
+      ThrowingStoreClient store = context.store();
+      warnOfRestores(context, store, after);
+      Long last = after;
+      // The command requests one additional order, to learn whether more orders follow.
+      while (orders.size() <= limit) {
+        int wanted = (int) Math.min(PAGE, limit + 1L - orders.size());
+        List<Order> page = store.orders(last, wanted, deadline.timeLimit());
+        orders.addAll(page);
+        if (page.size() < wanted) {
+          break;
+        }
+        last = page.getLast().number();
+      }
+      List<Order> listed = orders.subList(0, Math.min(limit, orders.size()));
+      context.output().rows(Order.class, listed, () -> table(listed).render());
+      if (listed.size() < orders.size()) {
+        context.output().warn("the list stops after " + limit + " orders, and more orders follow");
+        context
+            .output()
+            .hint("toyctl order list --after " + listed.getLast().number() + " --limit " + limit);
+      }
+      return ExitCode.OK;
+    }
+  }
+}

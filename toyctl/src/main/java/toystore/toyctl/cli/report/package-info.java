@@ -1,0 +1,5 @@
+/** The command that reports revenue. */
+@NullMarked
+package toystore.toyctl.cli.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package toystore.toyctl.cli.run;
+
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.HostOption;
+import toystore.toyctl.cli.context.NodeNameCandidates;
+import toystore.toyctl.cli.context.WaitOption;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.ReadyNode;
+
+/** {@code toyctl start [NODE…]} */
+@Command(
+    name = "start",
+    description =
+        "Starts nodes and waits until they are ready and have caught up with their groups.")
+public final class StartCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NODE",
+      completionCandidates = NodeNameCandidates.class,
+      description = "Name of a node, such as order-3 (default: all nodes of this host).")
+  private List<String> nodes = List.of();
+
+  @Mixin private final HostOption host = new HostOption();
+
+  @Mixin private final WaitOption wait = new WaitOption("the nodes are ready", 60);
+
+  public StartCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON output. */
+  record Nodes(List<ReadyNode> nodes) {
+    Nodes {
+      nodes = List.copyOf(nodes);
+    }
+
+    String text() {
+      return nodes.stream().map(ReadyNode::text).collect(Collectors.joining("\n"));
+    }
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    StoreConfig config = context.settings(STARTABLE);
+    List<Node> wanted = host.nodes(context, config, nodes);
+    Cluster cluster = context.cluster(config);
+    context.interruption().interruptThisThread();
+    try {
+      Nodes started = new Nodes(cluster.start(wanted, wait.deadline()));
+      context.output().outcome(started, started::text);
+    } catch (InterruptedException e) {
+      throw context.interrupted(cluster, wanted, e);
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,66 @@
+package toystore.toyctl.cli.run;
+
+import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
+
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import toystore.config.StoreConfig;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.WatchOption;
+import toystore.toyctl.cluster.status.StatusReader;
+import toystore.toyctl.cluster.status.StatusReport;
+
+/** {@code toyctl status} */
+@Command(
+    name = "status",
+    description =
+        "Says whether people can buy, also in the exit code, and shows the state of every node.")
+public final class StatusCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Mixin private final WatchOption watch = new WatchOption();
+
+  public StatusCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    return watch.repeat(context, this::show);
+  }
+
+  private int show() throws InterruptedException {
+    StoreConfig config = context.settings(OWN_DIRECTORY);
+    StatusReport report = new StatusReader(config, context.dataDirectory()).inspect().report();
+    context
+        .output()
+        .diagnosis(
+            report,
+            () ->
+                report.cluster().verdict().sentence()
+                    + "\n\n"
+                    + report.table(context.output().isWide()).render()
+                    + "\n\n"
+                    + report.health()
+                    + (report.leader() == null
+                        ? ""
+                        : "; " + report.leader() + " leads in term " + report.term())
+                    + (report.catalogLeader() == null
+                        ? ""
+                        : "; " + report.catalogLeader() + " leads the catalog")
+                    + (report.supervisor() == null
+                        ? ""
+                        : "; supervised, pid " + report.supervisor())
+                    + report.busyNodes()
+                    + report.reasons()
+                    + report.delayedTransfers()
+                    + report.wrongClocks()
+                    + report.warnings().stream()
+                        .map(line -> "\n" + line)
+                        .collect(Collectors.joining())
+                    + report.observers());
+    return report.health().exitCode();
+  }
+}

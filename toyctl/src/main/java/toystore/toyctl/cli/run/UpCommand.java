@@ -1,0 +1,286 @@
+package toystore.toyctl.cli.run;
+
+import static toystore.toyctl.cli.context.SettingsCheck.STARTABLE;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import toystore.client.Deadline;
+import toystore.config.ConfigException;
+import toystore.config.EngineChange;
+import toystore.config.ReplicationSettings.Engine;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
+import toystore.productfile.ProductCsv;
+import toystore.protocol.message.NodeStatus;
+import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.HostOption;
+import toystore.toyctl.cli.context.WaitOption;
+import toystore.toyctl.cli.productfile.ProductFileOptions;
+import toystore.toyctl.cli.training.AotCacheTraining;
+import toystore.toyctl.cluster.ErrorText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.monitoring.Monitoring;
+import toystore.toyctl.cluster.monitoring.MonitoringService;
+import toystore.toyctl.cluster.process.Cluster;
+import toystore.toyctl.cluster.process.NodeProcess;
+
+/** {@code toyctl up} */
+@Command(
+    name = "up",
+    description =
+        "Starts all nodes of this host that are not running, and waits until the store accepts"
+            + " purchases.")
+public final class UpCommand implements Callable<Integer> {
+  private static final Duration MONITORING_TIMEOUT = Duration.ofSeconds(30);
+
+  private final CommandContext context;
+
+  @Mixin private final HostOption host = new HostOption();
+
+  @Mixin private final CatalogOption catalog = new CatalogOption();
+
+  @Mixin private final ProductFileOptions fileOptions = new ProductFileOptions();
+
+  @Option(
+      names = "--frontends",
+      paramLabel = "N",
+      description =
+          "Number of front ends (default: the present number). Later starts use the same number.")
+  private @Nullable Integer frontends;
+
+  @Mixin private final WaitOption wait = new WaitOption("the store is ready", 60);
+
+  @Option(
+      names = "--supervise",
+      description = "Start a supervisor: a background process that restarts nodes that crash.")
+  private boolean supervise;
+
+  @Option(
+      names = "--monitoring",
+      description =
+          "Also start Prometheus and Grafana, if they are installed, with the dashboards and alerts"
+              + " of the store.")
+  private boolean monitoring;
+
+  @Option(
+      names = "--skip-cache",
+      description =
+          "Do not create the start-up caches of a store on several hosts or with the engine ratis,"
+              + " which takes a minute or two once. Without them, the nodes start more slowly.")
+  private boolean skipCache;
+
+  public UpCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  /** The JSON output. */
+  record Up(
+      List<String> started,
+      List<String> alreadyRunning,
+      @Nullable String leader,
+      String url,
+      double seconds,
+      @Nullable Long supervisor,
+      List<MonitoringService> monitoring) {}
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    StoreConfig config = withRequestedFrontEnds(context.settings(STARTABLE));
+    List<Node> local = host.nodes(config);
+    Cluster cluster = context.cluster(config);
+    Path products = prepareCatalog(cluster);
+    createCaches(config);
+    Deadline deadline = wait.deadline();
+    long begin = System.nanoTime();
+    context.interruption().interruptThisThread();
+    try {
+      List<NodeProcess> started = cluster.launch(local, products, deadline);
+      Map<Node, NodeStatus> ready = cluster.awaitReady(awaited(config, local), started, deadline);
+      Duration took = Duration.ofNanos(System.nanoTime() - begin);
+      // The supervisor starts last. If it started earlier, it would restart nodes that fail to
+      // start, and this command would not report their failures.
+      Long supervisor = cluster.supervise(supervise, products, deadline).orElse(null);
+      report(config, local, started, ready, took, supervisor, startMonitoring(config));
+    } catch (InterruptedException e) {
+      throw context.interrupted(cluster, local, e);
+    }
+    return ExitCode.OK;
+  }
+
+  /** Also starts the programs again that a user has started earlier and not stopped. */
+  private List<MonitoringService> startMonitoring(StoreConfig config) throws InterruptedException {
+    Path data = context.dataDirectory();
+    Monitoring programs = new Monitoring(data);
+    return monitoring || programs.isWanted()
+        ? programs.start(
+            config,
+            data,
+            context.distribution().home(),
+            // Grafana's package uses /usr/sbin, which the PATH of ordinary users often lacks.
+            Objects.requireNonNullElse(System.getenv("PATH"), "") + ":/usr/sbin",
+            Deadline.in(MONITORING_TIMEOUT))
+        : List.of();
+  }
+
+  /** The caches of the first build are enough for the built-in engine on one host. */
+  private void createCaches(StoreConfig config) throws InterruptedException {
+    Engine engine = config.replication().engine();
+    boolean oneHost = config.nodes().stream().map(Node::host).distinct().count() == 1;
+    if ((engine == Engine.BUILTIN && oneHost)
+        || skipCache
+        || !context.distribution().lacksAotCaches(engine)) {
+      return;
+    }
+    context
+        .output()
+        .progress(
+            "creating the start-up cache of the engine "
+                + EngineChange.name(engine)
+                + ", which takes a minute or two and happens only once");
+    context.interruption().interruptThisThread();
+    try {
+      AotCacheTraining.runLong(context.distribution(), engine);
+    } catch (IOException | ToyctlException e) {
+      context
+          .output()
+          .warn(
+              "there is no start-up cache, so the store starts more slowly: "
+                  + ErrorText.reason(e));
+    }
+  }
+
+  private StoreConfig withRequestedFrontEnds(StoreConfig config) {
+    if (frontends == null) {
+      return config;
+    }
+    List<Node> present = config.nodes(Role.FRONTEND);
+    if (frontends < present.size()) {
+      List<String> tooMany =
+          present.stream().limit(present.size() - Math.max(frontends, 1)).map(Node::name).toList();
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--frontends",
+          "the store has " + present.size() + " front ends; this command can only add more",
+          tooMany.isEmpty() ? "toyctl down" : "toyctl stop " + String.join(" ", tooMany));
+    }
+    try {
+      return config.withFrontends(frontends);
+    } catch (ConfigException e) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--frontends", ErrorText.reason(e), "toyctl up --help", e);
+    }
+  }
+
+  /**
+   * Checks the product file, and returns the file for the catalog, or null for the shipped one. The
+   * catalog gets a plain copy: the user's file may have other names for its columns, may be too
+   * large for the catalog's memory, or may be a pipe, which can be read only once.
+   */
+  private @Nullable Path prepareCatalog(Cluster cluster) throws IOException {
+    Path file = catalog.file();
+    if (file == null) {
+      if (!fileOptions.typed().isEmpty()) {
+        throw new ToyctlException(
+            ExitCode.USAGE, "--columns", "needs --catalog", "toyctl up --help");
+      }
+      // Only a new store reads the shipped file.
+      Path shipped = context.distribution().shippedCatalog();
+      if (!cluster.hasCatalog() && Files.exists(shipped)) {
+        var _ = fileOptions.firstProducts(shipped, true, context.output());
+      }
+      return null;
+    }
+    String text =
+        ProductCsv.text(fileOptions.firstProducts(file, !cluster.hasCatalog(), context.output()));
+    if (cluster.hasCatalog()) {
+      context
+          .output()
+          .warn("a store that has products ignores --catalog; 'toyctl product import' adds a file");
+    }
+    return new RunFiles(context.dataDirectory()).writeFirstProducts(text);
+  }
+
+  /**
+   * The nodes for which the command waits: all nodes of this host, and at least one front end. A
+   * front end is ready only when the store accepts purchases. Front ends of other hosts can be down
+   * for long.
+   */
+  private static List<Node> awaited(StoreConfig config, List<Node> local) {
+    return local.stream().anyMatch(node -> node.role() == Role.FRONTEND)
+        ? local
+        : Stream.concat(config.nodes(Role.FRONTEND).stream(), local.stream()).toList();
+  }
+
+  private void report(
+      StoreConfig config,
+      List<Node> local,
+      List<NodeProcess> started,
+      Map<Node, NodeStatus> ready,
+      Duration took,
+      @Nullable Long supervisor,
+      List<MonitoringService> observers) {
+    List<String> names = started.stream().map(process -> process.node().name()).toList();
+    String leader =
+        ready.entrySet().stream()
+            .filter(entry -> entry.getKey().role() == Role.FRONTEND)
+            .map(entry -> entry.getValue().leader())
+            .filter(name -> name != null)
+            .findFirst()
+            .orElse(null);
+    Up up =
+        new Up(
+            names,
+            local.stream().map(Node::name).filter(name -> !names.contains(name)).toList(),
+            leader,
+            urls(config).getFirst(),
+            took.toMillis() / 1e3,
+            supervisor,
+            observers);
+    context
+        .output()
+        .outcome(
+            up,
+            () ->
+                (names.isEmpty()
+                        ? "all nodes were already running"
+                        // String.format would take long, because it loads locale data.
+                        : "started " + String.join(", ", names) + " in " + tenths(took) + " s")
+                    + (leader == null ? "" : "; " + leader + " leads")
+                    + "; the store is available at "
+                    + String.join(", ", urls(config))
+                    + (supervisor == null ? "" : "; supervised, pid " + supervisor)
+                    + "\nits console is at "
+                    + up.url()
+                    + "/console, and its box office at "
+                    + up.url()
+                    + "/office"
+                    + observers.stream()
+                        .map(service -> "\n" + service.line())
+                        .collect(Collectors.joining()));
+  }
+
+  /** Seconds with one decimal, for example {@code 2.4}. */
+  public static String tenths(Duration time) {
+    long tenths = (time.toMillis() + 50) / 100;
+    return tenths / 10 + "." + tenths % 10;
+  }
+
+  private static List<String> urls(StoreConfig config) {
+    return CommandContext.frontEndUrls(config);
+  }
+}

@@ -1,0 +1,50 @@
+package toystore.toyctl.cli.usage;
+
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_DESCRIPTION;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import toystore.toyctl.cli.context.Hints;
+
+/** The beginning of the help of {@code toyctl}: three examples, and the commands by task. */
+public record Overview(List<ListedCommand> commands) implements IHelpSectionRenderer {
+  private static final String SECTION = "overview";
+
+  private static final String EXAMPLES =
+      """
+
+      Examples:
+        %1$s up            start a store on this computer
+        %1$s buy Tux 1     buy from it
+        %1$s help backup   read about one command
+      """;
+
+  /** Puts this overview before the options, in place of Picocli's list of commands. */
+  public void replaceListIn(UsageMessageSpec usage) {
+    List<String> sections = new ArrayList<>(usage.sectionKeys());
+    sections.removeAll(List.of(SECTION_KEY_COMMAND_LIST_HEADING, SECTION_KEY_COMMAND_LIST));
+    sections.add(sections.indexOf(SECTION_KEY_DESCRIPTION) + 1, SECTION);
+    usage.sectionKeys(sections).sectionMap().put(SECTION, this);
+  }
+
+  @Override
+  public String render(Help help) {
+    StringBuilder text = new StringBuilder(EXAMPLES.formatted(Hints.program()));
+    for (ListedCommand.Task task : ListedCommand.Task.values()) {
+      List<String> lines =
+          commands.stream()
+              .filter(command -> command.task() == task && !command.summary().isEmpty())
+              .map(command -> "  %-12s%s\n".formatted(command.name(), command.summary()))
+              .toList();
+      if (!lines.isEmpty()) {
+        text.append('\n').append(task.heading).append(":\n").append(String.join("", lines));
+      }
+    }
+    return text.append("\nOptions of all commands:\n").toString();
+  }
+}
