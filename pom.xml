@@ -23,6 +23,7 @@
     <module>services/frontend</module>
     <module>toyctl</module>
     <module>toyctl/lab</module>
+    <module>toyctl/distribution</module>
     <module>tests/system</module>
   </modules>
 
@@ -35,6 +36,8 @@
     <main.release>${java.release}</main.release>
     <!-- The same for the modules that a shop has on its class path. -->
     <client.release>17</client.release>
+    <!-- The first javac of a build writes a start-up cache, which saves each later one a second. -->
+    <javac.cache.use>AOTCache</javac.cache.use>
     <!-- The java of the selected JDK. -->
     <java.command>java</java.command>
     <!-- The jar of a service lists the libraries that it needs, and is the class path of its nodes. -->
@@ -235,6 +238,8 @@
             <arg>-J-Xms400m</arg>
             <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
             <arg>-J-XX:-BytecodeVerificationRemote</arg>
+            <arg>-J-Xlog:disable</arg>
+            <arg>-J-XX:${javac.cache.use}=${maven.multiModuleProjectDirectory}/tests/support/target/javac.aot</arg>
             <arg>-Werror</arg>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
           </compilerArgs>
@@ -279,12 +284,12 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=toystore -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StringConcatToTextBlock:OFF</arg>
+                <!-- .mvn/jvm.config has the same options for a Maven that compiles in its own JVM. -->
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

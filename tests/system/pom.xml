@@ -10,6 +10,10 @@
     <dependency><groupId>toystore</groupId><artifactId>toystore-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toyctl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-lab</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-distribution</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-catalog</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-order</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>toystore</groupId><artifactId>toystore-frontend</artifactId><scope>test</scope></dependency>
     <dependency><groupId>toystore</groupId><artifactId>toystore-test-support</artifactId><scope>test</scope></dependency>
     <!-- LogMoveTest needs both engines. In services/node, it would make that module wait for their tests. -->
     <dependency><groupId>toystore</groupId><artifactId>toystore-ratis</artifactId><scope>test</scope></dependency>

@@ -26,7 +26,7 @@ final class TrainCommand implements Callable<Integer> {
 
   @Option(
       names = "--short",
-      description = "Make only the short training, without load, for the built-in engine.")
+      description = "Make only the short training, without load, unless the caches are current.")
   private boolean isShort;
 
   TrainCommand(CommandContext context) {
@@ -37,6 +37,10 @@ final class TrainCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     context.interruption().interruptThisThread();
     if (isShort) {
+      if (context.distribution().aotCaches().areCurrent()) {
+        context.output().say("the start-up caches are current");
+        return ExitCode.OK;
+      }
       AotCacheTraining.runShort(context.distribution());
     } else {
       AotCacheTraining.runLong(context.distribution(), Engine.BUILTIN);

@@ -29,7 +29,7 @@ class NodeLauncherTest {
     List<String> command = launcher().command(config.node("order-2"), null);
 
     assertThat(command)
-        .containsSubsequence("-Dtoystore.port-base=14500", "-cp", jars(), "order.Main")
+        .containsSubsequence("-Dtoystore.port-base=14500", "-cp", orderJar(), "order.Main")
         .containsSubsequence("--node", "order-2", "--data", Path.of("data").toAbsolutePath() + "")
         .contains("-XX:+ExitOnOutOfMemoryError")
         .doesNotContain("--catalog", "--config");
@@ -98,7 +98,7 @@ class NodeLauncherTest {
 
     assertThat(launcher().command(config.node("order-2"), null))
         .contains("-XX:AOTCache=" + caches.resolve("order.aot"))
-        .containsSequence("-cp", jars().replace("*", "toystore-order-1.jar"));
+        .containsSequence("-cp", orderJar());
     assertThat(launcher().command(config.node("catalog"), null))
         .noneMatch(word -> word.startsWith("-XX:AOT"));
   }
@@ -120,6 +120,10 @@ class NodeLauncherTest {
   @BeforeEach
   void createServices() throws IOException {
     TestDistribution.createServices(home);
+  }
+
+  private String orderJar() {
+    return jars().replace("*", "toystore-order-1.jar");
   }
 
   private String jars() {

@@ -57,7 +57,7 @@ final class RevenueTotals {
       droppedFrom = Long.MAX_VALUE;
     }
     for (RevenuePage.Line line : page.lines()) {
-      long day = by == SalesQuery.By.DAY ? line.day() : 0;
+      long day = by == SalesQuery.By.DAY ? line.period() : 0;
       if (day < droppedFrom) {
         byDay
             .computeIfAbsent(day, _ -> new HashMap<>())
@@ -65,7 +65,7 @@ final class RevenueTotals {
             .add(line);
       }
       if (by == SalesQuery.By.PRODUCT) {
-        days.computeIfAbsent(line.day(), _ -> new RevenueSum(line.day(), "")).add(line);
+        days.computeIfAbsent(line.period(), _ -> new RevenueSum(line.period(), "")).add(line);
       }
     }
     if (rows.size() > maxRows) {

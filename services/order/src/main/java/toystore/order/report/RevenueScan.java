@@ -2,7 +2,6 @@ package toystore.order.report;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
@@ -75,23 +74,9 @@ final class RevenueScan implements UnitCounter {
     do {
       orders = step(log.sums().orders(), orders, end.orders(), number -> count(order(number)));
       records = step(log.sums().journal(), records, end.records(), number -> count(record(number)));
-    } while (!isAtEnd() && tally.lines().size() < MAX_LINES && !enough.passed());
-    return new RevenuePage(begins, found(), place(), isAtEnd(), null);
-  }
-
-  /** The first release stored names as they were typed. */
-  private List<RevenuePage.Line> found() {
-    List<RevenuePage.Line> found = new ArrayList<>(tally.lines().size());
-    for (UnitTally.Units units : tally.lines()) {
-      found.add(
-          new RevenuePage.Line(
-              units.period,
-              ProductName.canonical(units.name),
-              units.unitPriceCents,
-              units.sold,
-              units.cancelled));
-    }
-    return found;
+    } while (!isAtEnd() && tally.size() < MAX_LINES && !enough.passed());
+    // The first release stored names as they were typed.
+    return new RevenuePage(begins, tally.lines(ProductName::canonical), place(), isAtEnd(), null);
   }
 
   private boolean isAtEnd() {

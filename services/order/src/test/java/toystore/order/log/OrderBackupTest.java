@@ -22,10 +22,6 @@ import toystore.order.log.table.LogPrefix;
 import toystore.order.log.table.OrderTables;
 import toystore.protocol.api.Restore;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.backup.BackupFiles;
-import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.backup.ChangesFile;
-import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
 
@@ -54,24 +50,7 @@ class OrderBackupTest {
 
   /** Writes a backup of these rows, whose manifest states this number of orders. */
   private void writeBackup(List<LoggedOrder> rows, long count, String hash) throws IOException {
-    List<BackupManifest.OrderFile> files = new ArrayList<>();
-    if (!rows.isEmpty()) {
-      try (OrderFileWriter file = new OrderFileWriter(directory, 0)) {
-        for (LoggedOrder row : rows) {
-          file.write(row);
-        }
-        files.add(file.finish());
-      }
-    }
-    BackupFiles.writeManifest(
-        directory,
-        new BackupManifest(
-            BackupManifest.FORMAT,
-            "2026-12-23T04:10:05Z",
-            "toystore",
-            new BackupManifest.Orders(count, hash, LOG_INDEX, files),
-            BackupFiles.writeProducts(directory, List.of(), 0),
-            ChangesFile.write(directory, _ -> List.of())));
+    TestBackup.write(directory, rows, count, hash, LOG_INDEX, null);
   }
 
   /** Installs the backup in a new file, and passes the log to the test. */

@@ -18,15 +18,12 @@ import toystore.order.checkout.CheckoutFeature;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
+import toystore.order.log.TestBackup;
 import toystore.order.log.recovery.OrderRecovery;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
-import toystore.protocol.backup.BackupFiles;
-import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
-import toystore.protocol.backup.OrderFileWriter;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
@@ -268,32 +265,15 @@ final class RandomHistory implements AutoCloseable {
   /** Replaces the log by one from a new backup, whose time begins at the wall clock. */
   private void restore() throws Exception {
     Path files = newDirectory();
-    List<BackupManifest.OrderFile> written = new ArrayList<>();
-    if (!orders.isEmpty()) {
-      try (OrderFileWriter file = new OrderFileWriter(files, 0)) {
-        for (LoggedOrder order : orders) {
-          file.write(order);
-        }
-        written.add(file.finish());
-      }
-    }
     long records = state().journal().count();
-    BackupFiles.writeManifest(
+    TestBackup.write(
         files,
-        new BackupManifest(
-            BackupManifest.FORMAT,
-            "2026-12-23T04:10:05Z",
-            "toystore",
-            new BackupManifest.Orders(
-                orders.size(),
-                orders.isEmpty() ? RunningHash.START : orders.getLast().hash(),
-                state().applied().index(),
-                written),
-            BackupFiles.writeProducts(files, List.of(), 0),
-            ChangesFile.write(files, _ -> List.of()),
-            JournalFile.write(
-                files, records, from -> state().journal().page(from, records), new JournalChain()),
-            null));
+        orders,
+        orders.size(),
+        orders.isEmpty() ? RunningHash.START : orders.getLast().hash(),
+        state().applied().index(),
+        JournalFile.write(
+            files, records, from -> state().journal().page(from, records), new JournalChain()));
     log.close();
     log = new InstantLog(newDirectory());
     log.restore(files);

@@ -127,7 +127,7 @@ class RevenueScanTest {
             line ->
                 "%s %s at %d: +%d -%d"
                     .formatted(
-                        LocalDate.ofEpochDay(line.day()),
+                        LocalDate.ofEpochDay(line.period()),
                         line.name(),
                         line.unitPriceCents(),
                         line.sold(),
@@ -373,8 +373,8 @@ class RevenueScanTest {
   private static void count(Map<String, Long> sums, RevenuePage page) {
     for (RevenuePage.Line line : page.lines()) {
       String what = line.name() + " " + line.unitPriceCents();
-      count(sums, line.day() + "+" + what, line.sold());
-      count(sums, line.day() + "-" + what, line.cancelled());
+      count(sums, line.period() + "+" + what, line.sold());
+      count(sums, line.period() + "-" + what, line.cancelled());
     }
   }
 }

@@ -29,16 +29,17 @@ public record RevenuePage(
   /**
    * Units of a product at one price. It encodes itself, because a report can have a million lines.
    *
-   * @param day days since 1970-01-01
+   * @param period in a page, days since 1970-01-01; in stored sums, quarters of an hour. So this
+   *     encoding must never change
    */
-  public record Line(long day, String name, long unitPriceCents, long sold, long cancelled)
+  public record Line(long period, String name, long unitPriceCents, long sold, long cancelled)
       implements CborValue {
     private static final int FIELDS = 5;
 
     @Override
     public void write(CborWriter out) {
       out.array(FIELDS)
-          .number(day)
+          .number(period)
           .text(name)
           .number(unitPriceCents)
           .number(sold)

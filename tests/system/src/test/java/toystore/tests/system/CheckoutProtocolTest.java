@@ -26,7 +26,7 @@ import toystore.tests.simulation.ReplacingLoader;
 class CheckoutProtocolTest {
   private static final String RULES = "order/checkout/CheckoutRules.java";
   private static final String DEMAND = "protocol/checkout/Demand.java";
-  private static final String STOCK = "catalog/state/BasketRules.java";
+  private static final String STOCK = "catalog/hold/BasketRules.java";
 
   @Test
   @DisplayName("No sequence of messages and crashes breaks a promise of checkouts")

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ class ConventionsTest {
   private static final List<String> SERVICES =
       List.of("toystore.catalog..", "toystore.order..", "toystore.frontend..");
   private static final String TOYCTL = "toystore.toyctl..";
+  private static final String LAB = "toystore.lab..";
 
   private static final DescribedPredicate<JavaClass> SIMULATION =
       resideInAPackage("toystore.lab.simulation..");
@@ -97,7 +99,7 @@ class ConventionsTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            Stream.concat(SERVICES.stream(), Stream.of(TOYCTL)).toArray(String[]::new))
+            Stream.concat(SERVICES.stream(), Stream.of(TOYCTL, LAB)).toArray(String[]::new))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(SERVICES.toArray(String[]::new))
@@ -254,15 +256,14 @@ class ConventionsTest {
   }
 
   @Test
-  @DisplayName("Only Main classes depend on toystore.db.raft")
+  @DisplayName("Only Main classes and the simulation depend on toystore.db.raft")
   void onlyMainClassesDependOnTheEngine() {
     noClasses()
         .that()
         .resideOutsideOfPackage("toystore.db.raft..")
-        .and(DescribedPredicate.not(named("CatalogMain", "OrderMain")))
+        .and(DescribedPredicate.not(named("CatalogMain", "OrderMain").or(SIMULATION)))
         .should()
-        .dependOnClassesThat(
-            resideInAPackage("toystore.db.raft..").and(DescribedPredicate.not(SIMULATION)))
+        .dependOnClassesThat(resideInAPackage("toystore.db.raft.."))
         .because(
             "the engine can be replaced if only the engine knows how an entry is stored or sent")
         .check(store);
@@ -322,6 +323,11 @@ class ConventionsTest {
             "toystore.node.rpc..",
             "toystore.cache..",
             "toystore.frontend..",
+            "toystore.call..",
+            "toystore.cluster..",
+            "toystore.rehearsal..",
+            "toystore.productfile..",
+            LAB,
             TOYCTL)
         .should()
         .dependOnClassesThat()
@@ -331,27 +337,29 @@ class ConventionsTest {
   }
 
   @Test
-  @DisplayName("In toyctl, cli may depend on chaos and chaos on cluster, but never the reverse")
+  @DisplayName(
+      "The laboratory may depend on toyctl, and commands on libraries, but never the reverse")
   void toyctlHasOneDirection() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("toystore.toyctl.cli..")
+        .resideOutsideOfPackages("toystore.toyctl.cli..", "toystore.lab.cli..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("toystore.toyctl.cli..")
+        .resideInAnyPackage("toystore.toyctl.cli..", "toystore.lab.cli..")
         .because("a library does not depend on a command")
         .check(store);
     noClasses()
         .that()
-        .resideInAPackage("toystore.toyctl.cluster..")
+        .resideOutsideOfPackage(LAB)
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("toystore.lab.chaos..")
-        .because("operating a cluster does not need fault injection")
+        .resideInAPackage(LAB)
+        .because("running a store does not need fault injection")
         .check(store);
     noClasses()
         .that()
-        .resideInAPackage(TOYCTL)
+        .resideInAnyPackage(TOYCTL, LAB)
+        .and(DescribedPredicate.not(SIMULATION))
         .should()
         .dependOnClassesThat(
             resideInAPackage("toystore..")
@@ -359,12 +367,16 @@ class ConventionsTest {
                     DescribedPredicate.not(
                         resideInAnyPackage(
                             TOYCTL,
+                            LAB,
+                            "toystore.call..",
+                            "toystore.cluster..",
+                            "toystore.productfile..",
+                            "toystore.rehearsal..",
                             "toystore.client..",
                             "toystore.config..",
                             "toystore.db.log.files..",
                             "toystore.protocol..",
-                            "toystore.tls..")))
-                .and(DescribedPredicate.not(SIMULATION)))
+                            "toystore.tls.."))))
         .orShould()
         .dependOnClassesThat()
         .resideInAnyPackage("io.helidon..", "io.micrometer..")
@@ -379,7 +391,11 @@ class ConventionsTest {
     "db.framing, db.framing",
     "protocol, protocol db.framing",
     "config, config db.log.files protocol",
-    "client, client config protocol tls"
+    "productfile, productfile config protocol",
+    "client, client protocol tls",
+    "call, call client config protocol tls",
+    "cluster, cluster call client config protocol tls",
+    "rehearsal, rehearsal call client config protocol tls"
   })
   @DisplayName("Packages that share a module with others depend only on the layers below them")
   void lowerLayersKeepTheirDirection(String layer, String allowed) {
@@ -415,6 +431,28 @@ class ConventionsTest {
                         named("LeaderCheckoutRoutes", "CheckoutService", "CheckoutTables"))))
         .because("features share the log and the journal, and meet through their interfaces")
         .check(store);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "catalog, toystore-order toystore-frontend conscrypt opentelemetry preact uplot",
+    "order, toystore-catalog toystore-frontend conscrypt opentelemetry preact uplot",
+    "frontend, toystore-catalog toystore-order toystore-raft toystore-storage h2- HikariCP"
+  })
+  @DisplayName("A node's class path has neither toyctl, nor the laboratory, nor another service")
+  void nodeHasOnlyWhatItNeeds(String service, String foreign) throws IOException {
+    Path lib = HOME.resolve("toyctl/target/dist/lib");
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "toystore-" + service + "-*");
+        JarFile jar = new JarFile(jars.iterator().next().toFile())) {
+      String[] libraries =
+          jar.getManifest().getMainAttributes().getValue("Class-Path").split(" ", -1);
+
+      assertThat(libraries).allSatisfy(name -> assertThat(lib.resolve(name)).exists());
+      for (String unwanted : (foreign + " toyctl toystore-lab picocli").split(" ", -1)) {
+        assertThat(lib).isDirectoryContaining("glob:**/" + unwanted + "*");
+        assertThat(libraries).noneMatch(name -> name.startsWith(unwanted));
+      }
+    }
   }
 
   @Test

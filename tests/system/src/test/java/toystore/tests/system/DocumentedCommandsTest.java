@@ -193,19 +193,23 @@ class DocumentedCommandsTest {
               + store.portBase()
               + " \"$@\"\n");
       assertThat(bin.resolve("toyctl").toFile().setExecutable(true)).isTrue();
-      for (Block block : Block.of(document)) {
-        if (block.isRun()) {
-          for (Command command : block.commands()) {
-            if (!RUN_BY_OTHER_TESTS.contains(command.line())) {
-              check(
-                  new Command(
-                      command.line().replace(":12503", ":" + (store.portBase() + 3)),
-                      command.output()),
-                  work,
-                  ONLY_WITH_BASH.contains(document) ? null : store.toyctl());
+      try {
+        for (Block block : Block.of(document)) {
+          if (block.isRun()) {
+            for (Command command : block.commands()) {
+              if (!RUN_BY_OTHER_TESTS.contains(command.line())) {
+                check(
+                    new Command(
+                        command.line().replace(":12503", ":" + (store.portBase() + 3)),
+                        command.output()),
+                    work,
+                    ONLY_WITH_BASH.contains(document) ? null : store.toyctl());
+              }
             }
           }
         }
+      } catch (AssertionError e) {
+        throw new AssertionError(document + ": " + e.getMessage() + "\n" + store.describe(), e);
       }
     }
   }

@@ -146,7 +146,8 @@ class LauncherTest {
         Files.createSymbolicLink(home.resolve(LIB).resolve(jar.getFileName()), jar);
       }
     }
-    for (String module : List.of("db/a", "services/a", "toyctl")) {
+    for (String module :
+        List.of("db/a", "services/a", "toyctl", "toyctl/lab", "toyctl/distribution")) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
       Files.writeString(home.resolve(module).resolve("pom.xml"), "a");
       Files.writeString(home.resolve(module).resolve("src/main/A.java"), "a");

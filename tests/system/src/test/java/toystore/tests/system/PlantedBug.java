@@ -9,10 +9,15 @@ enum PlantedBug {
   /** The order log forgets order ids, so a repeated purchase becomes a second order. */
   FORGOTTEN_ORDER_IDS(
       PlantedFault.in(
-              "order/log/UnwrittenOrders.java", "return byOrderId.get(orderId);", "return null;")
+              "order/log/table/UnwrittenOrders.java",
+              "return byOrderId.get(orderId);",
+              "return null;")
           .and("db/storage/IdIndex.java", "!chains.positions(hash(id), 0, 1).isEmpty()", "false")
           // The scrub would halt the node before a client notices the bug.
-          .and("order/log/OrderVerification.java", "!orderIds.leadsTo(connection, row)", "false")),
+          .and(
+              "order/log/table/OrderVerification.java",
+              "!orderIds.leadsTo(connection, row)",
+              "false")),
 
   /** A late log entry can still use a hold whose stock was released. */
   MISSING_TOMBSTONE(

@@ -143,25 +143,25 @@ class ReleasedSurfaceTest {
    */
   private static final String PRINTED_CLASSES =
       """
-      backup check: cli.BackupCommand$CheckCommand$Checked
-      bench: chaos.load.BenchReport
-      chaos: chaos.ChaosReport
-      check: cli.CheckCommand$Checked
-      config pack, for each host: cli.ConfigPackCommand$Packed
-      demo: cli.experiment.DemoCommand$Addresses
-      demo broken: chaos.missing.MissingPartReport
-      demo crash: chaos.CrashDemoReport
-      demo recorded: chaos.recorded.RecordedReport
-      demo sale: chaos.SaleReport
-      evaluate: chaos.evaluation.EvaluationReport
-      heal, restart, start: cli.StartCommand$Nodes
-      load: chaos.load.LoadReport
-      member add, member remove: cli.membership.MemberCommand$Members
-      member add on another host: cli.membership.MemberCommand$RemoteReplica
-      pool draw: cluster.verify.DrawCheck$Report
-      status: cluster.status.StatusReport
-      up: cli.UpCommand$Up
-      verify: cluster.verify.VerifyReport
+      backup check: toyctl.cli.backup.BackupCommand$CheckCommand$Checked
+      bench: lab.load.BenchReport
+      chaos: lab.chaos.ChaosReport
+      check: lab.cli.CheckCommand$Checked
+      config pack, for each host: toyctl.cli.hosts.ConfigPackCommand$Packed
+      demo: lab.cli.DemoCommand$Addresses
+      demo broken: lab.missing.MissingPartReport
+      demo crash: lab.chaos.CrashDemoReport
+      demo recorded: lab.recorded.RecordedReport
+      demo sale: lab.chaos.SaleReport
+      evaluate: lab.evaluation.EvaluationReport
+      heal, restart, start: toyctl.cli.run.StartCommand$Nodes
+      load: lab.load.LoadReport
+      member add, member remove: toyctl.cli.membership.MemberCommand$Members
+      member add on another host: toyctl.cli.membership.MemberCommand$RemoteReplica
+      pool draw: toyctl.cluster.verify.DrawCheck$Report
+      status: toyctl.cluster.status.StatusReport
+      up: toyctl.cli.run.UpCommand$Up
+      verify: toyctl.cluster.verify.VerifyReport
       """;
 
   @Test
@@ -182,7 +182,7 @@ class ReleasedSurfaceTest {
     Set<String> facts = new TreeSet<>();
     for (String line : PRINTED_CLASSES.lines().toList()) {
       String[] parts = line.split(": ", 2);
-      Class<?> printed = Class.forName("toystore.toyctl." + parts[1]);
+      Class<?> printed = Class.forName("toystore." + parts[1]);
       JsonFacts.declaredFields(parts[0] + " $", Json.mapper().constructType(printed), facts);
     }
     ReleaseFiles.assertKept("json-declared.txt", facts);

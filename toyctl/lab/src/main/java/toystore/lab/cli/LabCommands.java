@@ -4,7 +4,6 @@ import static toystore.toyctl.cli.usage.ListedCommand.Task.LABORATORY;
 
 import java.util.List;
 import picocli.CommandLine;
-import toystore.lab.load.MixedTrainingLoad;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.extension.Laboratory;
 import toystore.toyctl.cli.extension.TrainingLoad;

@@ -172,7 +172,7 @@ class HintsTest {
   /** The strings of the main sources with their concatenations, except the help in annotations. */
   private static List<String> textsOfTheSources() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (String module : List.of("../toyctl/src/main", "../services", "../db")) {
+    for (String module : List.of("src/main", "../src/main", "../../services", "../../db")) {
       try (Stream<Path> files = Files.walk(Path.of(module))) {
         for (Path file : files.filter(f -> f.toString().matches(".*/main/.*\\.java")).toList()) {
           if (Files.readString(file).contains("toyctl")) {

@@ -62,10 +62,7 @@ public final class ProductFileOptions {
   }
 
   private static List<ProductCsv.Item> requireRoom(Path file, List<ProductCsv.Item> items) {
-    long bytes =
-        items.stream()
-            .mapToLong(item -> CatalogSize.of(item.name(), item.pool(), item.terms()))
-            .sum();
+    long bytes = StoredProduct.bytes(items.stream().map(StoredProduct::unsold).toList());
     if (bytes > CatalogSize.MAX_BYTES) {
       throw new ConfigException(file + ": " + CatalogSize.refusal(bytes));
     }

@@ -25,6 +25,8 @@ public record StoreEvent(
           "toystore.node.Node",
           "toystore.node.replica.ReplicaEvents",
           "toystore.order.log.recovery.CatchUpReport",
+          // The same class in the logs of release 1.1.0.
+          "toystore.order.log.CatchUpReport",
           "toystore.catalog.CatalogOpening",
           "toystore.frontend.PurchaseReadiness");
 

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.journal.JournalRecord;
 
@@ -19,46 +20,60 @@ final class RevenueTables {
 
   private RevenueTables() {}
 
+  /** Counts the current row, or returns false if it is damaged. */
+  private interface RowReader {
+    boolean count(ResultSet row) throws SQLException;
+  }
+
   static long orders(Connection connection, long from, long end, UnitCounter each)
       throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT number, placed_at_ms, name, unit_price_cents, quantity FROM orders"
-                + " WHERE number >= ? AND number < ? ORDER BY number")) {
-      select.setLong(1, from);
-      select.setLong(2, end);
-      long next = from;
-      try (ResultSet rows = select.executeQuery()) {
-        for (; rows.next() && rows.getLong(1) == next; next++) {
-          each.count(rows.getLong(2), rows.getString(3), rows.getLong(4), rows.getInt(5), 0);
-        }
-      }
-      return next;
-    }
+    return read(
+        connection,
+        "placed_at_ms, name, unit_price_cents, quantity FROM orders",
+        from,
+        end,
+        row -> {
+          each.count(row.getLong(2), row.getString(3), row.getLong(4), row.getInt(5), 0);
+          return true;
+        });
   }
 
   /** Decodes only the records that are cancellations. */
   static long cancellations(Connection connection, long from, long end, UnitCounter each)
       throws SQLException {
+    return read(
+        connection,
+        "CASE WHEN OCTET_LENGTH(body) <= " + MAX_CANCELLATION_BYTES + " THEN body END FROM journal",
+        from,
+        end,
+        row -> countCancellation(row.getBytes(2), each));
+  }
+
+  private static boolean countCancellation(byte @Nullable [] body, UnitCounter each) {
+    try {
+      if (body != null && JournalRecord.isCancellation(body)) {
+        each.count(CborReader.read(body, 0, JournalRecord::read));
+      }
+      return true;
+    } catch (IOException _) {
+      // The journal reports the damage when the caller asks it for this record.
+      return false;
+    }
+  }
+
+  private static long read(
+      Connection connection, String columns, long from, long end, RowReader reader)
+      throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(
-            "SELECT number, CASE WHEN OCTET_LENGTH(body) <= ? THEN body END FROM journal"
-                + " WHERE number >= ? AND number < ? ORDER BY number")) {
-      select.setInt(1, MAX_CANCELLATION_BYTES);
-      select.setLong(2, from);
-      select.setLong(3, end);
+            "SELECT number, " + columns + " WHERE number >= ? AND number < ? ORDER BY number")) {
+      select.setLong(1, from);
+      select.setLong(2, end);
       long next = from;
       try (ResultSet rows = select.executeQuery()) {
-        for (; rows.next() && rows.getLong(1) == next; next++) {
-          byte[] body = rows.getBytes(2);
-          if (body != null && JournalRecord.isCancellation(body)) {
-            JournalRecord record = CborReader.read(body, 0, JournalRecord::read);
-            each.count(record);
-          }
+        while (rows.next() && rows.getLong(1) == next && reader.count(rows)) {
+          next++;
         }
-      } catch (IOException _) {
-        // The journal reports the damage when the caller asks it for this record.
-        return next;
       }
       return next;
     }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import toystore.protocol.checkout.RevenuePage.Line;
 import toystore.protocol.codec.CborReader;
 import toystore.protocol.codec.CborWriter;
 
@@ -12,8 +13,6 @@ import toystore.protocol.codec.CborWriter;
 final class SumBlock implements UnitCounter {
   /** Since 1972, the days of all time zones begin at a quarter of an hour. */
   private static final long QUARTER_MS = 15 * 60_000;
-
-  private static final int FIELDS = 5;
 
   private final UnitTally tally = new UnitTally();
 
@@ -25,17 +24,7 @@ final class SumBlock implements UnitCounter {
   /** A CBOR array of the lines, and then a checksum of it and of the block's number. */
   byte[] encode(long number) {
     byte[] lines =
-        CborWriter.bytes(
-            out ->
-                out.list(
-                    tally.lines(),
-                    (_, line) ->
-                        out.array(FIELDS)
-                            .number(line.period)
-                            .text(line.name)
-                            .number(line.unitPriceCents)
-                            .number(line.sold)
-                            .number(line.cancelled)));
+        CborWriter.bytes(out -> out.list(tally.lines(name -> name), (_, line) -> line.write(out)));
     return ByteBuffer.allocate(lines.length + Integer.BYTES)
         .put(lines)
         .putInt(checksum(number, lines))
@@ -50,24 +39,14 @@ final class SumBlock implements UnitCounter {
       return false;
     }
     try {
-      var _ =
-          CborReader.read(
-              lines,
-              0,
-              in ->
-                  in.list(
-                      _ ->
-                          in.array(
-                              FIELDS,
-                              _ -> {
-                                each.count(
-                                    in.number() * QUARTER_MS,
-                                    in.text(),
-                                    in.number(),
-                                    in.number(),
-                                    in.number());
-                                return true;
-                              })));
+      for (Line line : CborReader.read(lines, 0, in -> in.list(Line::read))) {
+        each.count(
+            line.period() * QUARTER_MS,
+            line.name(),
+            line.unitPriceCents(),
+            line.sold(),
+            line.cancelled());
+      }
       return true;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -4,16 +4,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import toystore.protocol.checkout.RevenuePage.Line;
 
 /** Adds up units of the same period, name and price. Not thread-safe. */
 public final class UnitTally {
   /** The units of a product at one price in one period. */
-  public static final class Units {
-    public final long period;
-    public final String name;
-    public final long unitPriceCents;
-    public long sold;
-    public long cancelled;
+  private static final class Units {
+    final long period;
+    final String name;
+    final long unitPriceCents;
+    long sold;
+    long cancelled;
 
     private Units(long period, String name, long unitPriceCents) {
       this.period = period;
@@ -38,7 +40,14 @@ public final class UnitTally {
     units.cancelled += cancelled;
   }
 
-  public List<Units> lines() {
-    return lines;
+  public int size() {
+    return lines.size();
+  }
+
+  /** The sums, each under the name that the function gives it. */
+  public List<Line> lines(UnaryOperator<String> naming) {
+    return lines.stream()
+        .map(u -> new Line(u.period, naming.apply(u.name), u.unitPriceCents, u.sold, u.cancelled))
+        .toList();
   }
 }

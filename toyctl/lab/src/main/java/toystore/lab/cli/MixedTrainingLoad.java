@@ -1,4 +1,4 @@
-package toystore.lab.load;
+package toystore.lab.cli;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,11 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import toystore.client.Deadline;
+import toystore.lab.load.BenchRequest;
+import toystore.lab.load.BenchRun;
+import toystore.lab.load.LoadRun;
+import toystore.lab.load.LoadStatistics;
 import toystore.rehearsal.Crowd;
 import toystore.toyctl.cli.extension.TrainingLoad;
 
 /** Sends all kinds of requests. Failed ones are ignored, because only the AOT caches matter. */
-public final class MixedTrainingLoad implements TrainingLoad {
+final class MixedTrainingLoad implements TrainingLoad {
   /** The number of clients that each send all kinds of requests. */
   private static final int CLIENTS = 2;
 

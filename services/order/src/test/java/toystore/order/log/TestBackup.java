@@ -1,0 +1,48 @@
+package toystore.order.log;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.backup.BackupManifest;
+import toystore.protocol.backup.ChangesFile;
+import toystore.protocol.backup.OrderFileWriter;
+import toystore.protocol.message.LoggedOrder;
+
+/** Writes the backup of an order log, without products. */
+public final class TestBackup {
+  private TestBackup() {}
+
+  /** The manifest claims this count and hash, whatever the rows are. */
+  public static void write(
+      Path directory,
+      List<LoggedOrder> rows,
+      long count,
+      String hash,
+      long logIndex,
+      BackupManifest.@Nullable Journal journal)
+      throws IOException {
+    List<BackupManifest.OrderFile> files = new ArrayList<>();
+    if (!rows.isEmpty()) {
+      try (OrderFileWriter file = new OrderFileWriter(directory, 0)) {
+        for (LoggedOrder row : rows) {
+          file.write(row);
+        }
+        files.add(file.finish());
+      }
+    }
+    BackupFiles.writeManifest(
+        directory,
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            "2026-12-23T04:10:05Z",
+            "toystore",
+            new BackupManifest.Orders(count, hash, logIndex, files),
+            BackupFiles.writeProducts(directory, List.of(), 0),
+            ChangesFile.write(directory, _ -> List.of()),
+            journal,
+            null));
+  }
+}
