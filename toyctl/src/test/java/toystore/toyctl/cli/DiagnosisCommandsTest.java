@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.toyctl.cli.context.Interruption;
 import toystore.toyctl.cli.context.Invocation;
-import toystore.toyctl.cluster.logs.StoreEvent;
 
 /** Tests the commands that read logs and settings, and the scripts and pages that toyctl writes. */
 class DiagnosisCommandsTest {
@@ -185,11 +184,13 @@ class DiagnosisCommandsTest {
   }
 
   @Test
-  @DisplayName("The classes whose messages are events exist")
-  void classesOfEventsExist() throws ClassNotFoundException {
-    for (String source : StoreEvent.SOURCES) {
-      assertThat(Class.forName(source, false, getClass().getClassLoader())).isNotNull();
-    }
+  @DisplayName("events shows the catch-up in a log of release 1.1.0, whose class had another name")
+  void eventsOfAnEarlierReleaseAppear() throws IOException {
+    log(
+        "order-1.log",
+        "2026-12-01 10:00:05.000 INFO toystore.order.log.CatchUpReport missed 3 orders");
+
+    assertThat(cli.run("events").out()).contains("missed 3 orders");
   }
 
   @Test

@@ -44,7 +44,7 @@ public final class CheckoutSender implements AutoCloseable {
 
   private final LeaderClient orders;
   private final Duration timeout;
-  private final Forwarder<CheckoutRequest, CheckoutAnswer> newSales;
+  private final Forwarder<CheckoutRequest, CheckoutAnswer> newCheckouts;
 
   /** A payment is confirmed even while the catalog is down, so it never waits behind a basket. */
   private final Forwarder<CheckoutRequest, CheckoutAnswer> logOnly;
@@ -66,7 +66,8 @@ public final class CheckoutSender implements AutoCloseable {
   public CheckoutSender(LeaderClient orders, StoreConfig config) {
     this.orders = orders;
     this.timeout = config.http().requestDeadline();
-    this.newSales = new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+    this.newCheckouts =
+        new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
     this.followUps = new Forwarder<>("release-batch", config.batch(), 1, MAX_PAUSE, new Batches());
     this.logOnly = new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches());
   }
@@ -93,7 +94,7 @@ public final class CheckoutSender implements AutoCloseable {
       throws InterruptedException {
     Forwarder<CheckoutRequest, CheckoutAnswer> lane =
         switch (request) {
-          case CheckoutRequest.Create _, CheckoutRequest.Purchase _ -> newSales;
+          case CheckoutRequest.Create _, CheckoutRequest.Purchase _ -> newCheckouts;
           case CheckoutRequest.Confirm _, CheckoutRequest.Extend _ -> logOnly;
           case CheckoutRequest.Cancel cancel -> cancel.restock() ? followUps : logOnly;
           case CheckoutRequest.Release _, CheckoutRequest.Retake _ -> followUps;
@@ -210,7 +211,7 @@ public final class CheckoutSender implements AutoCloseable {
 
   @Override
   public void close() {
-    newSales.close();
+    newCheckouts.close();
     logOnly.close();
     followUps.close();
   }

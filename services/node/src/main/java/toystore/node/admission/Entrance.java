@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import toystore.client.Deadline;
 
 /**
- * Lets a bounded number of new sales be in progress. The others wait in the order of their arrival,
- * before anything is parsed, so that they cost neither time nor memory. All other requests pass,
- * and so never wait behind more than the sales in progress.
+ * Lets a bounded number of new checkouts be in progress. The others wait in the order of their
+ * arrival, before anything is parsed, so that they cost neither time nor memory. All other requests
+ * pass, and so never wait behind more than the checkouts in progress.
  */
 public final class Entrance {
   /** For a listener that sells nothing. */
@@ -50,8 +50,8 @@ public final class Entrance {
   private long admittedSince;
 
   /**
-   * @param paths a POST to one of these begins a sale
-   * @param places the number of sales in progress
+   * @param paths a POST to one of these begins a checkout
+   * @param places the number of checkouts in progress
    * @param patience the longest wait for a place
    * @param clock a monotonic clock in nanoseconds
    */
@@ -131,7 +131,7 @@ public final class Entrance {
     return !waited;
   }
 
-  /** Gives a place to the sale that has waited longest. */
+  /** Gives a place to the checkout that has waited longest. */
   void leave() {
     CompletableFuture<Boolean> next;
     synchronized (this) {
@@ -145,17 +145,17 @@ public final class Entrance {
     next.complete(true);
   }
 
-  /** Whether sales wait, or half of the places were taken in the last seconds. */
+  /** Whether checkouts wait, or half of the places were taken in the last seconds. */
   public synchronized boolean isBusy() {
     return !waiting.isEmpty() || clock.getAsLong() - busyUntil < 0;
   }
 
-  /** The number of sales that wait for a place. */
+  /** The number of checkouts that wait for a place. */
   public synchronized int waiting() {
     return waiting.size();
   }
 
-  /** The number of sales that got no place. */
+  /** The number of checkouts that got no place. */
   public synchronized long refusals() {
     return refusals;
   }

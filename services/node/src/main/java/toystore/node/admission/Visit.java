@@ -28,7 +28,7 @@ public final class Visit {
   private static final long SHORTEST_STAY_NANOS = Duration.ofSeconds(5).toNanos();
 
   private enum Stage {
-    NO_SALE,
+    NO_CHECKOUT,
     ARRIVING,
     INSIDE,
     REFUSED
@@ -38,9 +38,9 @@ public final class Visit {
   private final BooleanSupplier othersWait;
   private final LongSupplier clock;
   private final long beganNanos;
-  private Stage stage = Stage.NO_SALE;
+  private Stage stage = Stage.NO_CHECKOUT;
 
-  /** Whether the request is a POST that begins no sale, such as a confirm. */
+  /** Whether the request is a POST that begins no checkout, such as a confirm. */
   private boolean concludes;
 
   private long waitedNanos;
@@ -72,18 +72,18 @@ public final class Visit {
    */
   public void begin(@Nullable String postedTo) {
     leave();
-    stage = postedTo != null && entrance.guards(postedTo) ? Stage.ARRIVING : Stage.NO_SALE;
-    concludes = postedTo != null && stage == Stage.NO_SALE;
+    stage = postedTo != null && entrance.guards(postedTo) ? Stage.ARRIVING : Stage.NO_CHECKOUT;
+    concludes = postedTo != null && stage == Stage.NO_CHECKOUT;
     waitedNanos = 0;
   }
 
   /**
-   * Lets a sale wait for its place when the whole request is here. Call {@link #leave} before the
-   * response is written, so that no slow client has a place.
+   * Lets a checkout wait for its place when the whole request is here. Call {@link #leave} before
+   * the response is written, so that no slow client has a place.
    *
-   * <p>A long sale waits as soon as its length shows, so that its body takes no memory meanwhile.
-   * It then gives up its place, and continues in a {@link FairQueue}, where it keeps no short sale
-   * out.
+   * <p>A long checkout waits as soon as its length shows, so that its body takes no memory
+   * meanwhile. It then gives up its place, and continues in a {@link FairQueue}, where it keeps no
+   * short checkout out.
    *
    * @param bodyBytes the length of the body, as far as it is known
    */
@@ -111,7 +111,7 @@ public final class Visit {
     if (stage == Stage.INSIDE) {
       entrance.leave();
     }
-    stage = Stage.NO_SALE;
+    stage = Stage.NO_CHECKOUT;
   }
 
   /**

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Archives orders of a running store. Every promise must hold afterwards. */
-@Tag("long")
+@Tag("slow")
 class ArchiveTest {
   private static final String SETTINGS = "catalog: {replicas: 3}\n";
   private static final List<String> CATALOGS = List.of("catalog", "catalog-2", "catalog-3");

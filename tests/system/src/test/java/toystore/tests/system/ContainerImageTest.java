@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.codec.Json;
 
@@ -41,6 +42,7 @@ class ContainerImageTest {
       store=$!
       until inside toyctl --data /data buy Tux 1; do [[ $(jobs -r) ]]; sleep 1; done
       inside toyctl --data /data --timeout 60 verify
+      inside toyctl --data /data doctor | grep 'start-up caches'
       kill $store
       wait $store
       echo stopped
@@ -73,6 +75,7 @@ class ContainerImageTest {
   }
 
   @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   @DisplayName("The root file system of the container image runs a store")
   void imageRunsAStore() throws Exception {
     assumeTrue(TestHosts.arePossible(), "only root can run the image without a container engine");
@@ -103,6 +106,8 @@ class ContainerImageTest {
             "-c",
             CONTAINER);
 
-    assertThat(printed).contains("order 0: 1 Tux", "equal at index").endsWith("stopped\n");
+    assertThat(printed)
+        .contains("order 0: 1 Tux", "equal at index", "trained under load")
+        .endsWith("stopped\n");
   }
 }

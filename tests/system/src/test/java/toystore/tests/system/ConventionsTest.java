@@ -26,6 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.toyctl.cluster.logs.StoreEvent;
 
 /** Checks the dependencies between the classes of the distribution. */
 class ConventionsTest {
@@ -453,6 +454,12 @@ class ConventionsTest {
         assertThat(libraries).noneMatch(name -> name.startsWith(unwanted));
       }
     }
+  }
+
+  @Test
+  @DisplayName("The classes whose messages are events exist")
+  void classesOfEventsExist() {
+    assertThat(store.stream().map(JavaClass::getName)).containsAll(StoreEvent.SOURCES);
   }
 
   @Test

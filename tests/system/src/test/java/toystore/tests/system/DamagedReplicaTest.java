@@ -26,7 +26,7 @@ import toystore.toyctl.cluster.ExitCode;
  * Damages or deletes the files of a replica, or fills its disk (P1, P4). All cases use one store
  * with a supervisor. The other two replicas serve clients all the time.
  */
-@Tag("long")
+@Tag("slow")
 class DamagedReplicaTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final String NODE = "order-2";
@@ -55,6 +55,7 @@ class DamagedReplicaTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A replica whose database is damaged or missing rebuilds the database without help")
   void rebuildsDamagedOrMissingData() throws IOException {
     Path data = home().resolve("orders.mv.db");
@@ -110,6 +111,7 @@ class DamagedReplicaTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A replica is not healed while another replica is down")
   void doesNotHealWhileAnotherReplicaIsDown() throws IOException {
     store().kill(NODE);
@@ -126,6 +128,7 @@ class DamagedReplicaTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("A running node is not healed")
   void doesNotHealRunningNode() {
     ToyctlProcess.Outcome refused = store().toyctl().run("heal", "order-1");
@@ -135,6 +138,7 @@ class DamagedReplicaTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("The only catalog node that has lost its log is healed with the data that are left")
   void healsTheOnlyCatalogWithItsData() throws IOException {
     store().kill("catalog");
@@ -156,6 +160,7 @@ class DamagedReplicaTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName("The supervisor restarts a node that was killed, but not a node that was stopped")
   void restartsKilledButNotStoppedNodes() {
     long pid = store().status("order-1").get("pid").asLong();
@@ -175,6 +180,7 @@ class DamagedReplicaTest {
   }
 
   @Test
+  @Tag("long")
   @DisplayName(
       "A replica on a full disk halts, reports the reason, and recovers when the disk has space")
   void haltsOnFullDiskAndRecovers() throws IOException {

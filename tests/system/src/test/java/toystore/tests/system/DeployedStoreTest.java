@@ -38,16 +38,9 @@ class DeployedStoreTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("A store on three hosts sells through a silent loss and a revocation")
-  void sellsThroughAnOperatorsTasks() throws Exception {
-    OwnNetwork.run(Tasks.class, "ratis", temp);
-  }
-
-  @Test
-  @Tag("long")
-  @DisplayName("It also sells while the leaders' host is replaced after that")
+  @DisplayName("A store on three hosts sells through a silent loss, a revocation and a new host")
   void sellsDuringAReplacement() throws Exception {
-    OwnNetwork.run(TasksAndReplacement.class, "ratis", temp);
+    OwnNetwork.run(Tasks.class, "ratis", temp);
   }
 
   @Test
@@ -59,7 +52,7 @@ class DeployedStoreTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   @DisplayName("A store of the last release on Ratis sells baskets during its upgrade too")
   void sellsDuringTheUpgradeOnRatis() throws Exception {
     PreviousRelease.LAST.build();
@@ -127,22 +120,7 @@ class DeployedStoreTest {
     return secret;
   }
 
-  static final class TasksAndReplacement extends Tasks {
-    @Override
-    int lastTask(DeployedStore store) throws Exception {
-      DeployedHosts hosts = store.hosts;
-      store.install(4, "--replaces=" + hosts.address(3));
-      store.on(4, "member", "replace", hosts.address(3), hosts.address(4)).succeeded();
-      return 4;
-    }
-  }
-
-  static class Tasks implements OwnNetwork.Scenario {
-    /** Returns the host that has the third replicas afterwards. */
-    int lastTask(DeployedStore store) throws Exception {
-      return 3;
-    }
-
+  static final class Tasks implements OwnNetwork.Scenario {
     @Override
     public void run(DeployedStore store) throws Exception {
       DeployedHosts hosts = store.hosts;
@@ -171,13 +149,14 @@ class DeployedStoreTest {
         store.awaitLeadersOnThirdHost();
         store.finishStep(buyers, "revocation, and return of the host");
 
-        int third = lastTask(store);
-        store.finishStep(buyers, "last task");
-        awaitRefusal(store, leaked, third);
-        try (ToyStore moved = store.client(secret, third)) {
+        store.install(4, "--replaces=" + hosts.address(3));
+        store.on(4, "member", "replace", hosts.address(3), hosts.address(4)).succeeded();
+        store.finishStep(buyers, "replacement of the leaders' host");
+        awaitRefusal(store, leaked, 4);
+        try (ToyStore moved = store.client(secret, 4)) {
           assertThat(moved.buy("Tux", 1, "before the loss").orderNumber()).isEqualTo(first);
         }
-        store.verify(third, buyers.finish().size() + 2);
+        store.verify(4, buyers.finish().size() + 2);
       }
     }
   }

@@ -164,7 +164,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   @DisplayName(
       "With Apache Ratis, the last host keeps all that it has acknowledged, and refuses the old hosts")
   void ratisKeepsEverything() throws IOException, InterruptedException {

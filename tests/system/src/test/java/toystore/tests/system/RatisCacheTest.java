@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import toystore.db.log.files.DurableFiles;
 
 /** Creates the start-up cache of the engine ratis, which takes a minute. */
@@ -21,6 +23,7 @@ class RatisCacheTest {
       Path.of(System.getProperty("toyctl.home"), "toyctl/target/dist/aot/ratis");
 
   @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   @DisplayName("The first start with Ratis creates its start-up cache, and later starts use it")
   void firstStartCreatesTheCache() throws IOException {
     try (TestStore store = TestStore.startOnEngine("ratis")) {

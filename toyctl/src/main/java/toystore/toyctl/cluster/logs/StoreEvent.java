@@ -25,13 +25,17 @@ public record StoreEvent(
           "toystore.node.Node",
           "toystore.node.replica.ReplicaEvents",
           "toystore.order.log.recovery.CatchUpReport",
-          // The same class in the logs of release 1.1.0.
-          "toystore.order.log.CatchUpReport",
           "toystore.catalog.CatalogOpening",
           "toystore.frontend.PurchaseReadiness");
 
+  /** Names that such classes have in the logs of earlier releases. */
+  private static final Set<String> EARLIER_SOURCES = Set.of("toystore.order.log.CatchUpReport");
+
   static @Nullable StoreEvent of(LogLine line, String level, String source, String text) {
-    return !level.equals(INFO) || source.equals(SUPERVISOR) || SOURCES.contains(source)
+    return !level.equals(INFO)
+            || source.equals(SUPERVISOR)
+            || SOURCES.contains(source)
+            || EARLIER_SOURCES.contains(source)
         ? new StoreEvent(line.time(), line.node(), level, text)
         : null;
   }

@@ -1,0 +1,24 @@
+name: nightly
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+jobs:
+  long:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # Tests build the earlier releases from the history.
+          fetch-depth: 0
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      # As root, for the same reasons as in ci.yml.
+      - run: >-
+          sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"
+          "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash .ci/run long
+      - run: sudo chown -R "$(id -u)" "$HOME/.m2"
