@@ -97,8 +97,8 @@
     <excluded.tests>slow,long</excluded.tests>
     <!-- The start-up caches cost more time than they save the few stores of the untagged tests. -->
     <train.skip>true</train.skip>
-    <!-- The nodes of tests have no second compiler, which would use the profiles of the long training. -->
-    <train.short>true</train.short>
+    <!-- The slow tests run the long training. All tests together run the short one, because two of them make the long one. -->
+    <train.short>false</train.short>
   </properties>
 
   <dependencyManagement>
@@ -271,7 +271,7 @@
     <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
     <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>2400</test.limit.seconds><train.skip>false</train.skip></properties></profile>
     <!-- All tests, also those that take too long for CI. -->
-    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><train.skip>false</train.skip></properties></profile>
+    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><train.skip>false</train.skip><train.short>true</train.short></properties></profile>
     <!-- "mvn -Plint" checks all sources with Error Prone and NullAway, which takes four times as long as
          compiling them. The classes have their own directory, so that an ordinary build cannot make an
          unchecked file look up to date. -->
@@ -314,7 +314,7 @@
     <profile>
       <id>distribution</id>
       <activation><property><name>skipTests</name></property></activation>
-      <properties><train.skip>false</train.skip><train.short>false</train.short></properties>
+      <properties><train.skip>false</train.skip></properties>
     </profile>
     <!-- Tests are neither compiled nor run. -->
     <profile>

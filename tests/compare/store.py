@@ -47,6 +47,9 @@ class Store(System):
 
     def prepare(self):
         run([self.launcher, "version"], limit=1800)  # builds the distribution if it does not exist
+        caches = pathlib.Path(self.launcher).resolve().parents[1] / "toyctl/target/dist/aot"
+        if (caches / "without-profiles").exists():
+            run([self.launcher, "train"], limit=1800)
 
     def start(self):
         # The nodes use ports up to 299 above the port base.

@@ -11,7 +11,8 @@ import java.util.zip.CRC32C;
 /**
  * Copies the log of a stopped member to the files of another engine. The copy has the same term,
  * the same vote and the same entries at the same positions. Therefore the member can continue with
- * the copy as after a restart, whatever the other members do.
+ * the copy as after a restart, whatever the other members do. Lists of members become empty
+ * entries, and the new engine takes the members from the settings.
  */
 public final class LogConversion {
   private LogConversion() {}

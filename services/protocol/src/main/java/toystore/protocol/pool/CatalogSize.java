@@ -36,6 +36,11 @@ public final class CatalogSize {
     return bytes;
   }
 
+  /** The length of a new row. */
+  public static long of(String name, boolean pool, @Nullable TermsChange terms) {
+    return of(name, usesAfter(pool ? List.of() : null, terms));
+  }
+
   /** The parameter of {@link #of(String, List)} after a change of the terms. */
   public static @Nullable List<PoolUse> usesAfter(
       @Nullable List<PoolUse> uses, @Nullable TermsChange change) {

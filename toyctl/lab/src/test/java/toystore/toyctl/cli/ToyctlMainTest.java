@@ -168,4 +168,22 @@ class ToyctlMainTest {
         .isEqualTo(Runtime.version().toString());
     assertThat(CliHarness.plain("--version").out()).startsWith("toyctl ");
   }
+
+  @Test
+  @DisplayName("The help begins with three examples, and lists each command in a line of its group")
+  void helpGroupsTheCommands() {
+    String help = CliHarness.plain("help").out();
+
+    assertThat(help)
+        .containsPattern("Examples:
+(  toyctl .*
+){3}
+Run a store:
+")
+        .containsSubsequence("Sell:", "  buy ", "Protect the data:", "  backup ")
+        .containsSubsequence("Run on several hosts:", "  member ", "Laboratory:", "  chaos ")
+        .doesNotContain("  supervise ", "  manual ");
+    assertThat(help.substring(help.indexOf("Run a store:"), help.indexOf("Options of all")).lines())
+        .allMatch(line -> line.length() <= 80 && !line.startsWith("   "));
+  }
 }

@@ -62,7 +62,10 @@ public final class ProductFileOptions {
   }
 
   private static List<ProductCsv.Item> requireRoom(Path file, List<ProductCsv.Item> items) {
-    long bytes = StoredProduct.bytes(items.stream().map(StoredProduct::unsold).toList());
+    long bytes =
+        items.stream()
+            .mapToLong(item -> CatalogSize.of(item.name(), item.pool(), item.terms()))
+            .sum();
     if (bytes > CatalogSize.MAX_BYTES) {
       throw new ConfigException(file + ": " + CatalogSize.refusal(bytes));
     }

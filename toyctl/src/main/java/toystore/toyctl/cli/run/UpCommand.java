@@ -104,7 +104,7 @@ public final class UpCommand implements Callable<Integer> {
     List<Node> local = host.nodes(config);
     Cluster cluster = context.cluster(config);
     Path products = prepareCatalog(cluster);
-    createCaches(config);
+    createCaches(config, !cluster.hasCatalog());
     Deadline deadline = wait.deadline();
     long begin = System.nanoTime();
     context.interruption().interruptThisThread();
@@ -137,11 +137,11 @@ public final class UpCommand implements Callable<Integer> {
         : List.of();
   }
 
-  /** The caches of the first build are enough for the built-in engine on one host. */
-  private void createCaches(StoreConfig config) throws InterruptedException {
+  /** With the built-in engine, only a new store on several hosts waits for the long training. */
+  private void createCaches(StoreConfig config, boolean isNew) throws InterruptedException {
     Engine engine = config.replication().engine();
     boolean oneHost = config.nodes().stream().map(Node::host).distinct().count() == 1;
-    if ((engine == Engine.BUILTIN && oneHost)
+    if ((engine == Engine.BUILTIN && (oneHost || !isNew))
         || skipCache
         || !context.distribution().lacksAotCaches(engine)) {
       return;

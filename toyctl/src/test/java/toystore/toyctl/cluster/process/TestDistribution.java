@@ -13,7 +13,8 @@ public final class TestDistribution {
   /** Creates the real script, the jar {@code store.jar}, and a current cache {@code order.aot}. */
   public static void create(Path home) throws IOException {
     Files.copy(
-        Path.of("../bin/toyctl"), Files.createDirectories(home.resolve("bin")).resolve("toyctl"));
+        Path.of(System.getProperty("toyctl.home"), "bin/toyctl"),
+        Files.createDirectories(home.resolve("bin")).resolve("toyctl"));
     Distribution distribution = new Distribution(home, "", Map.of());
     AotCaches caches = distribution.aotCaches();
     Files.createFile(Files.createDirectories(distribution.lib()).resolve("store.jar"));

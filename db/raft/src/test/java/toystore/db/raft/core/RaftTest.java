@@ -12,7 +12,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
 import toystore.db.raft.log.InMemoryEntryLog;
 
-/** Tests single decisions of a member. {@link RaftProtocolTest} tests whole groups. */
+/** Tests single decisions of a member. {@code RaftProtocolTest} tests whole groups. */
 class RaftTest {
   private static final long MIN_TIMEOUT = 100;
   private static final long TIMEOUT = 150;
