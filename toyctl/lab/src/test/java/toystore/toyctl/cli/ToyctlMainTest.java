@@ -175,11 +175,7 @@ class ToyctlMainTest {
     String help = CliHarness.plain("help").out();
 
     assertThat(help)
-        .containsPattern("Examples:
-(  toyctl .*
-){3}
-Run a store:
-")
+        .containsPattern("Examples:\n(  toyctl .*\n){3}\nRun a store:\n")
         .containsSubsequence("Sell:", "  buy ", "Protect the data:", "  backup ")
         .containsSubsequence("Run on several hosts:", "  member ", "Laboratory:", "  chaos ")
         .doesNotContain("  supervise ", "  manual ");
