@@ -49,7 +49,7 @@ public final class StockCommands {
 
     @Mixin private final TimeOptions times = new TimeOptions();
 
-    protected TermsChange terms() {
+    TermsChange terms() {
       try {
         return times.terms(
             uses.isEmpty() ? null : UsesText.parse(String.join("+", uses)), null, null);
