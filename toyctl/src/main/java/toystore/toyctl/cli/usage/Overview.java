@@ -15,15 +15,6 @@ import toystore.toyctl.cli.context.Hints;
 public record Overview(List<ListedCommand> commands) implements IHelpSectionRenderer {
   private static final String SECTION = "overview";
 
-  private static final String EXAMPLES =
-      """
-
-      Examples:
-        %1$s up            start a store on this computer
-        %1$s buy Tux 1     buy from it
-        %1$s help backup   read about one command
-      """;
-
   /** Puts this overview before the options, in place of Picocli's list of commands. */
   public void replaceListIn(UsageMessageSpec usage) {
     List<String> sections = new ArrayList<>(usage.sectionKeys());
@@ -34,7 +25,16 @@ public record Overview(List<ListedCommand> commands) implements IHelpSectionRend
 
   @Override
   public String render(Help help) {
-    StringBuilder text = new StringBuilder(EXAMPLES.formatted(Hints.program()));
+    String examples =
+        """
+
+      Examples:
+        %1$s up            start a store on this computer
+        %1$s buy Tux 1     buy from it
+        %1$s help backup   read about one command
+      """
+            .formatted(Hints.program());
+    StringBuilder text = new StringBuilder(examples);
     for (ListedCommand.Task task : ListedCommand.Task.values()) {
       List<String> lines =
           commands.stream()
