@@ -150,7 +150,7 @@ replication:
 raft:
   # The range of the election timeout. A follower that receives nothing from the leader for a random
   # time in this range becomes a candidate. Among nodes with equal logs, the node with the highest
-  # id wins the election.
+  # id wins the election. On a slow machine, nodes add up to 10s to this time and to step-down-after.
   election-timeout-min: 250ms
   election-timeout-max: 450ms
   # After a cold start, a node waits before it starts the first election. The wait grows by this

@@ -53,7 +53,8 @@ record StoreReader(
         (node, limit) ->
             caller.send(
                 config.url(node) + ApiPaths.FULL_STATUS, null, limit, SilentNodePolicy.NONE);
-    return new ClusterReader(settings, new StatusClient(config, call), self, STATUS_TIMEOUT, busy);
+    return new ClusterReader(
+        settings, new StatusClient(config, call), self, STATUS_TIMEOUT, busy, caller.patience());
   }
 
   /** The last verdict as 1 or 0, or NaN before the first one. */

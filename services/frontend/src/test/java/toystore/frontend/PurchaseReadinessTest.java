@@ -1,16 +1,19 @@
 package toystore.frontend;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.call.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.db.log.watch.Patience;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.codec.Json;
@@ -25,6 +28,7 @@ class PurchaseReadinessTest {
 
   private final AtomicInteger lateAnswers = new AtomicInteger();
   private volatile long delayMs;
+  private volatile int threadsPerCore;
 
   @Test
   @DisplayName("A front end is not ready while a leader is silent, although followers name it")
@@ -53,8 +57,21 @@ class PurchaseReadinessTest {
     }
   }
 
+  @Test
+  @DisplayName("On a crowded machine, a front end becomes ready although every answer is late")
+  void readyOnACrowdedMachine() {
+    threadsPerCore = 100;
+    delayMs = 400;
+    try (PurchaseReadiness readiness =
+        new PurchaseReadiness(
+            client(Role.CATALOG, "catalog"), client(Role.ORDER, "order-3"), () -> false)) {
+      Awaitility.await().until(readiness::ready);
+    }
+  }
+
   private LeaderClient client(Role role, String leader) {
-    NodeCaller caller =
+    Patience patience = new Patience(System::nanoTime, () -> threadsPerCore, Patience.LONGEST);
+    NodeCaller nodes =
         (url, body, timeout) -> {
           String name =
               CONFIG.nodes(role).stream()
@@ -72,6 +89,19 @@ class PurchaseReadinessTest {
                     return new NodeReply(200, Json.toJson(status), null);
                   },
                   CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS));
+        };
+    NodeCaller caller =
+        new NodeCaller() {
+          @Override
+          public CompletableFuture<NodeReply> call(
+              String url, byte @Nullable [] body, Duration timeout) {
+            return nodes.call(url, body, timeout);
+          }
+
+          @Override
+          public Patience patience() {
+            return patience;
+          }
         };
     return new LeaderClient(caller, () -> CONFIG, role, LeaderObserver.NONE);
   }

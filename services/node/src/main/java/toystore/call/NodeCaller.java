@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.db.log.watch.Patience;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.message.NodeReply;
 
@@ -23,6 +24,11 @@ public interface NodeCaller {
    * call. Cancelling the future ends the wait.
    */
   CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout);
+
+  /** Lengthens the time after which users of this caller take a silent node for lost. */
+  default Patience patience() {
+    return Patience.none();
+  }
 
   /**
    * Does the same as {@link #call}, but waits for the response.

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.db.log.watch.Patience;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
 
@@ -62,7 +63,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     }
   }
 
-  private final long connectMs;
+  private final Duration connectTimeout;
+  private final Patience patience = Patience.ofThisMachine();
   private final Map<String, Callee> callees = new ConcurrentHashMap<>();
   private final Set<PersistentConnection> busy = ConcurrentHashMap.newKeySet();
   private final ScheduledThreadPoolExecutor guard;
@@ -75,7 +77,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
    *     the host of the other node is down
    */
   public SocketNodeCaller(Duration connectTimeout) {
-    connectMs = connectTimeout.toMillis();
+    this.connectTimeout = connectTimeout;
     guard =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("call-guard").factory());
@@ -97,6 +99,11 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
       }
     }
     callees.values().forEach(Callee::closeOldest);
+  }
+
+  @Override
+  public Patience patience() {
+    return patience;
   }
 
   @Override
@@ -178,7 +185,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private PersistentConnection open(
       ConnectionPool pool, Deadline deadline, SilentNodePolicy silence) throws IOException {
     while (!closed) {
-      await(pool.grow((int) connectMs), deadline, silence);
+      await(pool.grow((int) patience.stretch(connectTimeout).toMillis()), deadline, silence);
       PersistentConnection connection = pool.take();
       if (connection != null) {
         return connection;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.watch.Patience;
 import toystore.protocol.api.FailureText;
 
 /**
@@ -63,6 +64,7 @@ public final class ClusterReader {
   private final String observer;
   private final Duration usualLimit;
   private final BooleanSupplier busy;
+  private final Patience patience;
   private final Map<Node, Request> requests = new ConcurrentHashMap<>();
   private final Map<String, LastAnswer> lastAnswers = new ConcurrentHashMap<>();
   private volatile @Nullable ClusterState latest;
@@ -72,13 +74,16 @@ public final class ClusterReader {
    * @param observer the name of the node or program that asks
    * @param limit the time without an answer after which a node counts as unreachable
    * @param busy whether the store is so busy that a slow node counts as late for longer
+   * @param patience lengthens the limit on a slow machine
    */
   public ClusterReader(
       Supplier<StoreConfig> settings,
       StatusClient client,
       String observer,
       Duration limit,
-      BooleanSupplier busy) {
+      BooleanSupplier busy,
+      Patience patience) {
+    this.patience = patience;
     this.settings = settings;
     this.client = client;
     this.observer = observer;
@@ -147,7 +152,7 @@ public final class ClusterReader {
   }
 
   private Request send(Node node, @Nullable NodeAnswer previous) {
-    Duration limit = busy.getAsBoolean() ? LIMIT_WHEN_BUSY : usualLimit;
+    Duration limit = patience.stretch(busy.getAsBoolean() ? LIMIT_WHEN_BUSY : usualLimit);
     CompletableFuture<NodeAnswer> answer =
         new CompletableFuture<NodeAnswer>()
             .completeOnTimeout(

@@ -27,6 +27,7 @@ import toystore.cluster.ClusterState.Condition;
 import toystore.cluster.ClusterState.Health;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.db.log.watch.Patience;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeReply;
@@ -97,7 +98,8 @@ class ClusterStateTest {
             }),
         "test",
         limit,
-        busy::get);
+        busy::get,
+        Patience.none());
   }
 
   private ClusterState read(Map<String, NodeStatus> statuses, String hanging)
@@ -225,7 +227,8 @@ class ClusterStateTest {
                 }),
             "test",
             Duration.ofDays(1),
-            busy::get);
+            busy::get,
+            Patience.none());
     for (int i = 0; i < 10; i++) {
       var _ = reader.glance();
     }
@@ -257,7 +260,8 @@ class ClusterStateTest {
               throw new ConnectException("refused");
             });
     busy.set(true);
-    var _ = new ClusterReader(() -> config, client, "test", LIMIT, busy::get).read();
+    var _ =
+        new ClusterReader(() -> config, client, "test", LIMIT, busy::get, Patience.none()).read();
 
     Awaitility.await().until(() -> limits.size() == config.nodes().size());
     assertThat(limits).containsOnly(Duration.ofSeconds(3));

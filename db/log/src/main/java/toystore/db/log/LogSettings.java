@@ -2,6 +2,7 @@ package toystore.db.log;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.watch.Patience;
 import toystore.tls.ProcessCertificate;
 
 /**
@@ -28,6 +29,7 @@ import toystore.tls.ProcessCertificate;
  *     See {@link LogRetention#MIN_ENTRY_BYTES}
  * @param certificate the certificate of this member, with which it encrypts its connections to the
  *     other members; null for members on one computer, which need no encryption
+ * @param patience lengthens the timeouts while this member or the others are slow
  */
 public record LogSettings(
     Duration electionTimeoutMin,
@@ -39,8 +41,9 @@ public record LogSettings(
     int snapshotEntries,
     int preserveEntries,
     long maxBytes,
-    @Nullable ProcessCertificate certificate) {
-  /** Creates settings for members that keep 32 MiB of log and do not encrypt their connections. */
+    @Nullable ProcessCertificate certificate,
+    Patience patience) {
+  /** Creates settings with 32 MiB of log, fixed timeouts, and no encryption. */
   public LogSettings(
       Duration electionTimeoutMin,
       Duration electionTimeoutMax,
@@ -60,6 +63,7 @@ public record LogSettings(
         snapshotEntries,
         preserveEntries,
         32 << 20,
-        null);
+        null,
+        Patience.none());
   }
 }

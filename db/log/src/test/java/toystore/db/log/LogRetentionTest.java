@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogRetention.Extent;
+import toystore.db.log.watch.Patience;
 
 /** The log of these tests has one entry in each file, and room for ten of them. */
 class LogRetentionTest implements LogRetention.Segments {
@@ -31,7 +32,18 @@ class LogRetentionTest implements LogRetention.Segments {
 
   private LogRetention start(int snapshot, int preserve) {
     return new LogRetention(
-        new LogSettings(ZERO, ZERO, ZERO, ZERO, ZERO, ENTRY, snapshot, preserve, 10 * ENTRY, null),
+        new LogSettings(
+            ZERO,
+            ZERO,
+            ZERO,
+            ZERO,
+            ZERO,
+            ENTRY,
+            snapshot,
+            preserve,
+            10 * ENTRY,
+            null,
+            Patience.none()),
         this,
         () -> {
           persists.add(new CompletableFuture<>());

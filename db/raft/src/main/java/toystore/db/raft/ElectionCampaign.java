@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
+import toystore.db.log.watch.Patience;
 import toystore.db.raft.core.MemberList;
 import toystore.db.raft.core.Raft;
 import toystore.db.raft.core.RequestVote;
@@ -31,6 +32,7 @@ final class ElectionCampaign {
   private final RaftClient client;
   private final CommandSubmitter submitter;
   private final long waitNanos;
+  private final Patience patience;
 
   /** The members that count in the current election. */
   private MemberList voters;
@@ -42,10 +44,8 @@ final class ElectionCampaign {
     this.client = client;
     this.submitter = submitter;
     this.voters = raft.members();
-    this.waitNanos =
-        Math.min(
-            settings.electionTimeoutMax().toNanos(),
-            TimeUnit.MILLISECONDS.toNanos(client.timeoutMs()));
+    this.waitNanos = settings.electionTimeoutMax().toNanos();
+    this.patience = settings.patience();
   }
 
   /**
@@ -137,7 +137,11 @@ final class ElectionCampaign {
           .whenComplete((response, e) -> received.add(Optional.ofNullable(response)));
     }
     List<RequestVoteResponse> responses = new ArrayList<>();
-    long deadline = System.nanoTime() + waitNanos;
+    long deadline =
+        System.nanoTime()
+            + Math.min(
+                waitNanos + patience.extraNanos(),
+                TimeUnit.MILLISECONDS.toNanos(client.timeoutMs()));
     try {
       for (int i = 0; i < others.size() && !isMajority(responses); i++) {
         Optional<RequestVoteResponse> next =

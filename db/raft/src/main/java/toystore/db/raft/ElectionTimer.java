@@ -4,7 +4,10 @@ import java.io.Closeable;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogSettings;
+import toystore.db.log.watch.Patience;
+import toystore.db.raft.core.FollowerProgress;
 import toystore.db.raft.core.Raft;
 
 /**
@@ -27,8 +30,18 @@ final class ElectionTimer implements Closeable {
   private final long leaderTimeoutNanos;
   private final long stepDownNanos;
   private final long intervalNanos;
+  private final long followerTimeoutNanos;
+  private final Patience patience;
   private final Thread thread;
   private volatile boolean closed;
+
+  // Only the thread of the timer uses the fields below.
+
+  private boolean waitedAfterPause;
+  private long knownTerm;
+
+  /** When the timer first saw the known term, or null if that is the term of the start. */
+  private @Nullable Long termSeenAt;
 
   /** Creates a timer that has not started. */
   ElectionTimer(
@@ -43,6 +56,9 @@ final class ElectionTimer implements Closeable {
     this.leaderTimeoutNanos = settings.electionTimeoutMax().toNanos();
     this.stepDownNanos = settings.stepDownAfter().toNanos();
     this.intervalNanos = LeaderState.heartbeatNanos(settings);
+    this.followerTimeoutNanos = settings.electionTimeoutMin().toNanos();
+    this.patience = settings.patience();
+    this.knownTerm = raft.term();
     this.thread = Thread.ofPlatform().daemon().name("raft-clock").unstarted(this::run);
   }
 
@@ -62,8 +78,7 @@ final class ElectionTimer implements Closeable {
       long expected = System.nanoTime();
       long startNanos = expected;
       while (!closed) {
-        boolean processStoodStill = System.nanoTime() - expected > stepDownNanos;
-        long waitNanos = check(processStoodStill);
+        long waitNanos = check(System.nanoTime() - expected);
         if (waitNanos <= 0) {
           boolean othersMayBeStarting = System.nanoTime() - startNanos < START_NANOS;
           if (campaign.runWithPreVote(othersMayBeStarting) == ElectionCampaign.NextAttempt.SOON) {
@@ -83,10 +98,19 @@ final class ElectionTimer implements Closeable {
   /**
    * Checks all timeouts once.
    *
-   * @param processStoodStill whether this process was suspended for a long time
+   * @param lateNanos how much later than planned this thread has woken
    * @return nanoseconds until the next check, or 0 to start an election now
    */
-  private long check(boolean processStoodStill) {
+  private long check(long lateNanos) {
+    boolean processStoodStill = patience.isOverdue(lateNanos, stepDownNanos);
+    patience.observeDelay(lateNanos);
+    // After a pause of this process, the messages of the others may only be unread. Pauses that
+    // follow each other must not put the decision off for ever.
+    waitedAfterPause =
+        lateNanos > Patience.HARMLESS_DELAY && !processStoodStill && !waitedAfterPause;
+    if (waitedAfterPause) {
+      return intervalNanos;
+    }
     boolean busy = rpcHandler.reportIfBusy();
     LeaderState leader = member.leaderState();
     if (leader != null) {
@@ -95,21 +119,47 @@ final class ElectionTimer implements Closeable {
     return member.decide(
         () -> {
           long now = System.nanoTime();
+          if (raft.term() != knownTerm) {
+            knownTerm = raft.term();
+            termSeenAt = now;
+          }
           if (raft.role() != Raft.Role.LEADER) {
             if (busy) {
               raft.postponeElection(now);
             }
-            return Math.clamp(raft.electionDeadline() - now, 0, intervalNanos);
+            long left = raft.electionDeadline() - now;
+            return left > 0
+                ? Math.min(left, intervalNanos)
+                : Math.clamp(patienceLeft(now), 0, intervalNanos / 2);
           }
           boolean alone = raft.members().size() == 1;
-          if (!alone
-              && (processStoodStill
-                  || !raft.followerProgress().heardFromMajority(now, leaderTimeoutNanos))) {
+          if (!alone && (processStoodStill || !heardFromMajority(now))) {
             LOG.log(Level.INFO, "{0} does not hear from a majority and steps down", member.name());
             raft.stepDown(now, now + stepDownNanos);
           }
           return intervalNanos;
         });
+  }
+
+  /**
+   * How much longer a member waits, whose election timeout has passed, for a leader that may only
+   * be slow. The winner of an election gets the same time for its first message. A member that has
+   * just started has nobody to wait for.
+   */
+  private long patienceLeft(long now) {
+    long sinceLeader = raft.nanosSinceLeaderContact(now);
+    long silence =
+        Math.min(
+            sinceLeader < 0 ? Long.MAX_VALUE : sinceLeader,
+            termSeenAt == null ? Long.MAX_VALUE : now - termSeenAt);
+    long extra = patience.extraNanos();
+    return extra == 0 ? 0 : followerTimeoutNanos + extra - silence;
+  }
+
+  private boolean heardFromMajority(long now) {
+    FollowerProgress followers = raft.followerProgress();
+    return followers.heardFromMajority(now, leaderTimeoutNanos)
+        || followers.heardFromMajority(now, leaderTimeoutNanos + patience.extraNanos());
   }
 
   @Override

@@ -266,6 +266,7 @@ final class LeaderState implements ReplicationSource {
 
   @Override
   public boolean handleResponse(String follower, AppendEntriesResponse response, long readRound) {
+    member.gaps().fromFollower(follower, term, System.nanoTime());
     return member.decide(
         () -> {
           boolean valid =

@@ -15,6 +15,7 @@ import toystore.db.log.LogListener;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.watch.CommitStallDetector;
+import toystore.db.log.watch.Patience;
 import toystore.db.raft.core.Raft;
 
 /**
@@ -37,6 +38,7 @@ final class LeadershipMonitor implements AutoCloseable {
 
   private final Member self;
   private final LogListener listener;
+  private final Patience patience;
   private final LeadershipTransferPolicy transferPolicy;
   private final LeaderFailureDetector failureDetector;
   private final CommitStallDetector stallDetector = CommitStallDetector.withInterval(INTERVAL);
@@ -53,6 +55,7 @@ final class LeadershipMonitor implements AutoCloseable {
     this.node = node;
     this.self = self;
     this.listener = listener;
+    this.patience = settings.patience();
     this.transferPolicy = new LeadershipTransferPolicy(settings.caughtUpFor().toNanos());
     LeaderSuccession succession = new LeaderSuccession(self, node);
     this.failureDetector = new LeaderFailureDetector(succession::leaderEnded);
@@ -169,7 +172,7 @@ final class LeadershipMonitor implements AutoCloseable {
     LOG.log(
         Level.INFO, "{0} transfers leadership to {1}{2}", node.name(), successor.name(), reason);
     transferPolicy.reset();
-    node.transferLeadership(successor, TRANSFER_NANOS);
+    node.transferLeadership(successor, TRANSFER_NANOS + patience.extraNanos());
   }
 
   private boolean isReady(Member other, GroupView view) {

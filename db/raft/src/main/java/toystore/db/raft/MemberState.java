@@ -17,6 +17,7 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.watch.MessageGaps;
 import toystore.db.raft.core.ElectionTimeout;
 import toystore.db.raft.core.MemberList;
 import toystore.db.raft.core.PersistentState;
@@ -54,6 +55,7 @@ final class MemberState {
   private final Raft raft;
   private final ListenerNotifier notifier;
   private final Effects effects;
+  private final MessageGaps gaps;
   private final ReentrantLock lock = new ReentrantLock();
 
   /** Not null while this member leads. */
@@ -81,6 +83,7 @@ final class MemberState {
     this.name = group.self().name();
     this.notifier = notifier;
     this.effects = effects;
+    this.gaps = new MessageGaps(settings.patience(), settings.electionTimeoutMin());
     long firstTimeout = group.members().size() == 1 ? 0 : settings.firstElectionTimeout().toNanos();
     this.raft =
         new Raft(
@@ -98,7 +101,9 @@ final class MemberState {
   private static ElectionTimeout electionTimeout(LogSettings settings) {
     long min = settings.electionTimeoutMin().toNanos();
     long max = settings.electionTimeoutMax().toNanos();
-    return new ElectionTimeout(min, () -> ThreadLocalRandom.current().nextLong(min, max + 1));
+    return new ElectionTimeout(
+        () -> min + settings.patience().extraNanos(),
+        () -> ThreadLocalRandom.current().nextLong(min, max + 1));
   }
 
   private void write(VoteFile voteFile, PersistentState persistent) {
@@ -114,6 +119,11 @@ final class MemberState {
     if (closed) {
       throw new UncheckedIOException(new IOException("this member is closed"));
     }
+  }
+
+  /** Wants to know of each message between a leader and a follower. */
+  MessageGaps gaps() {
+    return gaps;
   }
 
   String name() {

@@ -74,7 +74,7 @@ final class RaftNode implements Closeable {
     log.reportSyncTimes(listener::synced);
     ProcessCertificate certificate = settings.certificate();
     SSLContext tls = certificate == null ? null : certificate.context(certificate::hasSameRole);
-    this.client = new RaftClient(group, TIMEOUT_MS, this::memberHistory, tls);
+    this.client = new RaftClient(group, TIMEOUT_MS, settings.patience(), this::memberHistory, tls);
     long recovered = replicated.recoveredPosition().index();
     this.state =
         new MemberState(
@@ -88,7 +88,14 @@ final class RaftNode implements Closeable {
     this.servingAbility = new ServingAbility(settings.caughtUpFor().toNanos());
     this.rpcHandler =
         new RaftRpcHandler(
-            state, log, applier, stateTransfer, campaign, servingAbility, appendLock);
+            state,
+            log,
+            applier,
+            stateTransfer,
+            campaign,
+            servingAbility,
+            settings.patience(),
+            appendLock);
     this.electionTimer = new ElectionTimer(state, campaign, rpcHandler, settings);
     this.membershipChange = new MembershipChange(state, log, submitter, settings);
     this.leadershipTransfer = new LeadershipTransfer(state, log, client);

@@ -2,6 +2,7 @@ package toystore.db.raft;
 
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
+import toystore.db.log.watch.Patience;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.MemberHistory;
@@ -27,8 +29,8 @@ import toystore.db.raft.transport.TimeoutNow;
 final class RaftRpcHandler implements RpcHandler {
   private static final System.Logger LOG = System.getLogger(RaftRpcHandler.class.getName());
 
-  /** How long a follower may wait for the leader's commit index, in milliseconds. */
-  private static final long CONFIRMATION_TIMEOUT_MS = 1_000;
+  /** How long a follower may wait for the leader's commit index. */
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
 
   private final MemberState member;
   private final Raft raft;
@@ -37,6 +39,7 @@ final class RaftRpcHandler implements RpcHandler {
   private final StateTransfer stateTransfer;
   private final ElectionCampaign campaign;
   private final ServingAbility servingAbility;
+  private final Patience patience;
 
   /**
    * Held while a leader's entries are appended and synced, while the log is changed to continue
@@ -60,7 +63,9 @@ final class RaftRpcHandler implements RpcHandler {
       StateTransfer stateTransfer,
       ElectionCampaign campaign,
       ServingAbility servingAbility,
+      Patience patience,
       ReentrantLock appendLock) {
+    this.patience = patience;
     this.member = member;
     this.raft = member.raft();
     this.log = log;
@@ -73,6 +78,7 @@ final class RaftRpcHandler implements RpcHandler {
 
   @Override
   public AppendEntriesResponse handleAppendEntries(AppendEntries request, Runnable reportBusy) {
+    member.gaps().fromLeader(request.leader(), request.term(), System.nanoTime());
     appendLock.lock();
     try {
       busyReport = reportBusy;
@@ -189,7 +195,7 @@ final class RaftRpcHandler implements RpcHandler {
         long commitIndex =
             leader
                 .commitIndexForFollower(follower)
-                .get(CONFIRMATION_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+                .get(CONFIRMATION_TIMEOUT.toNanos() + patience.extraNanos(), TimeUnit.NANOSECONDS);
         return new CommitIndexResponse(leader.term(), true, commitIndex);
       } catch (ExecutionException | TimeoutException e) {
         LOG.log(Level.DEBUG, "no majority confirms that this member leads", e);

@@ -22,6 +22,7 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
+import toystore.db.log.watch.Patience;
 import toystore.db.raft.ScriptedMember.Reaction;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
@@ -187,7 +188,11 @@ class MembershipChangeTest {
     GroupView before = leader.view();
     try (RaftClient other =
         new RaftClient(
-            new LogGroup(GROUP, first, members), 20_000, () -> MemberHistory.of(members), null)) {
+            new LogGroup(GROUP, first, members),
+            20_000,
+            Patience.none(),
+            () -> MemberHistory.of(members),
+            null)) {
       var _ =
           other.requestVote(
               self, new RequestVote(first.name(), before.term() + 1, before.lastLog(), false));

@@ -26,6 +26,7 @@ import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
+import toystore.db.log.watch.Patience;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;
@@ -132,6 +133,7 @@ class ThreadOrderTest {
             new RaftClient(
                 new LogGroup(GROUP, candidate, members),
                 20_000,
+                Patience.none(),
                 () -> MemberHistory.of(members),
                 null)) {
       RaftNode leader = startLeader(new LogGroup(GROUP, self, members));
@@ -199,6 +201,7 @@ class ThreadOrderTest {
             new RaftClient(
                 new LogGroup(GROUP, leader, members),
                 20_000,
+                Patience.none(),
                 () -> MemberHistory.of(members),
                 null);
         RaftConnection follower = client.connect(self)) {

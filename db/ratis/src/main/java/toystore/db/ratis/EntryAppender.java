@@ -60,6 +60,9 @@ final class EntryAppender extends GrpcLogAppender {
   }
 
   private void answered(AppendEntriesReplyProto reply) {
+    RatisTransport.of(getServer())
+        .gaps()
+        .fromFollower(getFollowerId().toString(), reply.getTerm(), System.nanoTime());
     long callId = reply.getServerReply().getCallId();
     answeredCallId.accumulateAndGet(callId, Math::max);
     Joined last = joined;

@@ -59,6 +59,10 @@ final class EntryReceiver implements InvocationHandler {
 
       RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
       RaftServer.Division division = server.getDivision(group);
+      String leader = request.getServerRequest().getRequestorId().toStringUtf8();
+      RatisTransport.of(division)
+          .gaps()
+          .fromLeader(leader, request.getLeaderTerm(), System.nanoTime());
       CompletableFuture<AppendEntriesReplyProto> reply =
           request.getEntriesCount() == 0
               ? server.appendEntriesAsync(request)

@@ -1,5 +1,6 @@
 package toystore.db.ratis;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -46,9 +47,11 @@ final class HeartbeatRound {
     }
     var _ = round.confirmedBy(division.getId());
     appenders.forEach(appender -> appender.join(round));
+    Duration timeout =
+        RatisTransport.of(division).patience().stretch(RatisProperties.REQUEST_TIMEOUT);
     return round
         .majority
-        .orTimeout(RatisProperties.REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .thenApply(_ -> index);
   }
 

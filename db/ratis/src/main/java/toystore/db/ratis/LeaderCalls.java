@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.watch.Patience;
 
 /** Sends requests of this member to the leader, as a client of Ratis. */
 final class LeaderCalls implements Closeable {
@@ -31,15 +32,17 @@ final class LeaderCalls implements Closeable {
   private final RaftServer server;
   private final RaftGroupId group;
   private final GrpcClientRpc rpc;
+  private final Patience patience;
   private final PeerConnections connections;
 
   LeaderCalls(RaftServer server, RaftGroupId group, Collection<RaftPeer> peers) {
     this.server = server;
     this.group = group;
-    this.rpc =
-        ((RatisTransport) server.getFactory()).newRaftClientRpc(client, server.getProperties());
+    RatisTransport transport = (RatisTransport) server.getFactory();
+    this.patience = transport.patience();
+    this.rpc = transport.newRaftClientRpc(client, server.getProperties());
     rpc.addRaftPeers(peers);
-    this.connections = PeerConnections.of(rpc);
+    this.connections = PeerConnections.of(rpc, patience);
   }
 
   PeerConnections connections() {
@@ -84,7 +87,8 @@ final class LeaderCalls implements Closeable {
             .setType(RaftClientRequest.writeRequestType())
             .build();
     return rpc.sendRequestAsyncUnordered(request)
-        .orTimeout(RatisProperties.REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(
+            patience.stretch(RatisProperties.REQUEST_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
         .handle(
             (reply, e) -> {
               if (e != null) {

@@ -16,6 +16,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.util.PeerProxyMap;
+import toystore.db.log.watch.Patience;
 
 /**
  * The connections that Ratis has opened to other members. Ratis never gives up a silent connection,
@@ -32,12 +33,14 @@ final class PeerConnections implements AutoCloseable {
   private final PeerProxyMap<?> proxies;
   private final Map<?, ?> entries;
   private final AtomicBoolean closed;
+  private final Patience patience;
   private final List<String> channelFields;
 
   /** When the connections to each member were new or last worked, by {@link System#nanoTime}. */
   private final Map<RaftPeerId, Long> trustedSince = new HashMap<>();
 
-  private PeerConnections(PeerProxyMap<?> proxies, String... channelFields) {
+  private PeerConnections(PeerProxyMap<?> proxies, Patience patience, String... channelFields) {
+    this.patience = patience;
     this.proxies = proxies;
     this.entries = (Map<?, ?>) field(proxies, "peers");
     this.closed = (AtomicBoolean) field(proxies, "closed");
@@ -45,13 +48,13 @@ final class PeerConnections implements AutoCloseable {
   }
 
   /** The connections for votes, entries and heartbeats. */
-  static PeerConnections of(GrpcServicesImpl server) {
-    return new PeerConnections(server.getProxies(), "channel", "hbChannel");
+  static PeerConnections of(GrpcServicesImpl server, Patience patience) {
+    return new PeerConnections(server.getProxies(), patience, "channel", "hbChannel");
   }
 
   /** The connections for {@link LeaderCalls}. */
-  static PeerConnections of(GrpcClientRpc client) {
-    return new PeerConnections(client.getProxies(), "clientChannel", "adminChannel");
+  static PeerConnections of(GrpcClientRpc client, Patience patience) {
+    return new PeerConnections(client.getProxies(), patience, "clientChannel", "adminChannel");
   }
 
   /**
@@ -69,9 +72,15 @@ final class PeerConnections implements AutoCloseable {
       since += Math.max(0, now - Duration.ofMillis(silentMs).toNanos() - since);
       trustedSince.put(member, since);
     }
-    if (now - since > MAX_SILENCE.toNanos()) {
+    if (patience.isOverdue(now - since, MAX_SILENCE.toNanos())) {
       reconnect(member);
     }
+  }
+
+  /** Whether the last attempt to connect has failed, as it does when the process has ended. */
+  synchronized boolean isRefused(RaftPeerId member) {
+    return channels(member).stream()
+        .anyMatch(c -> c.getState(true) == ConnectivityState.TRANSIENT_FAILURE);
   }
 
   /** Replaces the connections after a failed request, unless they are still being established. */
@@ -87,7 +96,8 @@ final class PeerConnections implements AutoCloseable {
    */
   synchronized void reconnectUnlessConnecting(RaftPeerId member) {
     Long since = trustedSince.get(member);
-    boolean young = since != null && System.nanoTime() - since < MAX_SILENCE.toNanos();
+    boolean young =
+        since != null && !patience.isOverdue(System.nanoTime() - since, MAX_SILENCE.toNanos());
     if (!young
         || channels(member).stream()
             .noneMatch(c -> c.getState(false) == ConnectivityState.CONNECTING)) {

@@ -19,6 +19,16 @@ final class RatisInternals {
     }
   }
 
+  static void set(Object owner, String name, Object value) {
+    try {
+      Field field = owner.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      field.set(owner, value);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of Ratis has no field " + name, e);
+    }
+  }
+
   /** Calls a method whose name is unique in its class. */
   static @Nullable Object call(Object owner, String name, Object... arguments) {
     try {

@@ -106,11 +106,12 @@ final class RatisLog implements ReplicatedLog {
             .setStateMachineRegistry(id -> machine)
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setProperties(RatisProperties.of(group.self(), directory, settings))
-            .setParameters(RatisTransport.parameters(settings.certificate()))
+            .setParameters(RatisTransport.parameters(settings))
             .build();
     try {
       server.start();
       RatisLog log = new RatisLog(group, raftGroup, server, machine, settings, listener);
+      PatientTimeouts.install(log.division());
       log.monitor.start();
       log.hungDiskDetector.start();
       log.timer.start();

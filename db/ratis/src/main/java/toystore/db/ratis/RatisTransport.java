@@ -28,6 +28,9 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
+import toystore.db.log.LogSettings;
+import toystore.db.log.watch.MessageGaps;
+import toystore.db.log.watch.Patience;
 import toystore.tls.ProcessCertificate;
 
 /**
@@ -35,19 +38,27 @@ import toystore.tls.ProcessCertificate;
  * VoteRequests} and {@link PeerConnections}.
  */
 final class RatisTransport extends GrpcFactory {
+  private static final String SETTINGS = LogSettings.class.getName();
+
   private final Set<EntryAppender> appenders = ConcurrentHashMap.newKeySet();
 
   private final VoteRequests votes = new VoteRequests();
+
+  private final Patience patience;
+  private final MessageGaps gaps;
 
   /** Null until Ratis has created its server. */
   private volatile @Nullable GrpcServicesImpl services;
 
   /** Created at the first use, because the server has no id yet when it creates its transport. */
   private final Supplier<PeerConnections> connections =
-      MemoizedSupplier.valueOf(() -> PeerConnections.of(services()));
+      MemoizedSupplier.valueOf(() -> PeerConnections.of(services(), patience()));
 
   private RatisTransport(Parameters parameters) {
     super(parameters);
+    LogSettings settings = parameters.getNonNull(SETTINGS, LogSettings.class);
+    this.patience = settings.patience();
+    this.gaps = new MessageGaps(patience, settings.electionTimeoutMin());
   }
 
   /** Ratis creates an instance of this class, whose name is in the properties. */
@@ -68,8 +79,10 @@ final class RatisTransport extends GrpcFactory {
    * same group may then connect. Ratis checks that the certificate of another member is valid for
    * its host.
    */
-  static Parameters parameters(@Nullable ProcessCertificate certificate) {
+  static Parameters parameters(LogSettings settings) {
     Parameters parameters = new Parameters();
+    parameters.put(SETTINGS, settings, LogSettings.class);
+    ProcessCertificate certificate = settings.certificate();
     if (certificate != null) {
       GrpcConfigKeys.TLS.setConf(
           parameters,
@@ -128,6 +141,15 @@ final class RatisTransport extends GrpcFactory {
 
   GrpcServicesImpl services() {
     return Objects.requireNonNull(services);
+  }
+
+  Patience patience() {
+    return patience;
+  }
+
+  /** Wants to know of each message between a leader and a follower. */
+  MessageGaps gaps() {
+    return gaps;
   }
 
   PeerConnections connections() {

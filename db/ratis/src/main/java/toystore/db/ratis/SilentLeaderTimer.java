@@ -7,11 +7,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+import toystore.db.log.watch.Patience;
 
 /**
  * Begins an election when the leader has been silent for the election timeout. Ratis 3.3.0 looks
@@ -19,6 +22,10 @@ import org.apache.ratis.util.Timestamp;
  *
  * <p>Among equal logs, only the follower with the highest priority can win. It waits for the middle
  * of the range of timeouts, and the others for its end.
+ *
+ * <p>This timer also waits for the extra time of the member's {@link Patience}, unless the leader
+ * refuses connections. Ratis begins no election while a follower has an outstanding operation, so
+ * the timer counts as one for as long as it wants to decide.
  */
 final class SilentLeaderTimer implements AutoCloseable {
   /** After a longer pause of this process, the leader's messages may only be unread. */
@@ -27,12 +34,19 @@ final class SilentLeaderTimer implements AutoCloseable {
   private final RaftServer.Division division;
   private final long minMs;
   private final long maxMs;
+  private final Patience patience;
   private final Thread thread;
+
+  /** Ratis's count of outstanding operations that includes this timer, or null. */
+  private @Nullable AtomicInteger held;
+
+  private boolean sawLeader;
 
   SilentLeaderTimer(RaftServer.Division division, Duration min, Duration max) {
     this.division = division;
     this.minMs = min.toMillis();
     this.maxMs = max.toMillis();
+    this.patience = RatisTransport.of(division).patience();
     this.thread = Thread.ofPlatform().daemon().name("election-timer").unstarted(this::run);
   }
 
@@ -42,38 +56,72 @@ final class SilentLeaderTimer implements AutoCloseable {
 
   private void run() {
     try {
-      long sleepMs = minMs;
+      long sleepMs = minMs / 2;
+      boolean paused = false;
       while (true) {
         long begunNanos = System.nanoTime();
         Thread.sleep(sleepMs);
-        boolean paused =
-            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos)
-                > sleepMs + MAX_OVERSLEEP_MS;
+        long lateNanos = System.nanoTime() - begunNanos - TimeUnit.MILLISECONDS.toNanos(sleepMs);
+        patience.observeDelay(lateNanos);
+        // Pauses that follow each other must not put the decision off for ever.
+        paused = TimeUnit.NANOSECONDS.toMillis(lateNanos) > MAX_OVERSLEEP_MS && !paused;
         sleepMs = paused ? MAX_OVERSLEEP_MS : check();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    } finally {
+      release();
     }
   }
 
   /** Returns the milliseconds until the next check. */
   private long check() {
     synchronized (division) {
+      release();
       RaftPeerId leader = division.getInfo().getLeaderId();
-      Optional<?> follower = (Optional<?>) call(field(division, "role"), "getFollowerState");
-      if (leader == null || follower == null || follower.isEmpty()) {
+      sawLeader |= leader != null;
+      Optional<?> state = (Optional<?>) call(field(division, "role"), "getFollowerState");
+      if (!sawLeader || state == null || state.isEmpty()) {
         return minMs;
       }
-      long timeoutMs = isNext(leader) ? (minMs + maxMs) / 2 : maxMs;
-      long silentMs = ((Timestamp) field(follower.get(), "lastRpcTime")).elapsedTimeMs();
+      Object follower = state.get();
+      long timeoutMs = leader != null && isNext(leader) ? (minMs + maxMs) / 2 : maxMs;
+      long silentMs = ((Timestamp) field(follower, "lastRpcTime")).elapsedTimeMs();
+      if (leader == null) {
+        // The winner of an election gets the extra time for its first message. After that, the
+        // random timeouts of Ratis keep two candidates apart.
+        return silentMs < extraMs() ? hold(follower, minMs / 2) : minMs;
+      }
       if (silentMs < timeoutMs) {
-        return timeoutMs - silentMs;
+        return hold(follower, timeoutMs - silentMs);
+      }
+      if (silentMs < timeoutMs + extraMs()
+          && !RatisTransport.of(division).connections().isRefused(leader)) {
+        return hold(follower, MAX_OVERSLEEP_MS);
       }
       TimeDuration timeout = TimeDuration.valueOf(timeoutMs, TimeUnit.MILLISECONDS);
-      if (Boolean.TRUE.equals(call(follower.get(), "roleChangeChecking", timeout))) {
+      if (Boolean.TRUE.equals(call(follower, "roleChangeChecking", timeout))) {
         var _ = call(division, "changeToCandidate", false);
       }
       return minMs;
+    }
+  }
+
+  private long extraMs() {
+    return TimeUnit.NANOSECONDS.toMillis(patience.extraNanos());
+  }
+
+  /** Keeps Ratis from beginning an election until the next check, and returns the time until it. */
+  private long hold(Object follower, long nextCheckMs) {
+    held = (AtomicInteger) field(follower, "outstandingOp");
+    held.incrementAndGet();
+    return nextCheckMs;
+  }
+
+  private void release() {
+    if (held != null) {
+      held.decrementAndGet();
+      held = null;
     }
   }
 

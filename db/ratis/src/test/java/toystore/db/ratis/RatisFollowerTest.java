@@ -95,6 +95,7 @@ class RatisFollowerTest {
   void silentLeaderIsGivenUp() throws IOException {
     append(1, 0);
     assertThat(division.getInfo().getLeaderId()).isNotNull();
+    ((SilentLeaderTimer) RatisInternals.field(group.member(1).log(), "timer")).close();
 
     try (var timer =
         new SilentLeaderTimer(division, Duration.ofMillis(50), Duration.ofMillis(100))) {

@@ -97,10 +97,11 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
   }
 
   private static boolean answers(NodeCaller caller, String url) throws InterruptedException {
+    Duration timeout = caller.patience().stretch(TIMEOUT);
     try {
       caller
-          .call(url + ApiPaths.STATUS, null, TIMEOUT)
-          .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+          .call(url + ApiPaths.STATUS, null, timeout)
+          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (ExecutionException | TimeoutException e) {
       LOG.log(Level.DEBUG, url + " does not answer", e);

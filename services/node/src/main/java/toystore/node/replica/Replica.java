@@ -80,7 +80,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     this.state = ready.opened().state();
     this.logEnd = ready.log().lastIndex();
     this.database = ready.opened().database();
-    this.metrics = new ReplicaMetrics(node.metrics());
+    this.metrics = new ReplicaMetrics(node.metrics(), group.settings().patience());
     this.events = new ReplicaEvents(node.name(), node::halt, metrics::synced);
     this.log =
         new CallAdmission(

@@ -15,6 +15,7 @@ import toystore.config.Topology;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
+import toystore.db.log.watch.Patience;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.tls.ProcessCertificate;
@@ -86,7 +87,8 @@ record ReplicaGroup(LogGroup log, LogSettings settings) {
         raft.snapshotEntries(),
         raft.preserveEntries(),
         raft.maxLogBytes(),
-        certificate);
+        certificate,
+        Patience.ofThisMachine());
   }
 
   static WriteBehind.FlushPolicy flushPolicy(StorageSettings storage) {

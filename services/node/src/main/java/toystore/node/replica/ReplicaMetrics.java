@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
+import toystore.db.log.watch.Patience;
 import toystore.db.storage.Database;
 import toystore.node.DiskUsage;
 import toystore.node.metrics.MeasuredLog;
@@ -24,12 +25,14 @@ import toystore.protocol.message.NodeDetails;
  */
 final class ReplicaMetrics {
   private final MeterRegistry registry;
+  private final Patience patience;
   private final Timer commitTime;
   private final Timer syncTime;
   private final Timer applyTime;
   private final Set<String> peers = ConcurrentHashMap.newKeySet();
 
-  ReplicaMetrics(MeterRegistry registry) {
+  ReplicaMetrics(MeterRegistry registry, Patience patience) {
+    this.patience = patience;
     this.registry = registry;
     this.commitTime =
         step("commit", "Time until a command of this leader was committed and applied.");
@@ -57,6 +60,10 @@ final class ReplicaMetrics {
   /** Registers the gauges of the log. */
   void show(ReplicatedLog log) {
     gauge("toystore.raft.term", "The current term.", () -> log.status().term());
+    gauge(
+        "toystore.raft.patience.seconds",
+        "Time that this member adds to its timeouts, because a machine is slow.",
+        () -> patience.extraNanos() / 1e9);
     gauge(
         "toystore.raft.commit.index",
         "Index of the last entry that this member knows to be committed.",

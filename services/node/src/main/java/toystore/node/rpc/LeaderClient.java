@@ -224,7 +224,8 @@ public final class LeaderClient {
   private void probeOthers(GroupTarget silent) {
     try {
       var _ = search(silent);
-      Thread.sleep(PROBE_PAUSE);
+      // On a slow machine every call is late, and frequent probes would make it slower.
+      Thread.sleep(PROBE_PAUSE.plusNanos(caller.patience().extraNanos() / 4));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {

@@ -37,20 +37,23 @@ final class LeaderProbe {
   @Nullable GroupTarget find(@Nullable GroupTarget except) throws InterruptedException {
     List<GroupTarget> asked = targets.stream().filter(target -> !target.equals(except)).toList();
     BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+    Duration timeout = caller.patience().stretch(TIMEOUT);
+    long askedNanos = System.nanoTime();
     for (GroupTarget target : asked) {
       caller
-          .call(target.url() + ApiPaths.STATUS, null, TIMEOUT)
+          .call(target.url() + ApiPaths.STATUS, null, timeout)
           .whenComplete((reply, _) -> answers.add(new Answer(target, reply)));
     }
     // Takes the answers as they arrive, so that a silent node does not delay the result.
     for (int i = 0; i < asked.size(); i++) {
-      Answer answer = answers.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      Answer answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (answer == null) {
         break;
       }
       NodeReply reply = answer.reply();
       try {
         if (reply != null && reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class))) {
+          caller.patience().observeDelay(System.nanoTime() - askedNanos);
           return answer.from();
         }
       } catch (IOException e) {
@@ -62,14 +65,20 @@ final class LeaderProbe {
   }
 
   /**
-   * Whether one node reports within this time that it leads and is ready. The calling thread asks
-   * itself, so that the question waits behind no virtual threads.
+   * Whether one node reports within this time and the extra time that it leads and is ready. The
+   * calling thread asks itself, so that the question waits behind no virtual threads.
    */
   static boolean confirms(NodeCaller caller, GroupTarget target, Duration timeout)
       throws InterruptedException {
+    long askedNanos = System.nanoTime();
     try {
       NodeReply reply =
-          caller.send(target.url() + ApiPaths.STATUS, null, timeout, SilentNodePolicy.NONE);
+          caller.send(
+              target.url() + ApiPaths.STATUS,
+              null,
+              caller.patience().stretch(timeout),
+              SilentNodePolicy.NONE);
+      caller.patience().observeDelay(System.nanoTime() - askedNanos);
       return reply.ok() && leads(Json.fromJson(reply.body(), NodeStatus.class));
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "no status from " + target.name(), e);

@@ -19,6 +19,7 @@ import toystore.call.NodeAddress;
 import toystore.call.NodeCaller;
 import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
+import toystore.db.log.watch.Patience;
 import toystore.protocol.message.NodeReply;
 
 /**
@@ -60,6 +61,11 @@ public final class StampingCaller implements NodeCaller {
   StampingCaller(NodeCaller caller, LongSupplier nanos) {
     this.caller = caller;
     this.nanos = nanos;
+  }
+
+  @Override
+  public Patience patience() {
+    return caller.patience();
   }
 
   /** Only for GET requests, which change nothing and need no stamp. */

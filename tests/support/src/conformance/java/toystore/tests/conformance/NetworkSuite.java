@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +99,48 @@ public abstract class NetworkSuite {
           network.mend();
         }
       }
+    }
+  }
+
+  @Test
+  @DisplayName("On a crowded machine a silent leader keeps its role, until the machine is calm")
+  void crowdedMachineKeepsASilentLeader() throws IOException {
+    try (TestNetwork network = new TestNetwork();
+        TestGroup group =
+            TestGroup.of(engine, directory, 3).on(network).adaptingTimeouts().startAll()) {
+      group.awaitLeader(3);
+      group.submit(1);
+      group.awaitAllHave(List.of(1L));
+      group.setCrowded(true);
+      long term = group.awaitLeader(3).log().status().term();
+
+      network.silence(3);
+      await()
+          .during(group.settings(3).electionTimeoutMax().multipliedBy(3))
+          .until(
+              () ->
+                  group.member(3).log().leads()
+                      && Stream.of(1, 2)
+                          .allMatch(m -> group.member(m).log().status().term() == term));
+
+      group.setCrowded(false);
+      await().until(() -> group.member(1).log().leads() || group.member(2).log().leads());
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "On a crowded machine a leader whose process has ended is replaced without extra time")
+  void crowdedMachineReplacesAnEndedLeader() throws IOException {
+    try (TestGroup group = TestGroup.of(engine, directory, 3).adaptingTimeouts().startAll()) {
+      group.awaitLeader(3);
+      group.submit(1);
+      group.awaitAllHave(List.of(1L));
+      group.setCrowded(true);
+
+      group.stop(3);
+
+      group.submit(2);
     }
   }
 

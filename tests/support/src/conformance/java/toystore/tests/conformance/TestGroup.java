@@ -43,6 +43,7 @@ import toystore.db.log.Member;
 import toystore.db.log.MemberRejoin;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.watch.Patience;
 import toystore.tests.ports.TestPorts;
 import toystore.tls.CertificateFiles;
 import toystore.tls.ProcessCertificate;
@@ -92,6 +93,8 @@ public final class TestGroup implements AutoCloseable {
   private @Nullable TestNetwork network;
 
   private boolean patient;
+  private Duration longestExtraTime = Duration.ZERO;
+  private volatile boolean crowded;
 
   private CountDownLatch leadershipGate = new CountDownLatch(0);
 
@@ -177,6 +180,17 @@ public final class TestGroup implements AutoCloseable {
   public TestGroup withPatientLeader() {
     patient = true;
     return this;
+  }
+
+  /** Makes members that are started from now on adapt their timeouts to {@link #setCrowded}. */
+  public TestGroup adaptingTimeouts() {
+    longestExtraTime = TIMEOUT.multipliedBy(10);
+    return this;
+  }
+
+  /** Lets the members believe that their machine is so crowded that no timeout passes. */
+  public void setCrowded(boolean crowded) {
+    this.crowded = crowded;
   }
 
   /**
@@ -385,7 +399,8 @@ public final class TestGroup implements AutoCloseable {
         snapshotEntries,
         0,
         Long.MAX_VALUE,
-        certificate(member));
+        certificate(member),
+        new Patience(System::nanoTime, () -> crowded ? 1e6 : 0, longestExtraTime));
   }
 
   public void stop(int member) {

@@ -6,6 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import toystore.client.Deadline;
+import toystore.db.log.watch.Patience;
 
 /** The option {@code --wait-timeout}. Each command has its own default and its own help for it. */
 @Command
@@ -22,7 +23,12 @@ public final class WaitOption {
             .type(Duration.class)
             .converters(new SecondsConverter())
             .initialValue(Duration.ofSeconds(defaultSeconds))
-            .description("How long to wait until " + until + " (default: " + defaultSeconds + ").")
+            .description(
+                "How long to wait until "
+                    + until
+                    + " (default: "
+                    + defaultSeconds
+                    + ", and longer on a crowded machine).")
             .build();
   }
 
@@ -32,7 +38,11 @@ public final class WaitOption {
   }
 
   public Duration limit() {
-    return option.getValue();
+    Duration limit = option.getValue();
+    // Each second of patience stands for about four times as much work as the cores can do.
+    return option.originalStringValues().isEmpty()
+        ? limit.multipliedBy(1 + 2 * Patience.ofThisMachine().stretch(Duration.ZERO).toSeconds())
+        : limit;
   }
 
   /** The end of a wait that begins now. */

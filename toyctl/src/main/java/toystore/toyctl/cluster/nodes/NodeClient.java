@@ -11,6 +11,7 @@ import toystore.cluster.ProbeResult;
 import toystore.cluster.StatusClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.db.log.watch.Patience;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;
@@ -25,6 +26,7 @@ public final class NodeClient {
   private final ApiHttpClient http;
   private final StoreConfig config;
   private final StatusClient statuses;
+  private final Patience patience = Patience.ofThisMachine();
 
   public NodeClient(ApiHttpClient http, StoreConfig config) {
     this(http, config, new StatusClient(config));
@@ -52,10 +54,10 @@ public final class NodeClient {
 
   /**
    * Requests the status of a node. If the request fails, this method returns a result that
-   * describes the failure.
+   * describes the failure. On a crowded machine, it waits longer than the limit.
    */
   public ProbeResult probe(Node node, Duration limit) throws InterruptedException {
-    return statuses.probe(node, limit);
+    return statuses.probe(node, patience.stretch(limit));
   }
 
   /** Requests the status of all nodes at the same time. The results have the order of the nodes. */

@@ -106,8 +106,20 @@ public final class Patience {
     return timeout.plusNanos(extraNanos());
   }
 
+  /** Whether a wait has passed its timeout and the extra time. Costs nothing before the timeout. */
+  public boolean isOverdue(long waited, long timeout) {
+    return waited > timeout && waited > timeout + extraNanos();
+  }
+
   private synchronized long learned(long now) {
+    if (learned == 0) {
+      return 0;
+    }
     long left = (long) (learned * Math.pow(0.5, (double) (now - learnedAt) / HALF_LIFE));
-    return left < FORGOTTEN ? 0 : left;
+    if (left < FORGOTTEN) {
+      learned = 0;
+      return 0;
+    }
+    return left;
   }
 }

@@ -263,7 +263,8 @@ public final class Raft {
   private boolean grantPreVote(Member candidate, RequestVote request, boolean upToDate, long now) {
     boolean hasLeader =
         role == Role.LEADER
-            || (heardFromLeader && now - lastLeaderContact < electionTimeout.minNanos());
+            || (heardFromLeader
+                && now - lastLeaderContact < electionTimeout.trustNanos().getAsLong());
     if (hasLeader || request.term() <= term) {
       return false;
     }

@@ -80,7 +80,7 @@ public final class FollowerReplicator {
    * Closes the connection if a response is overdue. The leader must call this method periodically.
    */
   public void closeIfOverdue() {
-    sender.closeIfOverdue(TimeUnit.MILLISECONDS.toNanos(client.timeoutMs()));
+    sender.closeIfOverdue(client::isOverdue);
   }
 
   private void run() {

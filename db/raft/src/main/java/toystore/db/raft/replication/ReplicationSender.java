@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.transport.RaftConnection;
@@ -299,11 +300,11 @@ final class ReplicationSender {
    * Closes the connection if a response is overdue, even while another thread waits to send. Does
    * not block.
    */
-  void closeIfOverdue(long timeoutNanos) {
+  void closeIfOverdue(LongPredicate isOverdue) {
     long oldestSent = pipeline.oldestSent();
     long now = System.nanoTime();
     if (oldestSent != ReplicationPipeline.NONE
-        && Math.min(now - oldestSent, now - lastReceived) > timeoutNanos) {
+        && isOverdue.test(Math.min(now - oldestSent, now - lastReceived))) {
       LOG.log(Level.DEBUG, "a response of {0} is overdue", follower);
       close(connection);
     }

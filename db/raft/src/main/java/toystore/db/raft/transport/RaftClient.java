@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
+import toystore.db.log.watch.Patience;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.core.RequestVoteResponse;
@@ -35,6 +37,7 @@ public final class RaftClient implements Closeable {
 
   private final LogGroup group;
   private final int timeoutMs;
+  private final Patience patience;
   private final Supplier<MemberHistory> members;
   private final @Nullable SSLContext tls;
   private final Map<Member, Deque<RaftConnection>> idle = new ConcurrentHashMap<>();
@@ -47,20 +50,31 @@ public final class RaftClient implements Closeable {
   /**
    * Creates a client without connections.
    *
-   * @param timeoutMs how long a call waits for its response
+   * @param timeoutMs how long a call waits for its response, without the extra time of the patience
    * @param members returns the lists of members that this member knows
    * @param tls the certificates of this member, or null for connections without encryption
    */
   public RaftClient(
-      LogGroup group, int timeoutMs, Supplier<MemberHistory> members, @Nullable SSLContext tls) {
+      LogGroup group,
+      int timeoutMs,
+      Patience patience,
+      Supplier<MemberHistory> members,
+      @Nullable SSLContext tls) {
     this.group = group;
     this.timeoutMs = timeoutMs;
+    this.patience = patience;
     this.members = members;
     this.tls = tls;
   }
 
+  /** How long a call that begins now waits for its response. */
   public int timeoutMs() {
-    return timeoutMs;
+    return timeoutMs + (int) TimeUnit.NANOSECONDS.toMillis(patience.extraNanos());
+  }
+
+  /** Whether a response is overdue after this time. */
+  public boolean isOverdue(long waitedNanos) {
+    return patience.isOverdue(waitedNanos, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
   }
 
   /**
@@ -76,7 +90,7 @@ public final class RaftClient implements Closeable {
     try {
       RaftConnection connection =
           RaftConnection.open(
-              new InetSocketAddress(member.host(), member.port()), timeoutMs, greeting, tls);
+              new InetSocketAddress(member.host(), member.port()), timeoutMs(), greeting, tls);
       refused.remove(member);
       return connection;
     } catch (SSLException e) {
@@ -159,7 +173,7 @@ public final class RaftClient implements Closeable {
       throws IOException {
     boolean keep = false;
     try {
-      connection.receiveTimeout(timeoutMs);
+      connection.receiveTimeout(timeoutMs());
       connection.send(kind, request);
       Frame response = connection.receive();
       if (response.kind() != kind) {

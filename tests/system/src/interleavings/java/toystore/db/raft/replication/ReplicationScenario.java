@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import toystore.db.log.LogGroup;
 import toystore.db.log.Member;
+import toystore.db.log.watch.Patience;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftClient;
@@ -53,6 +54,7 @@ public final class ReplicationScenario implements RaceScenario {
             new RaftClient(
                 new LogGroup(GROUP, LEADER, MEMBERS),
                 1_000,
+                Patience.none(),
                 () -> MemberHistory.of(MEMBERS),
                 null)) {
       var _ = Actors.start("follower", () -> follow(listener));
