@@ -162,9 +162,10 @@ public final class OrderReader {
   }
 
   private NodeReply attempt(String replica, String path, Deadline deadline) throws Exception {
-    Duration limit = deadline.atMost(ATTEMPT_TIMEOUT);
+    Duration timeout = caller.patience().stretch(ATTEMPT_TIMEOUT);
+    Duration limit = deadline.atMost(timeout);
     // The caller has its own timer and its own exception, so the time tells a timeout.
-    Deadline slow = Deadline.in(ATTEMPT_TIMEOUT.dividedBy(2));
+    Deadline slow = Deadline.in(timeout.dividedBy(2));
     CompletableFuture<NodeReply> call = caller.call(replica + path, null, limit);
     try {
       NodeReply reply = call.get(limit.toMillis() + 1, TimeUnit.MILLISECONDS);

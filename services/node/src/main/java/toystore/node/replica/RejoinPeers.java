@@ -114,9 +114,8 @@ final class RejoinPeers implements MemberRejoin.Peers {
   private NodeReply ask(String member, String path) throws IOException {
     try {
       String url = config.url(config.node(member)) + path;
-      return caller
-          .call(url, null, STATUS_TIMEOUT)
-          .get(STATUS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      Duration timeout = caller.patience().stretch(STATUS_TIMEOUT);
+      return caller.call(url, null, timeout).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException(member + " does not answer", e);
     } catch (InterruptedException e) {

@@ -113,16 +113,17 @@ public final class AnnouncementServer implements NewGroupCheck.Announcements {
   @Override
   public boolean announceTo(String member) throws IOException {
     // A member that has files does not know this path.
+    Duration timeout = caller.patience().stretch(TIMEOUT);
     CompletableFuture<Boolean> answer =
         caller
-            .call(config.url(config.node(member)) + ownPath, null, TIMEOUT)
+            .call(config.url(config.node(member)) + ownPath, null, timeout)
             .thenApply(NodeReply::ok);
     try {
       // The member can announce itself and close its server while this call connects. Helidon may
       // then neither answer nor close the connection, so the announcement must also end this wait.
       return announcementOf(member)
           .applyToEither(answer, isNew -> isNew)
-          .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException(member + " does not answer", e);
     } catch (InterruptedException e) {
