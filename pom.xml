@@ -97,7 +97,8 @@
     <excluded.tests>slow,long</excluded.tests>
     <!-- The start-up caches cost more time than they save the few stores of the untagged tests. -->
     <train.skip>true</train.skip>
-    <!-- The slow tests run the long training. All tests together run the short one, because two of them make the long one. -->
+    <!-- -Pslow creates the caches with the long training, so that CI tests it. -Plong uses the short
+         training, because RatisCacheTest and ContainerImageTest run the long one themselves. -->
     <train.short>false</train.short>
   </properties>
 

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,12 +84,12 @@ class CatalogGroupTest {
         Random random = new Random(seed + i);
         clients.add(Thread.ofVirtual().start(() -> runClient(store, client, random)));
       }
+      lengthenLog(store, ENTRIES_UNTIL_DROP);
       String first = catalogLeader(store);
-      lengthenLog(store, first, ENTRIES_UNTIL_DROP);
       store.kill(first);
       assertThat(store.status().get("health").asText()).isIn("degraded", "no-quorum");
       awaitPurchases();
-      lengthenLog(store, catalogLeader(store), 2 * SNAPSHOT_ENTRIES);
+      lengthenLog(store, 2 * SNAPSHOT_ENTRIES);
       store.startNode(first);
 
       String next = catalogLeader(store);
@@ -200,25 +201,27 @@ class CatalogGroupTest {
         .asText();
   }
 
-  /** Makes the catalog log longer by this many entries, which change no data. */
-  private static void lengthenLog(TestStore store, String leader, int entries) throws Exception {
-    String fence = store.status(leader).get("url").asText() + "/fence";
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Callable<Integer>> writers =
-          Collections.nCopies(
-              WRITERS,
-              () -> {
-                for (int i = 0; i < entries / WRITERS; i++) {
-                  TestStore.Answer answer =
-                      store.send(
-                          HttpRequest.newBuilder(URI.create(fence))
-                              .POST(HttpRequest.BodyPublishers.noBody()));
-                  assertThat(answer.status()).isEqualTo(200);
-                }
-                return entries;
-              });
-      for (Future<Integer> done : threads.invokeAll(writers)) {
-        assertThat(done.get()).isEqualTo(entries);
+  /** Makes the catalog log longer by at least this many entries, which change no data. */
+  private static void lengthenLog(TestStore store, int entries) throws Exception {
+    AtomicInteger left = new AtomicInteger(entries);
+    // Leadership can move meanwhile, for example to the highest id.
+    while (left.get() > 0) {
+      URI fence = URI.create(store.status(catalogLeader(store)).get("url").asText() + "/fence");
+      Callable<Integer> writer =
+          () -> {
+            int status;
+            do {
+              status =
+                  store
+                      .send(HttpRequest.newBuilder(fence).POST(HttpRequest.BodyPublishers.noBody()))
+                      .status();
+            } while (status == 200 && left.decrementAndGet() > 0);
+            return status;
+          };
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        for (Future<Integer> last : threads.invokeAll(Collections.nCopies(WRITERS, writer))) {
+          assertThat(last.get()).isIn(200, 421, 503);
+        }
       }
     }
   }
