@@ -34,15 +34,13 @@ class ContainerImageTest {
       mount -t proc proc root/proc
       mount --rbind /dev root/dev
       ip link set lo up
-      inside() {
-        chroot --userspec=10001:10001 root /bin/env -i PATH=/opt/toystore/bin:/bin \\
-          JAVA_HOME=/opt/java "$@"
-      }
-      inside run-store &
+      # A function would run in a shell of its own, which would get the signal instead of the store.
+      inside="chroot --userspec=10001:10001 root /bin/env -i PATH=/opt/toystore/bin:/bin JAVA_HOME=/opt/java"
+      $inside run-store &
       store=$!
-      until inside toyctl --data /data buy Tux 1; do [[ $(jobs -r) ]]; sleep 1; done
-      inside toyctl --data /data --timeout 60 verify
-      inside toyctl --data /data doctor | grep 'start-up caches'
+      until $inside toyctl --data /data buy Tux 1; do [[ $(jobs -r) ]]; sleep 1; done
+      $inside toyctl --data /data --timeout 60 verify
+      $inside toyctl --data /data doctor | grep 'start-up caches'
       kill $store
       wait $store
       echo stopped

@@ -14,10 +14,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import toystore.db.log.files.DurableFiles;
 
 /** Creates the start-up cache of the engine ratis, which takes a minute. */
 @Tag("long")
+@Isolated("the training needs both cores, and other stores use the cache that this test deletes")
 class RatisCacheTest {
   private static final Path CACHE =
       Path.of(System.getProperty("toyctl.home"), "toyctl/target/dist/aot/ratis");
@@ -31,7 +33,11 @@ class RatisCacheTest {
       DurableFiles.deleteTree(CACHE);
       store.toyctl().run("up").succeeded();
       Map<Path, FileTime> created = filesOfTheCache();
-      assertThat(created).isNotEmpty();
+      assertThat(created)
+          .containsKeys(
+              CACHE.resolve("catalog.aot"),
+              CACHE.resolve("order.aot"),
+              CACHE.resolve("frontend.aot"));
       store.down();
       store.toyctl().run("up").succeeded();
       assertThat(filesOfTheCache()).isEqualTo(created);

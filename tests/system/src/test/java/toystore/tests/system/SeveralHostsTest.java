@@ -19,13 +19,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Follows {@code docs/operating/three-hosts.md} on three hosts, with the archive of the
  * distribution.
  */
 @Tag("long")
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Isolated("nine nodes need both cores")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class SeveralHostsTest {
   /** A command after the name of its host, and the output that the following lines show. */
   private static final Pattern COMMAND =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +121,7 @@ class WrongClockTest {
 
   /** Restarts nodes for every combination of nodes and wrong times, so this test takes minutes. */
   @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   @DisplayName(
       "The store sells after nodes were restarted with wrong clocks, and with corrected clocks")
   void nodesThatStartWithWrongClocksSell() throws Exception {

@@ -166,6 +166,10 @@ public final class AotCacheTraining {
     try (TrainingCertificates _ =
         config.security().encrypted() ? new TrainingCertificates(config) : null) {
       runStore();
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      // Half-written caches are large, and of no use.
+      caches.deleteWritten(names);
+      throw e;
     }
     // The old stamp must never describe a new cache.
     caches.deleteStamp();

@@ -155,6 +155,8 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
   public void deleteWritten(List<String> names) throws IOException {
     for (String name : names) {
       Files.deleteIfExists(written(name));
+      // A JVM that is killed leaves the record from which it would have made the cache.
+      Files.deleteIfExists(Path.of(written(name) + ".config"));
     }
   }
 
