@@ -6,12 +6,13 @@
 # returns freed native memory to the system every 5 s. It writes no file of performance counters,
 # which could delay a garbage collection while the disk is busy. It maps its start-up cache at a
 # fixed address, so that it need not copy the pages. A platform thread polls the sockets: the default
-# poller is a virtual thread, which waits behind the busy connections.
+# poller is a virtual thread, which waits behind the busy connections. The JVM looks for unused
+# locks once a second, not four times.
 common: >-
   -XX:+UseSerialGC -Xss512k -XX:TrimNativeHeapInterval=5000 -XX:-UsePerfData
   -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Djdk.pollerMode=1
   -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200
-  -XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=17
+  -XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=17 -XX:AsyncDeflationInterval=1000
 
 # A catalog or order node uses about 25 MB of its heap, and more with Ratis or with 100,000 products.
 # Each node itself starts garbage collections, so that its heap grows no larger than necessary.

@@ -15,6 +15,7 @@ import toystore.client.Deadline;
 import toystore.config.CatalogSettings;
 import toystore.node.metrics.Meters;
 import toystore.node.rpc.LeaderClient;
+import toystore.node.timer.RestingTimer;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
@@ -32,6 +33,11 @@ final class CatalogMaintenance implements AutoCloseable {
   private static final long MEMORY_CHECK_MS = 1_000;
   private static final Duration RESOLVE_INTERVAL = Duration.ofMillis(100);
   private static final Duration CLOCK_INTERVAL = Duration.ofMillis(100);
+
+  /** How soon a resting task notices a new hold or a new sale time. */
+  private static final Duration REST = Duration.ofMillis(500);
+
+  private static final Duration SHORTEST_PERIOD = Duration.ofMillis(50);
   private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
   private static final Duration CONNECTIONS_INTERVAL = Duration.ofSeconds(10);
 
@@ -57,8 +63,9 @@ final class CatalogMaintenance implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
 
   /** The other tasks can wait for the order leader, and must not delay an opening. */
-  private final ScheduledThreadPoolExecutor clockTimer =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("sale-clock").factory());
+  private final RestingTimer clockTimer;
+
+  private final RestingTimer resolveTimer;
 
   private static Counter doubtful(MeterRegistry metrics, String outcome) {
     return Meters.counter(
@@ -97,12 +104,24 @@ final class CatalogMaintenance implements AutoCloseable {
             2, Thread.ofPlatform().daemon().name("catalog-maintenance").factory());
     timer.scheduleWithFixedDelay(
         opening::releaseFirstProducts, MEMORY_CHECK_MS, MEMORY_CHECK_MS, TimeUnit.MILLISECONDS);
-    every(clockTimer, CLOCK_INTERVAL, "logging sale times", clock::advance);
+    this.clockTimer =
+        new RestingTimer(
+            "sale-clock",
+            CLOCK_INTERVAL,
+            REST,
+            () ->
+                runAsLeader("logging sale times", clock::advance)
+                    && state.isDue(clock.nowMs() + REST.toMillis()));
+    clockTimer.start();
     every(settings.restockInterval(), "restocking", this::restock);
-    every(
-        Collections.min(List.of(RESOLVE_INTERVAL, settings.doubtAfter().dividedBy(10))),
-        "resolving doubtful holds",
-        this::resolve);
+    Duration tenth = Collections.max(List.of(SHORTEST_PERIOD, settings.doubtAfter().dividedBy(10)));
+    this.resolveTimer =
+        new RestingTimer(
+            "doubtful-holds",
+            Collections.min(List.of(RESOLVE_INTERVAL, tenth)),
+            Collections.min(List.of(REST, tenth)),
+            () -> runAsLeader("resolving doubtful holds", this::resolve) && state.openHolds() > 0);
+    resolveTimer.start();
     every(METRICS_INTERVAL, "adding metrics", stock::addNewProducts);
     every(CONNECTIONS_INTERVAL, "keeping connections", publisher::keepConnections);
     every(settings.doubtAfter(), "accounting for orders", comparison::closeGaps);
@@ -115,25 +134,22 @@ final class CatalogMaintenance implements AutoCloseable {
   }
 
   private void every(Duration period, String name, Task task) {
-    every(timer, period, name, task);
+    long periodMs = Math.max(SHORTEST_PERIOD.toMillis(), period.toMillis());
+    timer.scheduleWithFixedDelay(
+        () -> runAsLeader(name, task), periodMs, periodMs, TimeUnit.MILLISECONDS);
   }
 
-  private void every(
-      ScheduledThreadPoolExecutor executor, Duration period, String name, Task task) {
-    long periodMs = Math.max(50, period.toMillis());
-    executor.scheduleWithFixedDelay(
-        () -> {
-          try {
-            if (opening.leads()) {
-              task.run();
-            }
-          } catch (Exception e) {
-            CatalogProposer.logUnlessDeposed(name, e);
-          }
-        },
-        periodMs,
-        periodMs,
-        TimeUnit.MILLISECONDS);
+  /** Returns false, without running the task, unless this node leads. */
+  private boolean runAsLeader(String name, Task task) {
+    if (!opening.leads()) {
+      return false;
+    }
+    try {
+      task.run();
+    } catch (Exception e) {
+      CatalogProposer.logUnlessDeposed(name, e);
+    }
+    return true;
   }
 
   private void restock() throws Exception {
@@ -185,6 +201,7 @@ final class CatalogMaintenance implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdown();
-    clockTimer.shutdown();
+    clockTimer.close();
+    resolveTimer.close();
   }
 }

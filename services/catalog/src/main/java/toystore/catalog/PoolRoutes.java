@@ -26,7 +26,7 @@ import toystore.tls.PeerRole;
 
 /** The endpoints at which the catalog leader shows pools, to clients and to the order leader. */
 final class PoolRoutes {
-  /** The order leader tells the lengths of the queues more often than this. */
+  /** While anybody waits, the order leader tells the lengths more often than this. */
   private static final Duration LENGTHS_PATIENCE = Duration.ofSeconds(1);
 
   private final Replica<CatalogState> replica;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import toystore.client.Deadline;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.message.NodeStatus;
 
@@ -17,6 +18,12 @@ final class PurchaseReadiness implements AutoCloseable {
   private static final long INTERVAL_UNTIL_READY_MS = 50;
   private static final long INTERVAL_MS = 500;
 
+  /**
+   * The renewals of the lease show that the catalog answers. In an idle store, the order leader has
+   * to be asked, which happens at every second check.
+   */
+  private static final Duration ORDERS_INTERVAL = Duration.ofMillis(750);
+
   /** A leader that is silent for a shorter time may only be slow, or this node may be. */
   private static final Duration PATIENCE = Duration.ofMillis(1_500);
 
@@ -28,6 +35,7 @@ final class PurchaseReadiness implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
   private volatile boolean ready;
   private volatile boolean wasReady;
+  private Deadline nextQuestion = Deadline.in(Duration.ZERO);
 
   PurchaseReadiness(LeaderClient catalog, LeaderClient orders, BooleanSupplier busy) {
     this.busy = busy;
@@ -46,7 +54,7 @@ final class PurchaseReadiness implements AutoCloseable {
     try {
       found =
           ready
-              ? catalog.stillReachesLeader(patience) && orders.stillReachesLeader(patience)
+              ? catalog.stillReachesLeader(patience) && stillReachesOrders(patience)
               : catalog.findLeader() && orders.findLeader();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -68,6 +76,14 @@ final class PurchaseReadiness implements AutoCloseable {
       timer.schedule(
           this::check, found ? INTERVAL_MS : INTERVAL_UNTIL_READY_MS, TimeUnit.MILLISECONDS);
     }
+  }
+
+  private boolean stillReachesOrders(Duration patience) throws InterruptedException {
+    if (!nextQuestion.passed()) {
+      return true;
+    }
+    nextQuestion = Deadline.in(ORDERS_INTERVAL);
+    return orders.stillReachesLeader(patience);
   }
 
   boolean ready() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +35,31 @@ record StoreReader(
     RestoreReader restoreReader,
     LeaderClient catalog,
     CheckoutMetrics checkouts,
-    Duration timeout)
+    Duration timeout,
+    AtomicReference<Deadline> monitoredUntil)
     implements StreamSources {
   /** How long each node may take to report its status. A page shows a failure within 2 s. */
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(800);
+
+  /** Longer than the usual times between two scrapes of Prometheus. */
+  private static final Duration MONITORED_FOR = Duration.ofMinutes(2);
+
+  StoreReader(
+      ClusterReader nodes,
+      OrderReader orders,
+      RestoreReader restoreReader,
+      LeaderClient catalog,
+      CheckoutMetrics checkouts,
+      Duration timeout) {
+    this(
+        nodes,
+        orders,
+        restoreReader,
+        catalog,
+        checkouts,
+        timeout,
+        new AtomicReference<>(Deadline.in(Duration.ZERO)));
+  }
 
   /**
    * Creates the reader of the statuses of all nodes.
@@ -58,8 +80,14 @@ record StoreReader(
 
   /** The last verdict as 1 or 0, or NaN before the first one. */
   double canBuy() {
+    monitoredUntil.set(Deadline.in(MONITORED_FOR));
     ClusterState state = nodes.latest();
     return state == null ? Double.NaN : Boolean.TRUE.equals(state.verdict().canBuy()) ? 1 : 0;
+  }
+
+  @Override
+  public boolean isMonitored() {
+    return !monitoredUntil.get().passed();
   }
 
   @Override

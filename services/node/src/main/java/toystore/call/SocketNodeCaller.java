@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ import toystore.protocol.message.NodeReply;
  */
 public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   private static final long GUARD_INTERVAL_MS = 200;
+
+  /** The time until the next check if the guard has found no exchange in progress. */
+  private static final long GUARD_REST_MS = 1_000;
 
   /** The connections to one node. */
   private static final class Callee {
@@ -79,8 +83,18 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     guard =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("call-guard").factory());
-    guard.scheduleWithFixedDelay(
-        this::closeOverdue, GUARD_INTERVAL_MS, GUARD_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    guard.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    scheduleGuard();
+  }
+
+  private void scheduleGuard() {
+    guard.schedule(
+        () -> {
+          closeOverdue();
+          scheduleGuard();
+        },
+        busy.isEmpty() ? GUARD_REST_MS : GUARD_INTERVAL_MS,
+        TimeUnit.MILLISECONDS);
   }
 
   /**

@@ -57,7 +57,8 @@ final class NodeListMonitor implements AutoCloseable {
     this.settings = settings;
     this.config = config;
     this.onChange = onChange;
-    this.thread = Thread.ofVirtual().name("node-list").start(this::run);
+    // Each sleep of a virtual thread would wake several other threads.
+    this.thread = Thread.ofPlatform().daemon().name("node-list").start(this::run);
   }
 
   /**

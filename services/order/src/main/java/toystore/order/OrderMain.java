@@ -136,9 +136,16 @@ public final class OrderMain {
     bindMetrics(node.metrics(), replica);
     Duration timeout = config.http().requestDeadline();
     ClientKeys keys = new ClientKeys(log, config.security().encrypted());
-    LeaderTasks tasks = node.onStop("leader tasks", new LeaderTasks(replica.log()));
+    LeaderTasks tasks = node.onStop("leader tasks", new LeaderTasks(replica.log()::leads));
+    replica.onLeadership(tasks);
+    proposer.afterEachChange(tasks::wake);
     LevelUpgrade upgrade = new LevelUpgrade(log.journal(), proposer, peers, node::config);
-    tasks.repeat(() -> upgrade.tryToRaise(FeatureLevel.NEWEST), () -> {});
+    tasks.repeat(
+        () -> {
+          upgrade.tryToRaise(FeatureLevel.NEWEST);
+          return log.journal().level() < FeatureLevel.NEWEST;
+        },
+        () -> {});
 
     BasketClient baskets = new BasketClient(catalog, holds, log.journal());
     replica.onLeadership(baskets);

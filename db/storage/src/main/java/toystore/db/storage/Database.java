@@ -160,6 +160,11 @@ public final class Database implements AutoCloseable {
         connection -> WriterConnection.store(connection).compact(TARGET_FILL_PERCENT, maxBytes));
   }
 
+  /** The number of transactions since the file was opened. A call of {@link #compact} is one. */
+  public long commits() {
+    return writer.commits();
+  }
+
   /** Runs a query whose result is a single number, and returns this number. */
   public static long queryNumber(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The only thread that writes an H2 file. This platform thread runs every COMMIT, CHECKPOINT and
@@ -29,6 +30,8 @@ final class WriterThread {
    * Whether this thread rejects all further transactions. Only the writer thread uses this field.
    */
   private boolean closed;
+
+  private final AtomicLong commits = new AtomicLong();
 
   private WriterThread(
       H2File file,
@@ -113,7 +116,12 @@ final class WriterThread {
       }
       return;
     }
+    commits.incrementAndGet();
     done.complete(result);
+  }
+
+  long commits() {
+    return commits.get();
   }
 
   /** Queues a sync of the file, which makes all earlier transactions durable. */

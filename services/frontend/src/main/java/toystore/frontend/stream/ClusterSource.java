@@ -31,6 +31,7 @@ final class ClusterSource implements StateSource {
   private final PurchaseSamples samples = new PurchaseSamples();
   private @Nullable List<Object> sentFacts;
   private long sentMs;
+  private boolean calm;
 
   ClusterSource(Callable<ClusterState> reader) {
     this.reader = reader;
@@ -48,7 +49,8 @@ final class ClusterSource implements StateSource {
       recent.addLast(change);
     }
     List<Object> facts = facts(state);
-    boolean stateDue = !facts.equals(sentFacts) || Math.abs(state.timeMs() - sentMs) >= MAX_AGE_MS;
+    calm = facts.equals(sentFacts);
+    boolean stateDue = !calm || Math.abs(state.timeMs() - sentMs) >= MAX_AGE_MS;
     if (stateDue) {
       sentFacts = facts;
       sentMs = state.timeMs();
@@ -63,6 +65,11 @@ final class ClusterSource implements StateSource {
                     SseEvent.of("cluster", state),
                     SseEvent.of("changes", new Changes(true, all)))),
         () -> encodeChanges(stateDue ? state : null, changes));
+  }
+
+  /** Whether the last read found the same facts as the one before. */
+  boolean isCalm() {
+    return calm;
   }
 
   private static byte[] encodeChanges(@Nullable ClusterState state, List<ClusterChange> changes) {

@@ -23,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import toystore.frontend.http.OrderView;
@@ -56,6 +57,9 @@ public final class EventStreams implements AutoCloseable {
    * crash shows what happened before.
    */
   private static final Duration IDLE_CLUSTER_INTERVAL = Duration.ofMillis(1_500);
+
+  /** The same while nothing happens in the store, and no alert depends on the state. */
+  private static final Duration CALM_CLUSTER_INTERVAL = Duration.ofSeconds(5);
 
   /**
    * The pause after each write. Events that arrive in the meantime are sent together, because a
@@ -158,11 +162,15 @@ public final class EventStreams implements AutoCloseable {
     }
     this.free = new Semaphore(limits.streams());
     addFeed(Topic.PRODUCTS, PAGE_INTERVAL, null, new ProductSource(sources::products));
+    ClusterSource cluster = new ClusterSource(sources::glanceAtCluster);
     addFeed(
         Topic.CLUSTER,
         CLUSTER_INTERVAL,
-        IDLE_CLUSTER_INTERVAL,
-        new ClusterSource(sources::glanceAtCluster));
+        () ->
+            cluster.isCalm() && !sources.isMonitored()
+                ? CALM_CLUSTER_INTERVAL
+                : IDLE_CLUSTER_INTERVAL,
+        cluster);
     addFeed(Topic.VERDICT, CLUSTER_INTERVAL, null, new VerdictSource(sources::glanceAtCluster));
     addFeed(
         Topic.ORDERS,
@@ -172,13 +180,16 @@ public final class EventStreams implements AutoCloseable {
   }
 
   private void addFeed(
-      Topic topic, Duration interval, @Nullable Duration idleInterval, StateSource source) {
+      Topic topic,
+      Duration interval,
+      @Nullable Supplier<Duration> idleInterval,
+      StateSource source) {
     feeds.put(
         topic,
         new StateFeed(
             topic.toString(),
             pace.apply(interval),
-            idleInterval == null ? null : pace.apply(idleInterval),
+            idleInterval == null ? null : () -> pace.apply(idleInterval.get()),
             memory,
             () -> {
               awaitFreeMemory();

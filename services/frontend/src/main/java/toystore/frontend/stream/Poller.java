@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.FailureText;
 
@@ -35,7 +36,7 @@ final class Poller implements AutoCloseable {
 
   private final String name;
   private final Duration interval;
-  private final @Nullable Duration idleInterval;
+  private final @Nullable Supplier<Duration> idleInterval;
   private final BooleanSupplier needed;
   private final Task task;
   private final Semaphore wakeUps = new Semaphore(0);
@@ -63,7 +64,7 @@ final class Poller implements AutoCloseable {
   Poller(
       String name,
       Duration interval,
-      @Nullable Duration idleInterval,
+      @Nullable Supplier<Duration> idleInterval,
       BooleanSupplier needed,
       Task task) {
     this.name = name;
@@ -114,7 +115,7 @@ final class Poller implements AutoCloseable {
       wakeUps.acquire();
       return true;
     }
-    return wakeUps.tryAcquire(idleInterval.toMillis(), TimeUnit.MILLISECONDS);
+    return wakeUps.tryAcquire(idleInterval.get().toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private long pauseMs(long tookNanos) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ final class StateFeed implements AutoCloseable {
   StateFeed(
       String name,
       Duration interval,
-      @Nullable Duration idleInterval,
+      @Nullable Supplier<Duration> idleInterval,
       EventMemory memory,
       StateSource source) {
     this.memory = memory;

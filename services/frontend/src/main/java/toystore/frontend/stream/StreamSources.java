@@ -36,4 +36,9 @@ public interface StreamSources {
   default ClusterState glanceAtCluster() throws Exception {
     return cluster();
   }
+
+  /** Whether a monitoring system reads metrics that follow {@link #glanceAtCluster}. */
+  default boolean isMonitored() {
+    return false;
+  }
 }

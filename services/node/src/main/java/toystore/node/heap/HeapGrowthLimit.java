@@ -4,6 +4,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +24,11 @@ public final class HeapGrowthLimit implements AutoCloseable {
 
   private static final long INTERVAL_MS = 1_000;
 
-  /** Only the serial garbage collector has a memory pool with this name. */
-  private static final String OLD_GENERATION = "Tenured Gen";
+  /** Only the serial garbage collector has this pool. Finding it costs more than a whole check. */
+  private static final Optional<MemoryPoolMXBean> OLD_GENERATION =
+      ManagementFactory.getMemoryPoolMXBeans().stream()
+          .filter(pool -> pool.getName().equals("Tenured Gen"))
+          .findFirst();
 
   /** A process counts as busy for this number of checks after the JVM has collected garbage. */
   static final int BUSY_CHECKS = 5;
@@ -58,9 +62,7 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * <p>During a rush at this entrance, the heap is large instead ({@link RushHeap}).
    */
   public static HeapGrowthLimit startWith(Entrance entrance) {
-    boolean serial =
-        ManagementFactory.getMemoryPoolMXBeans().stream()
-            .anyMatch(pool -> pool.getName().equals(OLD_GENERATION));
+    boolean serial = OLD_GENERATION.isPresent();
     RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
     HeapGrowthLimit limit = start(() -> 0, rush::check);
     entrance.whenRushBegins(() -> limit.timer.execute(rush::check));
@@ -96,12 +98,7 @@ public final class HeapGrowthLimit implements AutoCloseable {
 
   /** The number of bytes in the old generation of the serial garbage collector, or 0. */
   static long oldGenerationBytes() {
-    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      if (pool.getName().equals(OLD_GENERATION)) {
-        return pool.getUsage().getUsed();
-      }
-    }
-    return 0;
+    return OLD_GENERATION.map(pool -> pool.getUsage().getUsed()).orElse(0L);
   }
 
   /** Collects garbage if the old generation contains twice as much as after the last collection. */

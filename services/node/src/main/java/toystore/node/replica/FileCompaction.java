@@ -1,12 +1,13 @@
 package toystore.node.replica;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import toystore.db.storage.Database;
+import toystore.node.timer.RestingTimer;
 
 /**
  * Compacts an H2 file in small steps. In a node, H2 writes each commit to the file at once, and
@@ -28,12 +29,20 @@ final class FileCompaction implements AutoCloseable {
   static final int MAX_SMALL_STEPS = 2_400;
 
   private static final System.Logger LOG = System.getLogger(FileCompaction.class.getName());
-  private static final long INTERVAL_MS = 250;
-  private static final long FIRST_STEP_MS = 5_000;
+  private static final Duration INTERVAL = Duration.ofMillis(250);
+
+  /** An idle file still gets steps, because H2 frees replaced data only after a later sync. */
+  private static final Duration REST = Duration.ofSeconds(5);
 
   private final IntFunction<CompletableFuture<Boolean>> compact;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("compaction").factory());
+  private final LongSupplier commits;
+  private final RestingTimer timer = new RestingTimer("compaction", INTERVAL, REST, this::step);
+
+  private long commitsAfterStep;
+
+  /** Whether the last large step has rewritten nothing, and the file has not changed since. */
+  private boolean finished;
+
   private int idleSteps;
   private int smallSteps;
 
@@ -41,39 +50,54 @@ final class FileCompaction implements AutoCloseable {
    * Creates a compaction that takes no steps by itself.
    *
    * @param compact see {@link Database#compact}
+   * @param commits see {@link Database#commits}
    */
-  FileCompaction(IntFunction<CompletableFuture<Boolean>> compact) {
+  FileCompaction(IntFunction<CompletableFuture<Boolean>> compact, LongSupplier commits) {
     this.compact = compact;
+    this.commits = commits;
   }
 
   /** Compacts a file in the background until the result is closed. */
   static FileCompaction start(Database database) {
-    FileCompaction compaction = new FileCompaction(database::compact);
-    compaction.timer.scheduleWithFixedDelay(
-        compaction::step, FIRST_STEP_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    FileCompaction compaction = new FileCompaction(database::compact, database::commits);
+    compaction.timer.start();
     return compaction;
   }
 
-  /** Takes one step and waits for it, so that steps do not pile up behind a slow disk. */
-  void step() {
+  /**
+   * Takes one step and waits for it, so that steps do not pile up behind a slow disk.
+   *
+   * @return whether further steps may find something to rewrite
+   */
+  boolean step() {
     try {
-      idleSteps = compact.apply(SMALL_STEP_BYTES).join() ? 0 : idleSteps + 1;
+      idleSteps = rewrite(SMALL_STEP_BYTES) ? 0 : idleSteps + 1;
       smallSteps++;
       if (idleSteps == IDLE_STEPS || smallSteps == MAX_SMALL_STEPS) {
         idleSteps = 0;
         smallSteps = 0;
-        var _ = compact.apply(LARGE_STEP_BYTES).join();
+        finished = !rewrite(LARGE_STEP_BYTES);
       }
     } catch (CompletionException e) {
       // Unless the node is stopping, it halts, because the writer thread also reports this failure.
-      if (!timer.isShutdown()) {
+      if (!timer.isClosed()) {
         LOG.log(Level.WARNING, "cannot compact the database", e.getCause());
       }
     }
+    return !finished;
+  }
+
+  private boolean rewrite(int bytes) {
+    boolean rewritten = compact.apply(bytes).join();
+    long now = commits.getAsLong();
+    // The step itself is one commit.
+    finished &= !rewritten && now == commitsAfterStep + 1;
+    commitsAfterStep = now;
+    return rewritten;
   }
 
   @Override
   public void close() {
-    timer.shutdown();
+    timer.close();
   }
 }

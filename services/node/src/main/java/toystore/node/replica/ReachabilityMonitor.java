@@ -55,7 +55,12 @@ public final class ReachabilityMonitor implements AutoCloseable, LeadershipListe
         new ReachabilityMonitor(
             replica.log()::setAbleToServe,
             List.of(
-                unlessAlone(node, () -> new Service(otherName, other::leaderAnswers)),
+                unlessAlone(
+                    node,
+                    () ->
+                        new Service(
+                            otherName,
+                            () -> other.hasAnsweredWithin(INTERVAL) || other.leaderAnswers())),
                 unlessAlone(
                     node,
                     () -> anyNode("the front ends", caller, node.config().urls(Role.FRONTEND)))),

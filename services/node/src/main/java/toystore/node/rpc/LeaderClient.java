@@ -297,6 +297,11 @@ public final class LeaderClient {
         || findLeader();
   }
 
+  /** Whether the leader has answered a call within this time, and the last search found one. */
+  public boolean hasAnsweredWithin(Duration time) {
+    return !searchFailed && leader != null && System.nanoTime() - answeredNanos < time.toNanos();
+  }
+
   /** Like {@link #findLeader}, but asks the others only if the known leader does not confirm. */
   public boolean leaderAnswers() throws InterruptedException {
     GroupTarget known = leader;

@@ -9,6 +9,8 @@ import static toystore.node.replica.FileCompaction.SMALL_STEP_BYTES;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,12 +28,39 @@ class FileCompactionTest {
             bytes -> {
               sizes.add(bytes);
               return CompletableFuture.completedFuture(rewrites.test(sizes.size()));
-            })) {
+            },
+            sizes::size)) {
       for (int step = 0; step < steps; step++) {
         compaction.step();
       }
     }
     return sizes;
+  }
+
+  @Test
+  @DisplayName("After a large step without progress, the steps rest until the file changes")
+  void restsUntilTheFileChanges() {
+    AtomicLong commits = new AtomicLong();
+    AtomicBoolean garbage = new AtomicBoolean();
+    try (FileCompaction compaction =
+        new FileCompaction(
+            _ -> {
+              commits.incrementAndGet();
+              return CompletableFuture.completedFuture(garbage.getAndSet(false));
+            },
+            commits::get)) {
+      for (Runnable change : List.<Runnable>of(commits::incrementAndGet, () -> garbage.set(true))) {
+        for (int step = 0; step < IDLE_STEPS; step++) {
+          compaction.step();
+        }
+        assertThat(compaction.step()).isFalse();
+
+        change.run();
+
+        assertThat(compaction.step()).isTrue();
+        assertThat(compaction.step()).isTrue();
+      }
+    }
   }
 
   @Test

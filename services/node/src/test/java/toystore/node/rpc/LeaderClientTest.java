@@ -127,6 +127,23 @@ class LeaderClientTest {
   }
 
   @Test
+  @DisplayName("A recent answer saves a probe, unless a later search has found no leader")
+  void recentAnswerCountsUntilASearchFails() throws InterruptedException {
+    Replicas replicas = new Replicas(Node.FOLLOWS, Node.FOLLOWS, Node.LEADS);
+    LeaderClient client = client(replicas);
+    Duration day = Duration.ofDays(1);
+    assertThat(client.hasAnsweredWithin(day)).isFalse();
+
+    assertThat(call(client).ok()).isTrue();
+    assertThat(client.hasAnsweredWithin(day)).isTrue();
+    assertThat(client.hasAnsweredWithin(Duration.ZERO)).isFalse();
+
+    replicas.nodes.put("order-3", Node.DEAD);
+    assertThat(client.findLeader()).isFalse();
+    assertThat(client.hasAnsweredWithin(day)).isFalse();
+  }
+
+  @Test
   @DisplayName(
       "The first call goes to the node with the highest id; later calls go to the known leader")
   void callsHighestIdFirstAndRemembersIt() {

@@ -54,7 +54,7 @@ public final class CheckoutMaintenance {
     tasks.repeat(() -> update(catalog), returning::clear);
   }
 
-  private void update(BasketClient catalog) throws Exception {
+  private boolean update(BasketClient catalog) throws Exception {
     if (journal.endsWithRestore()) {
       proposer.beginJournal(TIMEOUT);
     }
@@ -63,9 +63,10 @@ public final class CheckoutMaintenance {
       catalog.update(Deadline.in(TIMEOUT));
       returning.headMap(catalog.followed(), true).clear();
     }
+    return false;
   }
 
-  private void expire() throws Exception {
+  private boolean expire() throws Exception {
     if (checkouts.openCount() > 0 && proposer.timeMs() - proposer.reachedTimeMs() >= LOG_TIME_MS) {
       var _ = proposer.fence(TIMEOUT);
     }
@@ -92,6 +93,7 @@ public final class CheckoutMaintenance {
       last = due.getLast();
     }
     returning.remove(Long.MAX_VALUE);
+    return checkouts.openCount() > 0;
   }
 
   /** How long ago the oldest deadline has passed whose units are not back, in seconds. */

@@ -6,14 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import toystore.client.Deadline;
 import toystore.config.BatchSettings;
 import toystore.node.replica.LogClock;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
+import toystore.node.timer.RestingTimer;
 import toystore.order.log.leader.HoldIds;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.TimeOrderedIds;
@@ -30,7 +29,10 @@ import toystore.protocol.message.NodeReply;
  * the catalog asks the order log to resolve it (step 7 of a purchase).
  */
 public final class HoldClient implements HoldIds, AutoCloseable {
-  private static final long OUTCOME_PERIOD_MS = 100;
+  private static final Duration OUTCOME_PERIOD = Duration.ofMillis(100);
+
+  /** Each outcome wakes the timer, so it need not look by itself. */
+  private static final Duration REST = Duration.ofHours(1);
 
   /** Maximum number of outcomes of each kind that are kept while the catalog is unreachable. */
   private static final int MAX_OUTCOMES = 4096;
@@ -43,7 +45,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
   private final TimeOrderedIds holdIds = new TimeOrderedIds();
   private final Duration outcomeTimeout;
   private final Batcher<DeadlineItem<Hold>, Hold.Answer> holds;
-  private final ScheduledThreadPoolExecutor timer;
+  private final RestingTimer timer;
 
   private final Object lock = new Object();
   private List<Hold.Settled> settled = new ArrayList<>();
@@ -65,11 +67,8 @@ public final class HoldClient implements HoldIds, AutoCloseable {
             2,
             DeadlineItem::isWanted,
             this::send);
-    this.timer =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("hold-outcomes").factory());
-    timer.scheduleWithFixedDelay(
-        this::sendOutcomes, OUTCOME_PERIOD_MS, OUTCOME_PERIOD_MS, TimeUnit.MILLISECONDS);
+    this.timer = new RestingTimer("hold-outcomes", OUTCOME_PERIOD, REST, this::sendOutcomes);
+    timer.start();
   }
 
   /**
@@ -121,6 +120,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
         settled.add(hold);
       }
     }
+    timer.wake();
   }
 
   /** Reports that no order can ever refer to this hold. */
@@ -130,6 +130,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
         released.add(holdId);
       }
     }
+    timer.wake();
   }
 
   private Hold.Report takeOutcomes() {
@@ -156,10 +157,10 @@ public final class HoldClient implements HoldIds, AutoCloseable {
     }
   }
 
-  private void sendOutcomes() {
+  private boolean sendOutcomes() {
     Hold.Report outcomes = takeOutcomes();
     if (outcomes.isEmpty()) {
-      return;
+      return false;
     }
     try {
       post(new Hold.Batch(List.of(), outcomes), Deadline.in(outcomeTimeout));
@@ -172,6 +173,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
                   + " settled holds; the catalog will ask for their outcomes: "
                   + e);
     }
+    return true;
   }
 
   private List<Hold.Answer> post(Hold.Batch batch, Deadline deadline) throws IOException {
@@ -188,7 +190,7 @@ public final class HoldClient implements HoldIds, AutoCloseable {
   /** Closes this client without sending the remaining outcomes. The catalog will ask for them. */
   @Override
   public void close() {
-    timer.shutdown();
+    timer.close();
     holds.close();
   }
 }

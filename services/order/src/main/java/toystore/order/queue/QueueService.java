@@ -40,7 +40,7 @@ public final class QueueService implements Queues {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** How often the catalog is asked while nobody waits. */
+  /** The shortest time between two questions to the catalog while nobody waits. */
   private static final long IDLE_POLL_MS = 500;
 
   private static final int SEED_BYTES = 32;
@@ -99,6 +99,7 @@ public final class QueueService implements Queues {
           while (more && !tasks.isClosed()) {
             more = poll();
           }
+          return !room.queues().isEmpty();
         },
         this::follow);
   }

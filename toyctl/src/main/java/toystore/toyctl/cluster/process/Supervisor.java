@@ -5,9 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.ConfigException;
@@ -17,6 +20,7 @@ import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.datadir.MonitoringData;
 import toystore.toyctl.cluster.datadir.NodeLog;
+import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
@@ -27,6 +31,11 @@ import toystore.toyctl.cluster.datadir.RunFiles;
  */
 public final class Supervisor {
   private static final Duration POLL = Duration.ofMillis(100);
+
+  /** While all nodes run, only their processes are watched, and the files are read this rarely. */
+  private static final Duration REST = Duration.ofSeconds(1);
+
+  private static final Duration RESTING_POLL = Duration.ofMillis(200);
 
   /** How long a restart may wait for the lock of the data directory. */
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
@@ -86,11 +95,13 @@ public final class Supervisor {
   public void run(long ownPid) throws InterruptedException {
     String failure = "";
     while (true) {
+      List<ProcessHandle> running = List.of();
       try {
         if (runs.supervisor().map(RunFile::pid).filter(pid -> pid == ownPid).isEmpty()) {
           return;
         }
         checkAll();
+        running = processesIfAllRun();
         MonitoringData.rotateLogs(data, logs);
         failure = "";
       } catch (IOException | UncheckedIOException | ToyctlException e) {
@@ -101,8 +112,33 @@ public final class Supervisor {
           failure = reason;
         }
       }
-      Thread.sleep(POLL);
+      rest(running);
     }
+  }
+
+  /** The processes of the nodes that should run, or none if one of them has ended. */
+  private List<ProcessHandle> processesIfAllRun() throws IOException {
+    List<Optional<ProcessHandle>> processes =
+        runs.nodes().stream()
+            .flatMap(node -> Stream.ofNullable(histories.get(node)))
+            .flatMap(history -> Stream.ofNullable(history.process))
+            .map(RunFile::process)
+            .toList();
+    return processes.contains(Optional.empty())
+        ? List.of()
+        : processes.stream().map(Optional::orElseThrow).toList();
+  }
+
+  /** Java has no event for the end of a process that is not a child, so this method polls. */
+  private static void rest(List<ProcessHandle> running) throws InterruptedException {
+    if (running.isEmpty()) {
+      Thread.sleep(POLL);
+      return;
+    }
+    Deadline end = Deadline.in(REST);
+    do {
+      Thread.sleep(RESTING_POLL);
+    } while (!end.passed() && running.stream().allMatch(ProcessLiveness::isAlive));
   }
 
   private void checkAll() throws IOException, InterruptedException {

@@ -1,59 +1,86 @@
 package toystore.order.log.leader;
 
 import java.lang.System.Logger.Level;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import toystore.db.log.ReplicatedLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import toystore.node.replica.LeadershipListener;
+import toystore.node.timer.RestingTimer;
 import toystore.protocol.api.ApiException;
 
-/** The periodic work of the order leader. Each task has a thread, so none delays another. */
-public final class LeaderTasks implements AutoCloseable {
+/**
+ * The periodic work of the order leader. Each task has a thread, so none delays another. A task
+ * without work runs once a second, until a proposal or a change of leadership wakes it.
+ */
+public final class LeaderTasks implements LeadershipListener, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LeaderTasks.class.getName());
-  private static final long PERIOD_MS = 100;
+  private static final Duration PERIOD = Duration.ofMillis(100);
+  private static final Duration REST = Duration.ofSeconds(1);
 
   /** A task that fails is tried again after the period. */
   @FunctionalInterface
   public interface Task {
-    void run() throws Exception;
+    /** Returns whether work can become due without a new entry in the log. */
+    boolean run() throws Exception;
   }
 
-  private final ReplicatedLog replicated;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(
-          0, Thread.ofPlatform().daemon().name("leader-tasks").factory());
+  private final BooleanSupplier leads;
+  private final List<RestingTimer> timers = new CopyOnWriteArrayList<>();
+  private volatile boolean closed;
 
-  public LeaderTasks(ReplicatedLog replicated) {
-    this.replicated = replicated;
+  public LeaderTasks(BooleanSupplier leads) {
+    this.leads = leads;
   }
 
-  /** Runs one task ten times a second while this replica leads, and the other one otherwise. */
-  public void repeat(Task leading, Task following) {
-    timer.setCorePoolSize(timer.getCorePoolSize() + 1);
-    timer.scheduleWithFixedDelay(
-        () -> run(replicated.leads() ? leading : following),
-        PERIOD_MS,
-        PERIOD_MS,
-        TimeUnit.MILLISECONDS);
+  /** Runs one task up to ten times a second while this replica leads, and the other otherwise. */
+  public void repeat(Task leading, Runnable following) {
+    RestingTimer timer =
+        new RestingTimer("leader-tasks", PERIOD, REST, () -> run(leading, following));
+    timers.add(timer);
+    timer.wake();
+    timer.start();
   }
 
-  private static void run(Task task) {
+  private boolean run(Task leading, Runnable following) {
     try {
-      task.run();
+      if (leads.getAsBoolean()) {
+        return leading.run();
+      }
+      following.run();
+      return false;
     } catch (Exception e) {
       // A missing leader has its own messages.
       boolean unexpected = e instanceof RuntimeException && !(e instanceof ApiException);
       LOG.log(
           unexpected ? Level.WARNING : Level.DEBUG, "work of the leader will be tried again", e);
+      return true;
     }
+  }
+
+  /** Makes all tasks run within their period. Never blocks. */
+  public void wake() {
+    timers.forEach(RestingTimer::wake);
+  }
+
+  @Override
+  public void leadershipStarted(long term) {
+    wake();
+  }
+
+  @Override
+  public void leadershipEnded() {
+    wake();
   }
 
   /** Tells a long task to end. */
   public boolean isClosed() {
-    return timer.isShutdown();
+    return closed;
   }
 
   @Override
   public void close() {
-    timer.shutdown();
+    closed = true;
+    timers.forEach(RestingTimer::close);
   }
 }

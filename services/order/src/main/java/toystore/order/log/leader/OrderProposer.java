@@ -37,10 +37,17 @@ public final class OrderProposer {
   /** Each completes with the outcome of a submitted command other than a fence. */
   private final Set<CompletableFuture<Boolean>> undecided = ConcurrentHashMap.newKeySet();
 
+  private volatile Runnable afterChange = () -> {};
+
   public OrderProposer(OrderLog log, ReplicatedLog replicated, MeterRegistry metrics) {
     this.log = log;
     this.replicated = replicated;
     this.batchSizes = new BatchSizes(metrics, "orders", "log");
+  }
+
+  /** Sets what runs when a command other than a fence has an outcome. It must not block. */
+  public void afterEachChange(Runnable listener) {
+    afterChange = listener;
   }
 
   /** Counts the orders of all features. */
@@ -218,6 +225,7 @@ public final class OrderProposer {
         (_, _) -> {
           undecided.remove(decided);
           decided.complete(true);
+          afterChange.run();
         });
   }
 
