@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import toystore.lab.check.LatencySummary;
 import toystore.lab.report.PurchaseChart;
 import toystore.lab.report.ReportPage;
@@ -17,6 +18,7 @@ import toystore.lab.report.ReportPage.Section;
  * @param effects what clients noticed of each injected fault, in the order of the injection
  * @param impossible the kinds of faults that this machine does not support
  * @param halts the number of times that a node halted because of a fault and was started again
+ * @param electionsBesideNeighbours the elections while busy neighbours ran, or null if none ran
  * @param purchases the latency of purchases, from the first attempt to the acknowledgement
  * @param errors the number of responses with status 503
  * @param disturbances the number of requests without a response
@@ -30,6 +32,7 @@ record ChaosReport(
     List<FaultEffect> effects,
     List<String> impossible,
     int halts,
+    @Nullable Long electionsBesideNeighbours,
     long orders,
     long reads,
     LatencySummary purchases,
@@ -82,7 +85,7 @@ record ChaosReport(
         latency of purchases, retries included: %s
         errors: %d responses with status 503, %d requests without a response
         nodes that halted because of a fault: %d
-        not supported on this machine: %s
+        %snot supported on this machine: %s
         """,
         seed,
         clients,
@@ -94,6 +97,9 @@ record ChaosReport(
         errors,
         disturbances,
         halts,
+        electionsBesideNeighbours == null
+            ? ""
+            : "elections beside busy neighbours: " + electionsBesideNeighbours + "\n",
         impossible.isEmpty() ? "nothing" : String.join(", ", impossible));
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import toystore.client.Deadline;
+import toystore.config.Role;
 import toystore.lab.check.AcknowledgementTimes;
 import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.CheckoutLedger;
@@ -40,6 +41,9 @@ public final class ChaosRun {
    */
   private static final int SHORTEST_VISIBLE_GAP_MS = 400;
 
+  /** After this time, no failed request is the late effect of an earlier fault. */
+  private static final Duration AFTERMATH = Duration.ofSeconds(5);
+
   private static final int STORM_PURCHASES = 10;
   private static final int STORM_CLIENTS = 4;
 
@@ -67,12 +71,15 @@ public final class ChaosRun {
   private final ThrowawayStore store;
   private final RandomFaults randomFaults;
   private final List<InjectedFault> faults = new ArrayList<>();
+  private final NeighbourCheck neighbours;
   private int halts;
 
   private ChaosRun(ChaosExperiment experiment, RandomFaults randomFaults) {
     this.experiment = experiment;
     this.store = experiment.store();
     this.randomFaults = randomFaults;
+    this.neighbours =
+        new NeighbourCheck(experiment.monitor(), this::terms, experiment.timeline()::add);
   }
 
   /** The initial products of a store for this run, as CSV text. */
@@ -90,14 +97,12 @@ public final class ChaosRun {
   /**
    * Injects random faults into the store, and reports the results.
    *
-   * @param only which kinds of faults the run uses: those whose names contain one of these texts,
-   *     or all kinds if the list is empty
    * @param listener receives each line of the timeline
    */
   public static ChaosReport run(
       ThrowawayStore store,
       Length length,
-      List<String> only,
+      RandomFaults.Selection selection,
       int clients,
       long seed,
       Consumer<String> listener)
@@ -106,7 +111,7 @@ public final class ChaosRun {
     Duration tenth = length.duration.dividedBy(10);
     RandomFaults randomFaults =
         new RandomFaults(
-            store, seed, tenth.compareTo(LONGEST_FAULT) < 0 ? tenth : LONGEST_FAULT, only);
+            store, seed, tenth.compareTo(LONGEST_FAULT) < 0 ? tenth : LONGEST_FAULT, selection);
     try (ChaosExperiment experiment =
             ChaosExperiment.start(
                 store, PRODUCTS, WorkloadProfile.READERS, clients, seed, listener);
@@ -129,6 +134,7 @@ public final class ChaosRun {
           FaultEffect.of(chaos.faults, monitor.problems().all(), experiment.timeline()),
           randomFaults.unsupported(),
           chaos.halts,
+          chaos.neighbours.elections(),
           monitor.ledger().acknowledged(),
           monitor.reads().sum(),
           monitor.acknowledgements().latencies(),
@@ -170,6 +176,26 @@ public final class ChaosRun {
 
   private void injectOne() throws IOException, InterruptedException {
     RandomFaults.RandomFault next = randomFaults.next(store.awaitLeader(null, ELECTION_TIMEOUT));
+    if (!next.kind().equals(RandomFaults.BUSY_NEIGHBOURS)) {
+      inject(next);
+      return;
+    }
+    if (!faults.isEmpty() && !faults.getLast().name().equals(next.kind())) {
+      Thread.sleep(AFTERMATH);
+    }
+    neighbours.around(
+        () -> {
+          inject(next);
+          experiment.awaitPurchases(RECOVERY_PURCHASES);
+        });
+  }
+
+  private long terms() throws InterruptedException {
+    return store.awaitTerm(Role.ORDER, ELECTION_TIMEOUT)
+        + store.awaitTerm(Role.CATALOG, ELECTION_TIMEOUT);
+  }
+
+  private void inject(RandomFaults.RandomFault next) throws IOException, InterruptedException {
     long injectedMs = nowMs();
     try {
       experiment.inject(

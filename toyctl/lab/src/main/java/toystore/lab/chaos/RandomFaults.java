@@ -3,7 +3,10 @@ package toystore.lab.chaos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import toystore.lab.faults.BusyNeighboursFault;
 import toystore.lab.faults.Fault;
 import toystore.lab.faults.ResourceLimitFault;
 import toystore.lab.store.ThrowawayStore;
@@ -14,7 +17,22 @@ import toystore.toyctl.cluster.ToyctlException;
  * Generates random faults of all kinds that this machine supports. The same seed generates the same
  * sequence of faults.
  */
-final class RandomFaults {
+public final class RandomFaults {
+  static final String BUSY_NEIGHBOURS = "busy neighbours";
+
+  /**
+   * Which kinds of faults a run uses. Busy neighbours slow down the whole machine, so they must be
+   * asked for: with their number, or with a text that names no other kind.
+   *
+   * @param only the kinds whose names contain one of these texts, or all if the list is empty
+   * @param neighbours the number of busy neighbours, or null for the usual one
+   */
+  public record Selection(List<String> only, @Nullable Integer neighbours) {
+    public Selection {
+      only = List.copyOf(only);
+    }
+  }
+
   /**
    * A fault that was chosen at random.
    *
@@ -29,21 +47,20 @@ final class RandomFaults {
   private final Random random;
   private final Duration longest;
   private final List<FaultKind> kinds = new ArrayList<>();
+  private final List<FaultKind> selected;
   private final List<String> unsupported = new ArrayList<>();
 
   /**
    * @param longest the longest duration of a fault
-   * @param only which kinds of faults are generated: those whose names contain one of these texts,
-   *     or all kinds if the list is empty
    */
-  RandomFaults(ThrowawayStore store, long seed, Duration longest, List<String> only) {
+  RandomFaults(ThrowawayStore store, long seed, Duration longest, Selection selection) {
     this.store = store;
     this.random = new Random(seed);
     this.longest = longest;
     addProcessFaults();
     addNetworkFaults();
     addDiskFaults();
-    retain(only);
+    this.selected = select(kinds, selection);
   }
 
   private void addProcessFaults() {
@@ -79,20 +96,38 @@ final class RandomFaults {
     }
   }
 
-  private void retain(List<String> only) {
+  /** Returns the selected ones of these kinds, and then the busy neighbours if they are. */
+  static List<FaultKind> select(List<FaultKind> kinds, Selection selection) {
+    List<String> only = selection.only();
+    boolean withNeighbours = selection.neighbours() != null;
     for (String part : only) {
-      if (kinds.stream().noneMatch(kind -> kind.name().contains(part))) {
+      if (kinds.stream().anyMatch(kind -> kind.name().contains(part))) {
+        continue;
+      }
+      if (!BUSY_NEIGHBOURS.contains(part)) {
         throw new ToyctlException(
             ExitCode.USAGE,
             "--only",
             "no supported kind of fault has a name that contains '"
                 + part
                 + "'; the kinds are: "
-                + String.join(", ", kinds.stream().map(FaultKind::name).toList()),
+                + String.join(", ", kinds.stream().map(FaultKind::name).toList())
+                + ", "
+                + BUSY_NEIGHBOURS,
             "toyctl chaos --only 'kill,front end'");
       }
+      withNeighbours = true;
     }
-    kinds.removeIf(kind -> !only.isEmpty() && only.stream().noneMatch(kind.name()::contains));
+    List<FaultKind> selected = new ArrayList<>(kinds);
+    selected.removeIf(kind -> !only.isEmpty() && only.stream().noneMatch(kind.name()::contains));
+    if (withNeighbours) {
+      int count =
+          Objects.requireNonNullElse(
+              selection.neighbours(),
+              BusyNeighboursFault.PER_CORE * Runtime.getRuntime().availableProcessors());
+      selected.add(new FaultKind(BUSY_NEIGHBOURS, _ -> new BusyNeighboursFault(count)));
+    }
+    return selected;
   }
 
   /** The kinds of faults that this machine does not support, with the reasons. */
@@ -106,12 +141,13 @@ final class RandomFaults {
    * @param leader the current order leader
    */
   RandomFault next(String leader) {
-    FaultKind kind = kinds.get(random.nextInt(kinds.size()));
+    FaultKind kind = selected.get(random.nextInt(selected.size()));
     RandomChoices choices = new RandomChoices(store, random, longest, leader);
     return new RandomFault(
         kind.name(),
         kind.factory().create(choices),
-        choices.faultDuration(),
+        // A store can hide a short load behind its timeouts.
+        kind.name().equals(BUSY_NEIGHBOURS) ? longest : choices.faultDuration(),
         kind.name().startsWith(ProcessFaultKinds.RETRY_STORM));
   }
 }

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.lab.chaos.ChaosRun;
+import toystore.lab.chaos.RandomFaults;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DurationConverter;
@@ -19,7 +21,7 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "chaos",
     description =
-        "Starts a throwaway store under load, injects all faults that this machine supports, and"
+        "Starts a throwaway store under load, injects the faults that this machine supports, and"
             + " checks every promise of the store.")
 public final class ChaosCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -45,6 +47,14 @@ public final class ChaosCommand implements Callable<Integer> {
           "Inject only faults whose names contain one of these texts, such as 'front end,kill"
               + " catalog'.")
   private List<String> only = List.of();
+
+  @Option(
+      names = "--neighbours",
+      paramLabel = "N",
+      description =
+          "Add the fault 'busy neighbours': N endless loops, which slow down the whole machine and"
+              + " must cause no error. '--only busy' also selects it, with 15 loops for each core.")
+  private @Nullable Integer neighbours;
 
   @Mixin private final SeedOption seed = new SeedOption();
 
@@ -76,6 +86,10 @@ public final class ChaosCommand implements Callable<Integer> {
       throw new ToyctlException(
           ExitCode.USAGE, "--faults", "must be at least 1", "toyctl chaos --help");
     }
+    if (neighbours != null && (neighbours < 1 || neighbours > 1000)) {
+      throw new ToyctlException(
+          ExitCode.USAGE, "--neighbours", "must be from 1 to 1000", "toyctl chaos --only busy");
+    }
     if (only.stream().anyMatch(String::isBlank)) {
       throw new ToyctlException(
           ExitCode.USAGE, "--only", "contains an empty name", "toyctl chaos --only 'front end'");
@@ -90,11 +104,12 @@ public final class ChaosCommand implements Callable<Integer> {
             .withCatalog(ChaosRun.catalog())
             .withAllFaults();
     ChaosRun.Length length = new ChaosRun.Length(duration, faults);
+    RandomFaults.Selection kinds = new RandomFaults.Selection(only, neighbours);
     return report.run(
         context,
         "chaos",
         plan,
         store ->
-            ChaosRun.run(store, length, only, clients, seed.value(), context.output()::progress));
+            ChaosRun.run(store, length, kinds, clients, seed.value(), context.output()::progress));
   }
 }

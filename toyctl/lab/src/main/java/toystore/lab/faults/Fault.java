@@ -4,7 +4,8 @@ import java.io.IOException;
 
 /** A fault that can be injected into a store and healed again. */
 public sealed interface Fault
-    permits KillFault,
+    permits BusyNeighboursFault,
+        KillFault,
         PauseFault,
         NetworkFault,
         DiskFault,

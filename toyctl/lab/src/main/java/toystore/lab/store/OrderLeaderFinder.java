@@ -27,16 +27,17 @@ final class OrderLeaderFinder {
     this.client = client;
   }
 
-  private Optional<String> current(Role role) throws InterruptedException {
+  private Optional<NodeStatus> current(Role role) throws InterruptedException {
     var probes =
         ParallelTasks.forEach(config.nodes(role), node -> client.probe(node, PROBE_TIMEOUT));
-    return LeaderFinder.among(probes.values().stream(), role).map(NodeStatus::node);
+    return LeaderFinder.among(probes.values().stream(), role);
   }
 
-  String await(Role role, @Nullable String excluded, Duration timeout) throws InterruptedException {
+  NodeStatus await(Role role, @Nullable String excluded, Duration timeout)
+      throws InterruptedException {
     Deadline deadline = Deadline.in(timeout);
     while (true) {
-      Optional<String> leader = current(role).filter(name -> !name.equals(excluded));
+      Optional<NodeStatus> leader = current(role).filter(found -> !found.node().equals(excluded));
       if (leader.isPresent()) {
         return leader.get();
       }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -245,12 +246,17 @@ public final class ThrowawayStore implements StoreProcesses, AutoCloseable {
    */
   public String awaitLeader(@Nullable String excluded, Duration timeout)
       throws InterruptedException {
-    return leaderFinder.await(Role.ORDER, excluded, timeout);
+    return leaderFinder.await(Role.ORDER, excluded, timeout).node();
   }
 
   /** Waits until a replica with this role is the leader. */
   public String awaitLeaderOf(Role role, Duration timeout) throws InterruptedException {
-    return leaderFinder.await(role, null, timeout);
+    return leaderFinder.await(role, null, timeout).node();
+  }
+
+  /** Like {@link #awaitLeaderOf}, but returns the term of that leader. */
+  public long awaitTerm(Role role, Duration timeout) throws InterruptedException {
+    return Objects.requireNonNull(leaderFinder.await(role, null, timeout).term());
   }
 
   /** The last logged reason why the process of a node ended. */

@@ -30,6 +30,7 @@ class ChaosReportTest {
         effects,
         List.of(),
         0,
+        3L,
         100,
         500,
         new LatencySummary(100, 3, 5, 900, 15_000),
@@ -58,7 +59,7 @@ class ChaosReportTest {
         report(List.of(effect("kill leader", 1, 0, 0), effect("cut off front end", 9, 3, 15_040)));
 
     assertThat(report.text())
-        .contains("All promises held during 2 faults.")
+        .contains("All promises held during 2 faults.", "elections beside busy neighbours: 3\n")
         .contains("status 503: 4. Requests without a response: 2. Waits of more than 1 s: 3.")
         .contains(
             "was 15.04 s, because of the fault 'cut off front end', which was injected 9.0 s");

@@ -24,6 +24,7 @@ class FaultCommandsTest {
           chaos --frontends 0          | --frontends
           chaos --duration soon        | 30s
           chaos --duration 0s          | --duration
+          chaos --neighbours 0         | from 1 to 1000
           chaos --only ,kill           | --only
           chaos --report none/page     | mkdir -p
           demo crash --report none/page | the directory

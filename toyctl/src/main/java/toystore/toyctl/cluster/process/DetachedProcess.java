@@ -63,7 +63,7 @@ public final class DetachedProcess {
    * such a leader. The shell first ignores the signals INT and HUP, and the JVM inherits this
    * setting.
    */
-  private static List<String> detachPrefix() {
+  public static List<String> detachPrefix() {
     return find("setsid", System.getenv("PATH"))
         .map(setsid -> List.of(setsid.toString()))
         .orElse(List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh"));
