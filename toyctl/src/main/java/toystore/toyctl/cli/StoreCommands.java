@@ -21,6 +21,7 @@ import toystore.toyctl.cli.hosts.ConfigInitCommand;
 import toystore.toyctl.cli.hosts.ConfigPackCommand;
 import toystore.toyctl.cli.hosts.ServiceCommand;
 import toystore.toyctl.cli.membership.EngineCommand;
+import toystore.toyctl.cli.membership.JoinHostCommand;
 import toystore.toyctl.cli.membership.MemberCommand;
 import toystore.toyctl.cli.membership.RecoverCommand;
 import toystore.toyctl.cli.membership.ReplaceHostCommand;
@@ -180,12 +181,13 @@ final class StoreCommands {
                     .addSubcommand(new ReplaceAuthorityCommand(context))),
         HOSTS.command(
             "member",
-            "Add or remove replicas, or replace a host",
+            "Add or remove replicas, and add or replace hosts",
             () ->
                 new CommandLine(new MemberCommand())
                     .addSubcommand(new MemberCommand.ListCommand(context))
                     .addSubcommand(new MemberCommand.AddCommand(context))
                     .addSubcommand(new MemberCommand.RemoveCommand(context))
+                    .addSubcommand(new JoinHostCommand(context))
                     .addSubcommand(new ReplaceHostCommand(context))),
         HOSTS.command(
             "leader",

@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -252,6 +253,31 @@ class BackupCreatorTest {
     assertThat(described.files())
         .extracting(BackupManifest.OrderFile::count)
         .containsExactly(5L, 5L, 1L);
+  }
+
+  @Test
+  @DisplayName("Old backups are deleted, unless they are renamed or have orders of their own")
+  void oldBackupsAreDeleted() throws IOException, InterruptedException {
+    place(2, "before a restore");
+    fence = 2;
+    Files.move(create().directory(), directory.resolve("backups/20200101-000000-000"));
+    orders.clear();
+    place(3, "a");
+    for (String name : List.of("20200102-000000-000", "20200104-000000-000", "1-before-upgrade")) {
+      Files.move(create().directory(), directory.resolve("backups").resolve(name));
+    }
+    fence = 3;
+    BackupFiles newest = create();
+    BackupDirectory backups = new BackupDirectory(directory.resolve("backups"), warning -> {});
+
+    assertThat(backups.deleteBefore(Instant.parse("2020-01-03T00:00:00Z"), newest))
+        .containsExactly("20200102-000000-000");
+    assertThat(backups.deleteBefore(Instant.now().plusSeconds(60), newest))
+        .containsExactly("20200104-000000-000");
+    assertThat(backups.path().toFile().list())
+        .containsExactlyInAnyOrder(
+            ".lock", "20200101-000000-000", "1-before-upgrade", BackupDirectory.name(newest));
+    assertThat(read(newest)).isEqualTo(orders);
   }
 
   @Test

@@ -166,6 +166,17 @@ class CertificateCommandsTest {
     assertExpiryIsNamed("the certificate of operator expired at");
   }
 
+  @Test
+  @DisplayName("A renewal adds the address to which a node has moved")
+  void renewalFollowsANode() throws IOException {
+    Files.writeString(settings, Files.readString(settings).replace("127.0.0.1", "127.0.0.3"));
+
+    run(ExitCode.OK, "certs renew frontend");
+
+    assertThat(new CertificateAuthority(files, "toy-store").hostsOf("frontend"))
+        .containsExactlyInAnyOrder("127.0.0.1", "127.0.0.3");
+  }
+
   private void assertExpiryIsNamed(String cause) {
     assertThat(run(ExitCode.STATE_UNKNOWN, "status")).contains(cause).doesNotContain("no-quorum");
     assertThat(run(ExitCode.FAILED, "doctor")).containsPattern("certificates +problem .*" + cause);

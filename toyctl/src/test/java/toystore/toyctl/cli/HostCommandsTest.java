@@ -18,9 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.config.Role;
+import toystore.config.SecuritySettings;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.tests.ports.TestPorts;
+import toystore.toyctl.cluster.doctor.SettingsChecks;
 
 /** Tests the commands for a store on several hosts. */
 class HostCommandsTest {
@@ -74,6 +76,35 @@ class HostCommandsTest {
     assertThat(written().cache().lease().toMillis()).isEqualTo(nodes == 9 ? 300 : 1_000);
     assertThat(written().replication().engine()).isEqualTo(engine);
     assertThat(written().security().encrypted()).isEqualTo(options.contains("--hosts"));
+  }
+
+  @ParameterizedTest
+  @DisplayName("config init --one-server writes one node of each kind for real sales")
+  @CsvSource({"--one-server, 127.0.0.1", "--one-server --hosts=10.0.0.9, 10.0.0.9"})
+  void settingsForOneServerAreWritten(String options, String host) {
+    CliHarness.Result result = init(options.split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.err()).contains("store.yaml certs init");
+    StoreConfig config = written();
+    assertThat(config.nodes()).extracting(Node::role).containsExactlyInAnyOrder(Role.values());
+    assertThat(config.nodes()).extracting(Node::host).containsOnly(host);
+    assertThat(config.security().encrypted()).isTrue();
+    assertThat(config.security().anonymous()).isEqualTo(SecuritySettings.Anonymous.NONE);
+    assertThat(config.catalog().restockTo()).isZero();
+    assertThat(config.replication().engine()).isEqualTo(Engine.BUILTIN);
+    assertThat(config.cache().lease().toMillis()).isEqualTo(1_000);
+    assertThat(SettingsChecks.conflicts(config)).isEmpty();
+  }
+
+  @Test
+  @DisplayName("config init --one-server refuses several hosts")
+  void oneServerHasOneHost() {
+    CliHarness.Result result = init("--one-server", "--hosts=a,b,c");
+
+    assertThat(result.exitCode()).isEqualTo(2);
+    assertThat(result.err()).contains("--hosts names 3 hosts");
+    assertThat(directory).isEmptyDirectory();
   }
 
   @Test
@@ -195,17 +226,8 @@ class HostCommandsTest {
     assertThat(service("uninstall", options).err()).contains("no longer starts", "copy");
     assertThat(service("install", options, "--user=daemon").exitCode()).isZero();
 
-    Path verifier = Path.of("/usr/bin/systemd-analyze");
-    if (Files.isExecutable(verifier)) {
-      // The distribution of this test has no bin/toyctl.
-      Files.writeString(unit, Files.readString(unit).replaceAll("=\\S*/bin/toyctl", "=/bin/true"));
-      Process verify =
-          new ProcessBuilder(verifier.toString(), "verify", "--man=no", unit.toString())
-              .redirectErrorStream(true)
-              .start();
-      assertThat(new String(verify.getInputStream().readAllBytes(), UTF_8)).isEmpty();
-      assertThat(verify.waitFor()).isZero();
-    }
+    assertThat(units.toFile().list()).containsExactly("toystore.service");
+    assertSystemdAccepts(units);
 
     Path enabled = Files.createDirectories(units.resolve("multi-user.target.wants"));
     Files.createSymbolicLink(enabled.resolve("toystore.service"), unit);
@@ -213,6 +235,63 @@ class HostCommandsTest {
     Files.delete(enabled.resolve("toystore.service"));
     assertThat(service("uninstall", options).exitCode()).isZero();
     assertThat(unit).doesNotExist();
+  }
+
+  private static void assertSystemdAccepts(Path units) throws Exception {
+    Path verifier = Path.of("/usr/bin/systemd-analyze");
+    if (!Files.isExecutable(verifier)) {
+      return;
+    }
+    List<String> command = new ArrayList<>(List.of(verifier.toString(), "verify", "--man=no"));
+    try (Stream<Path> files = Files.list(units)) {
+      for (Path unit : files.toList()) {
+        // The distribution of this test has no bin/toyctl.
+        Files.writeString(
+            unit, Files.readString(unit).replaceAll("=\\S*/bin/toyctl", "=/bin/true"));
+        command.add(unit.toString());
+      }
+    }
+    Process verify = new ProcessBuilder(command).redirectErrorStream(true).start();
+    assertThat(new String(verify.getInputStream().readAllBytes(), UTF_8)).isEmpty();
+    assertThat(verify.waitFor()).isZero();
+  }
+
+  @Test
+  @DisplayName("The service has timers for backups and renewals, which a new installation keeps")
+  void serviceHasTimers() throws Exception {
+    init("--one-server");
+    Path key =
+        Files.createFile(
+            Files.createDirectory(directory.resolve("certificates")).resolve("ca-key.pem"));
+    Path units = Files.createDirectory(directory.resolve("units"));
+    Path data = Files.createDirectory(directory.resolve("data"));
+    Path backups = directory.toRealPath().resolve("my \"backups\" 100% $a");
+    String[] options = {
+      "--directory=" + units, "--data=" + data, "--config=" + directory.resolve("store.yaml")
+    };
+    assertThat(service("install", options, "--user=root", "--backups=" + backups).err())
+        .contains("is not a directory");
+    assertThat(service("install", options, "--user=root", "--backups=" + data).err())
+        .contains("is in the data directory");
+    assertThat(units).isEmptyDirectory();
+
+    Files.createDirectory(backups);
+    assertThat(service("install", options, "--user=root", "--backups=" + backups).err())
+        .contains("is on the disk of the store");
+    assertThat(units.resolve("toystore.service"))
+        .content()
+        .contains("\nWants=network-online.target toystore-backup.timer toystore-renew.timer\n");
+    String job = Files.readString(units.resolve("toystore-backup.service"));
+    assertThat(job).contains("backup create --keep-for 30d --dir \"", "100%% $$a\"\n");
+    assertSystemdAccepts(units);
+
+    Files.delete(key);
+    assertThat(service("install", options, "--user=root").out()).contains(backups + " every day");
+    assertThat(units.resolve("toystore-backup.service")).hasContent(job);
+    assertThat(units).isDirectoryNotContaining("glob:**/toystore-renew.*");
+
+    assertThat(service("uninstall", options).exitCode()).isZero();
+    assertThat(units).isEmptyDirectory();
   }
 
   @Test

@@ -14,6 +14,9 @@ import toystore.db.log.LogGroup;
  * at entry 0. If the log begins later, the H2 file can be rebuilt only from another member.
  */
 final class StartPolicy {
+  private static final String RESTORE =
+      "Restore the store, or only its catalog, from a backup with 'toyctl backup restore'";
+
   private final String node;
   private final boolean onlyMember;
   private final Path raft;
@@ -123,7 +126,8 @@ final class StartPolicy {
             + why
             + ", and its log "
             + (log.isEmpty() ? "contains no entry" : "begins at entry " + log.firstIndex())
-            + ". Restore its directory from a backup");
+            + ". "
+            + RESTORE);
   }
 
   /** Whether a lost H2 file can be rebuilt from this log or from another member. */
@@ -160,7 +164,8 @@ final class StartPolicy {
   }
 
   private String remedyForOnlyMember() {
-    return "Restore its directory from a backup. Or continue with the data that are left, which may"
+    return RESTORE
+        + ". Or continue with the data that are left, which may"
         + " lack the last changes: 'toyctl heal "
         + node
         + "'";

@@ -57,7 +57,8 @@ class ReplicaStartupTest {
   private static final Map<String, byte[]> DATA_FILES = new ConcurrentHashMap<>();
 
   private static final String ONLY_MEMBER_REMEDY =
-      " Restore its directory from a backup. Or continue with the data that are left, which may"
+      " Restore the store, or only its catalog, from a backup with 'toyctl backup restore'."
+          + " Or continue with the data that are left, which may"
           + " lack the last changes: 'toyctl heal order-2'";
 
   /** The files of one member, and simulated other members. */

@@ -6,6 +6,7 @@ import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cli.run.UpCommand;
 import toystore.toyctl.cluster.ExitCode;
@@ -112,6 +114,15 @@ public final class BackupCommand {
             "Use the stopped replicas of this host instead of a running store. They are copied to the directory of the backups meanwhile, and stay unchanged.")
     private boolean stopped;
 
+    @Option(
+        names = "--keep-for",
+        paramLabel = "DURATION",
+        converter = DurationConverter.class,
+        description =
+            "Afterwards delete the backups that are older than this, such as 30d. Those stay that"
+                + " you have renamed, or that have orders which the new one lacks.")
+    private @Nullable Duration keepFor;
+
     public CreateCommand(CommandContext context) {
       this.context = context;
     }
@@ -132,20 +143,20 @@ public final class BackupCommand {
       long begin = System.nanoTime();
       StoreConfig config = context.settings(OWN_PORTS);
       context.interruption().interruptThisThread();
-      Backup backup =
-          Backup.of(
-              stopped
-                  ? new ReplicaCopies(
-                          config,
-                          context.dataDirectory(),
-                          context.distribution(),
-                          context.output()::progress,
-                          context.output()::warn)
-                      .use(
-                          directory.open(context).path(),
-                          context.timeout(),
-                          copies -> create(copies, config))
-                  : create(config, config));
+      BackupFiles files =
+          stopped
+              ? new ReplicaCopies(
+                      config,
+                      context.dataDirectory(),
+                      context.distribution(),
+                      context.output()::progress,
+                      context.output()::warn)
+                  .use(
+                      directory.open(context).path(),
+                      context.timeout(),
+                      copies -> create(copies, config))
+              : create(config, config);
+      Backup backup = Backup.of(files);
       context
           .output()
           .outcome(
@@ -157,6 +168,12 @@ public final class BackupCommand {
                       + backup.content()
                       + " in "
                       + secondsSince(begin));
+      if (keepFor != null) {
+        for (String name :
+            directory.open(context).deleteBefore(Instant.now().minus(keepFor), files)) {
+          context.output().progress("deleted the old backup " + name);
+        }
+      }
       if (config.security().encrypted()) {
         context
             .output()

@@ -28,6 +28,7 @@ import toystore.toyctl.cluster.ToyctlException;
     name = "init",
     description = {
       "Writes the settings file of a new store.",
+      "With --one-server, the store has one node of each kind, and sells only what you stock.",
       "With --hosts, each host gets an order replica, a catalog replica and a front end, and all"
           + " hosts use the same file."
     })
@@ -46,6 +47,14 @@ public final class ConfigInitCommand implements Callable<Integer> {
   private Path file = Path.of("store.yaml");
 
   @Option(
+      names = "--one-server",
+      description =
+          "The smallest store for real sales: one order replica, one catalog and one front end,"
+              + " with certificates and tokens. It listens on 127.0.0.1, unless --hosts names one"
+              + " other address.")
+  private boolean oneServer;
+
+  @Option(
       names = "--hosts",
       split = ",",
       paramLabel = "HOST",
@@ -59,8 +68,8 @@ public final class ConfigInitCommand implements Callable<Integer> {
       names = "--engine",
       paramLabel = "ratis|builtin",
       description =
-          "The engine that replicates the orders and the catalog (default: ratis with --hosts,"
-              + " otherwise builtin).")
+          "The engine that replicates the orders and the catalog (default: ratis with --hosts"
+              + " alone, otherwise builtin).")
   private @Nullable String engine;
 
   /** When the catalog refills sold-out products. */
@@ -73,8 +82,9 @@ public final class ConfigInitCommand implements Callable<Integer> {
       names = "--restock",
       paramLabel = "auto|never",
       description =
-          "Whether sold-out products refill themselves (default: auto). A real sale needs never.")
-  private Restock restock = Restock.AUTO;
+          "Whether sold-out products refill themselves (default: auto, but never with"
+              + " --one-server). A real sale needs never.")
+  private @Nullable Restock restock;
 
   public ConfigInitCommand(CommandContext context) {
     this.context = context;
@@ -88,7 +98,13 @@ public final class ConfigInitCommand implements Callable<Integer> {
     if (hosts != null) {
       requireSuitableHosts(hosts);
     }
-    Engine usual = hosts == null ? Engine.BUILTIN : Engine.RATIS;
+    if (oneServer && hosts == null) {
+      hosts = List.of("127.0.0.1");
+    }
+    if (oneServer && restock == null) {
+      restock = Restock.NEVER;
+    }
+    Engine usual = hosts == null || oneServer ? Engine.BUILTIN : Engine.RATIS;
     Engine chosen = engine == null ? usual : EngineChange.engine(engine);
     Path path = file.toAbsolutePath().normalize();
     try {
@@ -124,7 +140,14 @@ public final class ConfigInitCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static void requireSuitableHosts(List<String> hosts) {
+  private void requireSuitableHosts(List<String> hosts) {
+    if (oneServer && hosts.size() > 1) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--one-server",
+          "--hosts names " + hosts.size() + " hosts; name one, or omit one of these options",
+          "toyctl config init --help");
+    }
     String problem =
         new HashSet<>(hosts).size() < hosts.size()
             ? "a host is listed twice"
@@ -169,7 +192,7 @@ public final class ConfigInitCommand implements Callable<Integer> {
    * Continues the section {@code cache}. All hosts use the same ports, so that their firewalls need
    * the same rules.
    */
-  private static String hostSettings(Path path, List<String> hosts, int catalogs) {
+  private String hostSettings(Path path, List<String> hosts, int catalogs) {
     StringBuilder nodes = new StringBuilder();
     for (int id = 1; id <= hosts.size(); id++) {
       String host = hosts.get(id - 1);
@@ -179,11 +202,17 @@ public final class ConfigInitCommand implements Callable<Integer> {
       nodes.append(node("order", id, "-" + id, host, 2));
       nodes.append(node("frontend", id, id == 1 ? "" : "-" + id, host, 3));
     }
+    // One server has no other host to wait for, and a longer lease outlasts more of its pauses.
+    String lease =
+        oneServer
+            ? ""
+            : """
+
+              # After the loss of a host, purchases wait for an election and for one lease.
+              lease: 300ms
+            """;
     return """
-
-      # After the loss of a host, purchases wait for an election and for one lease.
-      lease: 300ms
-
+    %s
     nodes:
     %s
     # Each connection of a buyer counts as 240 kB of the heap of a front end. The default heap has room
@@ -195,7 +224,7 @@ public final class ConfigInitCommand implements Callable<Integer> {
       # The directory has the same path on all hosts.
       certificates: '%s'
     """
-        .formatted(nodes, path.resolveSibling("certificates").toString().replace("'", "''"));
+        .formatted(lease, nodes, path.resolveSibling("certificates").toString().replace("'", "''"));
   }
 
   private static String node(String role, int id, String suffix, String host, int portOffset) {

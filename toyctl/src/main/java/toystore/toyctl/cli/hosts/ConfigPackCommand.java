@@ -71,6 +71,11 @@ public final class ConfigPackCommand implements Callable<Integer> {
       description = "HOST is new, and will replace this host with 'toyctl member replace'.")
   private @Nullable String replaced;
 
+  @Option(
+      names = "--joins",
+      description = "HOST is new, and will join the store with 'toyctl member join'.")
+  private boolean joins;
+
   public ConfigPackCommand(CommandContext context) {
     this.context = context;
   }
@@ -83,7 +88,7 @@ public final class ConfigPackCommand implements Callable<Integer> {
     context.interruption().interruptThisThread();
     CertsCommand.Issuer issuer =
         new CertsCommand.Issuer(context, new CertsCommand.Validity()).requireAuthority();
-    StoreConfig config = replaced == null ? issuer.config : withSuccessors(issuer, replaced);
+    StoreConfig config = isForNewHost() ? withNewHost(issuer) : issuer.config;
     List<String> chosen = chosenHosts(config);
     Map<Path, Boolean> common = certificatesOnly ? Map.of() : commonFiles(issuer);
     List<Packed> packed = new ArrayList<>();
@@ -100,30 +105,57 @@ public final class ConfigPackCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Issues the certificates of a new host, and returns the settings after the replacement. */
-  private StoreConfig withSuccessors(CertsCommand.Issuer issuer, String oldHost)
+  private boolean isForNewHost() {
+    return joins || replaced != null;
+  }
+
+  /** Issues the certificates of a new host, and returns the settings with its nodes. */
+  private StoreConfig withNewHost(CertsCommand.Issuer issuer)
       throws IOException, InterruptedException {
+    if (joins && replaced != null) {
+      throw new ToyctlException(
+          ExitCode.USAGE,
+          "--joins",
+          "a host either joins or replaces another one; omit this option or --replaces",
+          "toyctl config pack --help");
+    }
     if (hosts.size() != 1) {
       throw new ToyctlException(
-          ExitCode.USAGE, "--replaces", "name exactly one new host", "toyctl config pack --help");
+          ExitCode.USAGE,
+          joins ? "--joins" : "--replaces",
+          "name exactly one new host",
+          "toyctl config pack --help");
     }
     RecordedSettings recorded = ClusterFile.read(context.dataDirectory());
     StoreConfig present =
         recorded == null ? issuer.config : recorded.withRecordedReplicas(issuer.config);
-    ReplacementPlan plan = new ReplacementPlan(present, oldHost, hosts.getFirst());
+    if (replaced == null) {
+      ReplacementPlan plan = ReplacementPlan.joining(present, hosts.getFirst());
+      for (Node node : plan.newNodes()) {
+        // A proxy expects the same name from all front ends.
+        issuer.issue(node, furtherNames(issuer, present.nodes(node.role()).getLast()));
+      }
+      return plan.result();
+    }
+    ReplacementPlan plan = new ReplacementPlan(present, replaced, hosts.getFirst());
     for (Map.Entry<Node, Node> pair : plan.successors().entrySet()) {
-      // Clients may know a front end under further names.
-      List<String> names = new ArrayList<>(issuer.authority.hostsOf(pair.getKey().name()));
-      names.remove(pair.getKey().host());
-      issuer.issue(pair.getValue(), names);
+      issuer.issue(pair.getValue(), furtherNames(issuer, pair.getKey()));
     }
     return plan.result();
+  }
+
+  /** Clients may know a front end under other names than its host. */
+  private static List<String> furtherNames(CertsCommand.Issuer issuer, Node node)
+      throws IOException {
+    List<String> names = new ArrayList<>(issuer.authority.hostsOf(node.name()));
+    names.remove(node.host());
+    return names;
   }
 
   /** The files of the data directory that say what the settings file of a changed store lacks. */
   private List<Path> recordedFiles() {
     Path data = context.dataDirectory();
-    return replaced == null && !Files.exists(NodeChanges.file(data))
+    return !isForNewHost() && !Files.exists(NodeChanges.file(data))
         ? List.of()
         : Stream.of(
                 RecordedSettings.file(data),

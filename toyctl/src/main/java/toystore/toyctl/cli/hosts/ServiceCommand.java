@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,8 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
+import toystore.tls.CertificateFiles;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** {@code toyctl service …} */
@@ -35,6 +38,31 @@ public final class ServiceCommand {
 
     Path file() {
       return directory.resolve(SystemdUnit.NAME);
+    }
+
+    /** Where the installed service puts the backups of this store, or null. */
+    @Nullable Path backupsOf(Path data) throws IOException {
+      Path job = directory.resolve(SystemdTimer.BACKUP.serviceFile());
+      return Files.exists(job)
+              && Files.exists(file())
+              && SystemdUnit.otherStore(Files.readString(file()), data).isEmpty()
+          ? SystemdUnit.backupsIn(Files.readString(job)).orElse(null)
+          : null;
+    }
+
+    /** Writes these files, and deletes those of other timers. */
+    void replace(Map<String, String> files) throws IOException {
+      for (Map.Entry<String, String> file : files.entrySet()) {
+        Files.writeString(
+            directory.resolve(file.getKey()), file.getValue(), StandardCharsets.UTF_8);
+      }
+      for (SystemdTimer timer : SystemdTimer.values()) {
+        for (String name : timer.files()) {
+          if (!files.containsKey(name)) {
+            Files.deleteIfExists(directory.resolve(name));
+          }
+        }
+      }
     }
 
     /** A host has one service, so a command for one store can end that of another. */
@@ -59,6 +87,7 @@ public final class ServiceCommand {
       description = {
         "Writes a unit file for systemd. The service starts the nodes of this host when the host"
             + " starts, and restarts nodes that crash.",
+        "On the host with ca-key.pem, a timer renews the certificates every week.",
         "The options --data and --config select the store."
       })
   public static final class InstallCommand implements Callable<Integer> {
@@ -71,6 +100,14 @@ public final class ServiceCommand {
         description = "The user who runs the nodes. Default: ${DEFAULT-VALUE}.")
     private String user = "";
 
+    @Option(
+        names = "--backups",
+        paramLabel = "DIR",
+        description =
+            "Make a backup in this directory every day, and keep each for 30 days. Default: the"
+                + " directory of the installed service, or no backups.")
+    private @Nullable Path backups;
+
     @Mixin private final UnitDirectory unit = new UnitDirectory();
 
     public InstallCommand(CommandContext context) {
@@ -80,6 +117,7 @@ public final class ServiceCommand {
     @Override
     public Integer call() throws IOException {
       requireUser();
+      requireBackupDirectory();
       StoreConfig config = context.settings();
       // The program find, which changes the owner of the files, does not follow symbolic links.
       Path data = Files.createDirectories(context.dataDirectory()).toRealPath();
@@ -95,18 +133,40 @@ public final class ServiceCommand {
       }
       unit.warnOfOtherStore(context);
       warnOfClosedPaths(owned, settings == null ? RememberedSettings.file(data) : settings);
-      Files.writeString(
-          unit.file(),
+      Path target = backups == null ? unit.backupsOf(data) : backups.toRealPath();
+      if (backups != null && Files.getFileStore(backups).equals(Files.getFileStore(data))) {
+        context
+            .output()
+            .warn(backups + " is on the disk of the store, so both would be lost together");
+      }
+      boolean renews =
+          config.security().encrypted()
+              && Files.exists(
+                  new CertificateFiles(config.security().certificateDirectory()).authorityKey());
+      unit.replace(
           new SystemdUnit(
                   context.distribution().home().toAbsolutePath(),
                   Path.of(System.getProperty("java.home")),
                   data,
                   owned,
                   user,
-                  options)
-              .text(),
-          StandardCharsets.UTF_8);
-      context.output().outcome(new UnitFile(unit.file().toString()), () -> "wrote " + unit.file());
+                  options,
+                  target,
+                  renews)
+              .files());
+      context
+          .output()
+          .outcome(
+              new UnitFile(unit.file().toString()),
+              () ->
+                  "wrote "
+                      + unit.file()
+                      + (target == null
+                          ? ""
+                          : "\nthe service makes a backup in " + target + " every day")
+                      + (renews
+                          ? "\nthe service renews the certificates on this host every week"
+                          : ""));
       context.output().hint("systemctl daemon-reload && systemctl enable --now toystore");
       return ExitCode.OK;
     }
@@ -136,6 +196,28 @@ public final class ServiceCommand {
       }
     }
 
+    /** A missing directory is more likely a disk that is not mounted than one to create. */
+    private void requireBackupDirectory() throws IOException {
+      if (backups == null) {
+        return;
+      }
+      if (!Files.isDirectory(backups)) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--backups",
+            backups + " is not a directory; create it, and mount another disk there",
+            "mkdir -p " + ShellWord.quoted(backups));
+      }
+      Path data = context.dataDirectory();
+      if (Files.exists(data) && backups.toRealPath().startsWith(data.toRealPath())) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--backups",
+            backups + " is in the data directory, and would be deleted with it",
+            "toyctl service install --backups OTHER_DIRECTORY");
+      }
+    }
+
     private void requireUser() throws IOException {
       try {
         var _ =
@@ -155,7 +237,9 @@ public final class ServiceCommand {
   }
 
   /** {@code toyctl service uninstall} */
-  @Command(name = "uninstall", description = "Deletes the unit file. The data of the store remain.")
+  @Command(
+      name = "uninstall",
+      description = "Deletes the unit files. The data of the store remain.")
   public static final class UninstallCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -177,6 +261,7 @@ public final class ServiceCommand {
             "systemctl disable --now toystore");
       }
       unit.warnOfOtherStore(context);
+      unit.replace(Map.of());
       boolean deleted = Files.deleteIfExists(file);
       context
           .output()

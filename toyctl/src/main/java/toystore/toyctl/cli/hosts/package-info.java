@@ -1,4 +1,4 @@
-/** The commands with which a person sets up a store on several hosts. */
+/** The commands with which a person sets up a store on one server or on several hosts. */
 @NullMarked
 package toystore.toyctl.cli.hosts;
 

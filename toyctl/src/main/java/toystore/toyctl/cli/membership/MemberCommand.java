@@ -37,10 +37,10 @@ import toystore.toyctl.cluster.process.NodePorts;
 @Command(
     name = "member",
     description = {
-      "Lists, adds or removes replicas, or replaces a host, while clients use the store.",
+      "Lists, adds or removes replicas, or adds or replaces a host, while clients use the store.",
       "If a command is interrupted, run it again."
     },
-    synopsisSubcommandLabel = "(list | add | remove | replace)")
+    synopsisSubcommandLabel = "(list | add | remove | join | replace)")
 public final class MemberCommand {
 
   /** The JSON output after a change. */
@@ -101,7 +101,7 @@ public final class MemberCommand {
         cause);
   }
 
-  private static void warnIfEven(CommandContext context, List<String> members) {
+  static void warnIfEven(CommandContext context, List<String> members) {
     int count = members.size();
     if (count % 2 == 0) {
       context

@@ -29,7 +29,7 @@ import toystore.toyctl.cluster.ToyctlException;
 @Command(
     name = "certs",
     description = {
-      "Issues the certificates of a store whose nodes run on several hosts.",
+      "Issues the certificates of a store.",
       "The setting security.certificates contains the directory of the certificates."
     },
     synopsisSubcommandLabel = "(init | issue | renew | replace-authority)")
@@ -122,6 +122,13 @@ public final class CertsCommand {
     }
 
     void renew(String name) throws IOException, InterruptedException {
+      List<String> hosts = authority.hostsOf(name);
+      for (Node node : config.nodes()) {
+        if (node.name().equals(name) && !hosts.contains(node.host())) {
+          issue(node, hosts);
+          return;
+        }
+      }
       add(authority.renew(name, validity));
     }
 
@@ -283,7 +290,7 @@ public final class CertsCommand {
   @Command(
       name = "renew",
       description = {
-        "Replaces certificates before they expire. Owners and hosts remain the same.",
+        "Replaces certificates before they expire. Owners and hosts remain the same, and a node that has moved also gets its new address.",
         "Running nodes use their new certificates within seconds. Copy the files to the other hosts"
             + " of the store."
       })

@@ -37,6 +37,7 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  private static final String NAME_PATTERN = "[0-9]{8}-[0-9]{6}-[0-9]{3}";
   private static final String INCOMPLETE = ".incomplete";
   private static final String LOCK = ".lock";
 
@@ -75,7 +76,7 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
   }
 
   private static boolean isIncomplete(Path backup) {
-    return String.valueOf(backup.getFileName()).matches("[0-9-]{19}" + Pattern.quote(INCOMPLETE));
+    return String.valueOf(backup.getFileName()).matches(NAME_PATTERN + Pattern.quote(INCOMPLETE));
   }
 
   /** Narrows down the backups from which a command chooses. */
@@ -222,6 +223,32 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
         DurableFiles.deleteTree(incomplete);
       }
       return BackupFiles.open(complete);
+    }
+  }
+
+  /**
+   * Deletes the backups from before a time that a newer one makes unnecessary. A backup stays if it
+   * has something that the newer one lacks, or if somebody has renamed it.
+   *
+   * @return the names of the deleted backups
+   */
+  public List<String> deleteBefore(Instant time, BackupFiles newer) throws IOException {
+    try (Closeable _ = lock()) {
+      List<BackupFiles> old = new ArrayList<>(all());
+      old.removeIf(
+          backup ->
+              !name(backup).matches(NAME_PATTERN)
+                  || name(backup).compareTo(NAME.format(time)) >= 0
+                  || name(backup).equals(name(newer))
+                  || !backup.manifest().store().equals(newer.manifest().store()));
+      old.removeAll(BackupHistory.notContainedIn(newer, old));
+      for (BackupFiles backup : old) {
+        // A crash must not leave half a backup, at which a restore would stop.
+        Path doomed = path.resolve(name(backup) + INCOMPLETE);
+        DurableFiles.rename(backup.directory(), doomed);
+        DurableFiles.deleteTree(doomed);
+      }
+      return old.stream().map(BackupDirectory::name).toList();
     }
   }
 

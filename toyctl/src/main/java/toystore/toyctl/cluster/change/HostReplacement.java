@@ -19,7 +19,8 @@ import toystore.toyctl.cluster.process.NodePorts;
 
 /**
  * Moves the nodes of one host to this host while clients use the store. Each node gets a successor
- * with a new name, so the old host can never vote in the name of the new one.
+ * with a new name, so the old host can never vote in the name of the new one. A plan without an old
+ * host only adds nodes.
  *
  * <p>A replica that is ready leaves its group after its successor has joined, so that the group
  * tolerates a failure all the time. Any other replica leaves first, because a replica can join only
@@ -88,7 +89,7 @@ public final class HostReplacement {
       throw new ToyctlException(
           ExitCode.NOT_RUNNING,
           String.join(", ", missing),
-          "a host can be replaced only while the replicas of all other hosts are ready",
+          "a host can be added or replaced only while the replicas of all other hosts are ready",
           "toyctl status");
     }
     for (Node old : plan.successors().keySet()) {

@@ -11,8 +11,11 @@ import toystore.config.Topology.Node;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
-/** Which new node takes the place of which node of an old host. */
+/** Which nodes a new host gets, and which nodes of an old host they replace, if any. */
 public final class ReplacementPlan {
+  /** As in a new store, further hosts get no catalog replica. */
+  private static final int CATALOG_REPLICAS = 3;
+
   private final String newHost;
   private final StoreConfig result;
   private final Map<Node, Node> successors = new LinkedHashMap<>();
@@ -57,6 +60,50 @@ public final class ReplacementPlan {
               + String.join(", ", config.nodes().stream().map(Node::host).distinct().toList()),
           "toyctl status");
     }
+  }
+
+  private ReplacementPlan(String newHost, StoreConfig result) {
+    this.newHost = newHost;
+    this.result = result;
+  }
+
+  /**
+   * Plans a further host, which replaces none, or the rest of an interrupted addition. Its nodes
+   * get the ports of the oldest nodes.
+   *
+   * @param config the settings with all changes that the store knows
+   */
+  public static ReplacementPlan joining(StoreConfig config, String host) {
+    String newHost = withoutBrackets(host);
+    if (!config.topology().changes().added().containsAll(on(newHost, config.nodes()))) {
+      throw new ToyctlException(
+          ExitCode.USAGE, newHost, "this host belongs to the store already", "toyctl status");
+    }
+    for (Node node : config.nodes()) {
+      if (isLoopback(node.host()) && !isLoopback(newHost)) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            newHost,
+            "another host cannot reach "
+                + node.name()
+                + " at "
+                + node.host()
+                + "; first move the nodes to an address in your private network",
+            "less docs/operating/growing.md");
+      }
+    }
+    StoreConfig planned = config;
+    for (Role role : List.of(Role.ORDER, Role.CATALOG, Role.FRONTEND)) {
+      if (role != Role.CATALOG || config.nodes(role).size() < CATALOG_REPLICAS) {
+        Node added = planned.topology().successor(config.nodes(role).getLast(), newHost);
+        planned = planned.withChanges(NodeChanges.adding(added));
+      }
+    }
+    return new ReplacementPlan(newHost, planned);
+  }
+
+  private static boolean isLoopback(String host) {
+    return host.matches("127[.][0-9.]+|::1|localhost");
   }
 
   private static List<Node> on(String host, List<Node> nodes) {
