@@ -46,9 +46,14 @@ class DocumentedCommandsTest {
           .map(HOME::resolve)
           .toList();
 
-  /** The README tests the script bin/toyctl, and the server's TLS must stay out of this JVM. */
-  private static final List<Path> ONLY_WITH_BASH =
-      Stream.of("README.md", "docs/operating/one-server.md").map(HOME::resolve).toList();
+  /** The README tests the script bin/toyctl. */
+  private static final List<Path> ONLY_WITH_BASH = List.of(HOME.resolve("README.md"));
+
+  /** Their blocks marked {@code bash} change the system, so {@link OneServerTest} runs them. */
+  private static final List<Path> FOR_ROOT =
+      Stream.of("docs/operating/one-server.md", "docs/operating/growing.md")
+          .map(HOME::resolve)
+          .toList();
 
   private static final String TOYCTL = "bin/toyctl ";
 
@@ -298,7 +303,7 @@ class DocumentedCommandsTest {
   void noCommandIsInABlockThatIsNotRun() throws IOException {
     for (Path document : documents().toList()) {
       for (Block block : Block.of(document)) {
-        if (!block.isRun()) {
+        if (!block.isRun() && !(FOR_ROOT.contains(document) && block.language().equals("bash"))) {
           assertThat(block.text())
               .as("a block of %s marked '%s'", document, block.language())
               .doesNotContainPattern("(?m)^(\\$ )?bin/toyctl");
