@@ -26,3 +26,15 @@ order: -Xms44m -Xmx160m -Xmn24m -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
 # spaces keep the data of recent requests in the young generation. Otherwise, the heap would fill
 # with old garbage under load. After a rush, the heap shrinks in one step.
 frontend: -Xms44m -Xmx544m -XX:NewRatio=3 -XX:SurvivorRatio=4 -XX:-ShrinkHeapInSteps
+
+# These options were tried without gain:
+# - Huge pages: a store with certificates and keys sells 0.94 times as much.
+# - Earlier first and later second compilation: that store sells 0.91 times as much.
+# - Tier2InvokeNotifyFreqLog=15, Tier2BackedgeNotifyFreqLog=17 and jdk.reflect.useNativeAccessorOnly
+#   together: a start is a third shorter, but a warm store without TLS sells about a tenth less.
+# - Only the first compiler: the start is faster, but a third of the warm throughput is lost.
+# - Higher compile thresholds: the warm-up is slower.
+# - AOTCompileEagerly: the start takes up to 2 s longer.
+# - Compile thresholds by name patterns: matching the patterns costs 0.6 s of CPU time.
+# - Compact object headers, cached stubs, slightly larger heaps: the throughput is the same.
+# - Earlier promotion to the old generation: full collections are four times as frequent.

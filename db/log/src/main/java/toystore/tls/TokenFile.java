@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * The access tokens of a host until the order log has taken them over. Each line contains the name,
  * the role, the day of creation and the hash of one token, and no secret. A second file lists the
  * changes, because the log may have taken the first one over already.
+ *
+ * <p>{@code toyctl} notes a change in that file, {@code token-changes}, if it cannot use the log.
+ * The front ends of the host pass it on. A noted revocation ends every token with its name, also a
+ * newer one.
  */
 public record TokenFile(Path path) {
   private static final int FIELDS = 4;

@@ -15,6 +15,8 @@ import toystore.node.replica.LeadershipListener;
  * during the preparation, and front ends read products from it.
  *
  * <p>If the log gives up the transfer, this catalog grants leases again.
+ *
+ * <p>The next leader records that leases may exist before it grants one.
  */
 final class TransferPreparation implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(TransferPreparation.class.getName());

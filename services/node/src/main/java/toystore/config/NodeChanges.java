@@ -23,6 +23,12 @@ import toystore.protocol.codec.Json;
  * exchange what they know in any order, and an outdated host cannot undo a change. The lists only
  * say where nodes run; the log of a group decides which replicas count for a majority.
  *
+ * <p>A replica is listed as added before it votes, and as removed after its removal is committed.
+ * So the files always name at least the members.
+ *
+ * <p>With certificates, nodes refuse the messages of lost nodes. A front end asks the other hosts
+ * once before it serves, to learn whether it is lost.
+ *
  * @param added the added nodes, also those that were removed later
  * @param lost the names of the removed nodes that {@code toyctl recover} has left behind. Their
  *     groups never agreed to this, so they may still take themselves for the store

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every process of the store reads its settings before anything else. Jackson would take five
  * times as long as this class, because Jackson spends most of the time on initialization.
+ *
+ * <p>Helidon Config would accept unknown keys, and add a fifth to a start.
  */
 final class RecordBinder {
   private static final Pattern NUMBER = Pattern.compile("[-+]?(0|[1-9][0-9_]*|0x[0-9a-fA-F_]+)");

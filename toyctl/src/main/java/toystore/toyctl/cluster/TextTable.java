@@ -10,6 +10,8 @@ import toystore.protocol.api.ProductName;
 /**
  * A table for terminals and HTML pages. Each column is as wide as its longest cell. Columns with
  * numbers are aligned to the right. A dash represents a null cell.
+ *
+ * <p>Picocli's class for tables would need a wrapper of the same length.
  */
 public final class TextTable {
   private final List<String> header;

@@ -13,6 +13,9 @@ import java.util.zip.CRC32C;
  * the same vote and the same entries at the same positions. Therefore the member can continue with
  * the copy as after a restart, whatever the other members do. Lists of members become empty
  * entries, and the new engine takes the members from the settings.
+ *
+ * <p>The engines cannot talk to each other. So a half-converted group may have no leader, but never
+ * two histories.
  */
 public final class LogConversion {
   private LogConversion() {}

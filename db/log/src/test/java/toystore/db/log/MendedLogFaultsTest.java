@@ -9,7 +9,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.tests.simulation.PlantedFault;
 
-/** Plants the faults that this module had once again, and runs the tests that must find them. */
+/**
+ * Plants the faults that this module had once again, and runs the tests that must find them.
+ *
+ * <p>This needs {@code -Dmended.faults=true}.
+ */
 class MendedLogFaultsTest {
 
   @ParameterizedTest(name = "{0}: {1}")

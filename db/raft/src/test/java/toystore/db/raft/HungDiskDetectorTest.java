@@ -104,6 +104,9 @@ class HungDiskDetectorTest {
     assertHalts(leader);
   }
 
+  // Published bug that this test would find:
+  // - The leader's disk hangs, but its heartbeats continue, so nobody else is elected.
+  //   https://github.com/hashicorp/raft/issues/503
   @Test
   @DisplayName("In a group of three, a leader and a follower halt if their disks hang")
   void leaderAndFollowerHalt() throws IOException {

@@ -72,6 +72,9 @@ class LeadershipTransferTest {
     assertThat(TestGroup.get(leader.submit(new byte[] {1}))).isNotNull();
   }
 
+  // Published bug that this test would find:
+  // - If the next leader does not take over, the old leader rejects commands forever.
+  //   https://github.com/databendlabs/openraft/issues/1747
   @Test
   @DisplayName("A leader accepts commands again if the next leader starts no election")
   void nextLeaderDoesNothing() throws IOException {
@@ -84,6 +87,9 @@ class LeadershipTransferTest {
     assertThat(leader.view().term()).isEqualTo(term);
   }
 
+  // Published bug that this test would find:
+  // - After an interrupted transfer, a leader that is elected again rejects all commands.
+  //   https://github.com/hashicorp/raft/issues/696
   @Test
   @DisplayName(
       "A leader that lost an election during a transfer accepts commands when it leads again")

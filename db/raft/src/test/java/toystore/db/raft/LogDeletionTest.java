@@ -73,6 +73,9 @@ class LogDeletionTest {
     }
   }
 
+  // Published bug that this test would find:
+  // - On a full disk, a member deletes log entries although the snapshot could not be written.
+  //   https://github.com/baidu/braft/pull/461
   @Test
   @DisplayName("A member deletes no log entries while its state machine cannot write to the disk")
   void nothingIsDeletedWhileTheDiskIsFull() throws IOException {

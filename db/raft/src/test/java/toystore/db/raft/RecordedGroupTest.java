@@ -19,7 +19,11 @@ import toystore.db.raft.spec.TraceChecker;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
 
-/** Checks the decisions of a {@link RecordedGroup} against the specification. */
+/**
+ * Checks the decisions of a {@link RecordedGroup} against the specification.
+ *
+ * <p>These traces have no install, and show only what a member believes to be durable.
+ */
 @Timeout(360)
 @Tag("long")
 class RecordedGroupTest {

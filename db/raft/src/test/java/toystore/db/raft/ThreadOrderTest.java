@@ -121,6 +121,10 @@ class ThreadOrderTest {
     }
   }
 
+  // Published bug that this test would find:
+  // - A leader compares a candidate's log with its own, commits another entry, and then votes for
+  //   the candidate.
+  //   https://github.com/sofastack/sofa-jraft/issues/882
   @Test
   @DisplayName("A leader appends no entry between its look at a candidate's log and its vote")
   void noEntryIsAppendedDuringAVote() throws IOException {

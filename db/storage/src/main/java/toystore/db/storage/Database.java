@@ -21,6 +21,10 @@ import org.h2.engine.Constants;
  * <p>Every exception in a transaction is fatal. The database then calls {@code onFatal} once, and
  * this callback must halt the process. A restarted replica is correct, but a replica that continues
  * after a failed write may be wrong.
+ *
+ * <p>H2 2.4.240 syncs only for {@code CHECKPOINT SYNC} and when it shortens the file. Its lock does
+ * not protect against a second opening in the same JVM. A statement during a shutdown fails as if
+ * the file were damaged, so closing ignores the errors of readers.
  */
 public final class Database implements AutoCloseable {
   /** The suffix that H2 appends to the name of a database file. */

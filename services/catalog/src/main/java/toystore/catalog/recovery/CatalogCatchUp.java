@@ -16,6 +16,9 @@ import toystore.protocol.message.NodeReply;
  * Requests from another member the state that this catalog missed. A catalog does this if the
  * leader has deleted the log entries that the catalog needs next. The other member sends all
  * products, all open holds, and the ended holds that this catalog missed.
+ *
+ * <p>The catalog installs the ended holds first, and then the products and open holds in one
+ * transaction. After an interruption, it begins again.
  */
 public final class CatalogCatchUp implements OtherCatalogs {
   public static final String PATH = "/missed";

@@ -32,6 +32,10 @@ import toystore.protocol.pool.SaleTerms;
 /**
  * The commands of the catalog's log. The leader that proposes a command puts the times and prices
  * into it, so that all replicas apply the same values.
+ *
+ * <p>Old log entries may contain names that are not normalized, or that look the same, so the state
+ * finds only exact names. A new leader normalizes the old names with one {@code Rename}, and
+ * refuses a new lookalike before it proposes the change.
  */
 public sealed interface CatalogCommand extends CborRecord {
   /**

@@ -14,6 +14,8 @@ import toystore.protocol.message.Stock;
 /**
  * The stock of this catalog at the latest fences. Each replica keeps a copy of its stock at the
  * same log indexes, so that the replicas can be compared while purchases continue.
+ *
+ * <p>A fence is a log entry that changes nothing.
  */
 final class StockFences {
   /** How many fences are kept. A comparison takes only seconds. */

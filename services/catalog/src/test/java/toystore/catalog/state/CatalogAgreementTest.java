@@ -22,7 +22,11 @@ import toystore.protocol.checkout.BasketHold;
 import toystore.protocol.checkout.PoolChanges;
 import toystore.protocol.checkout.StockMove;
 
-/** Compares a catalog that restarts and catches up with a leader that does not. */
+/**
+ * Compares a catalog that restarts and catches up with a leader that does not.
+ *
+ * <p>{@code -Dhistories=10000} lengthens the run.
+ */
 class CatalogAgreementTest {
   private static final int STEPS = 120;
 

@@ -16,6 +16,8 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  * Accepts new connections slowly while many threads wait for a core, so that the connections that
  * have begun go first. The others wait in the kernel, where they cost nothing. The options of a
  * socket are the only code of ours that Helidon runs on the thread that accepts.
+ *
+ * <p>While more than 64 threads wait, about 1,000 connections pass in a second.
  */
 public record PacedAccepts(SocketOptions options, LongSupplier waitingThreads, LongConsumer pause)
     implements SocketOptions {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The server's side of a TLS connection, whose expensive first step waits for its turn. Otherwise
  * the handshakes of a crowd would all come before the first request. No turn waits for a client.
+ *
+ * <p>There is one thread for these steps for every two cores.
  */
 public final class PacedEngine extends SSLEngine {
   /** The other half of the cores stays free for the connections that have begun. */

@@ -12,6 +12,9 @@ import toystore.node.failure.OverloadedException;
 /**
  * What the limits of a listener know about one connection: the place of its request at the {@link
  * Entrance}, and how its client takes refusals. Only the thread of the connection changes it.
+ *
+ * <p>While others wait at the listener, a connection that is older than 5 s ends after its next
+ * answer, unless that request was a later step of a checkout.
  */
 public final class Visit {
   static final ScopedValue<Visit> CURRENT = ScopedValue.newInstance();

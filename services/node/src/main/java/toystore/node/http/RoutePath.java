@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * segment can contain any character, even an encoded slash. The matchers of Helidon 4.5.0 would
  * take an encoded slash for the end of the segment, remove everything after a semicolon, resolve
  * {@code ..}, and fail for characters that browsers do not encode, such as {@code [}.
+ *
+ * <p>With Helidon's rules, a client could bypass a proxy that blocks a path.
  */
 final class RoutePath implements PathMatcher {
   /** The path of the route up to its parameter. */

@@ -14,6 +14,9 @@ import java.util.function.LongSupplier;
  * process. A wall clock that is wrong or changes therefore has no effect. Only the first entry of a
  * new log takes its time from a wall clock. While all members are stopped, the time of the log
  * stands still.
+ *
+ * <p>One entry advances the time by at most an hour. So after idle hours, the order log must catch
+ * up before the next reservation, which would otherwise expire early.
  */
 public final class LogClock {
   /**

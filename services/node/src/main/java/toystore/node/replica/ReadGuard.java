@@ -29,6 +29,9 @@ import toystore.protocol.api.ApiException;
  *
  * <p>These rules do not apply to requests that compare or copy replicas, because such a request
  * asks for the rows of one particular replica.
+ *
+ * <p>For products, the leader must have led in one term from the start of the request until a
+ * barrier completed. A deposed leader may have applied changes that it has not published.
  */
 public final class ReadGuard {
   private final String node;

@@ -21,6 +21,10 @@ import toystore.protocol.checkout.ByteBudget;
  *   <li>The next batch has at least as many items as the average batch in flight, and the sender
  *       does not prefer large batches ({@link Batcher.Send#prefersLargeBatches}).
  * </ul>
+ *
+ * <p>Waiting up to 5 ms for the clients that were just answered gains a fifth with 16 connections.
+ * Where batches are slow, the wait lasts up to 30 ms. A deployed Ratis store then sells about a
+ * sixth more with 64 connections.
  */
 final class BatchQueue<I, O> {
   /** After a smaller batch, the sender is not busy, so larger batches would gain nothing. */

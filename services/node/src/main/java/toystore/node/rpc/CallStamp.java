@@ -8,6 +8,9 @@ import java.util.stream.Stream;
  * Says when a message to a leader may still take effect (docs/internals/design/purchase.md). {@link
  * StampingCaller} puts the stamp before the body, and {@link CallAdmission} enforces it.
  *
+ * <p>An operator's requests to change members or to archive have no stamp, and nodes before release
+ * 1.1.0 know none.
+ *
  * @param term a term in which the receiver has led
  * @param expiresMs the caller's deadline, as a time of the receiver's monotonic clock
  * @param caller a random number that tells the calling process from all others

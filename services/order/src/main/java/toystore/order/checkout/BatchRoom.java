@@ -12,6 +12,8 @@ import toystore.protocol.checkout.CheckoutRequest;
 /**
  * Chooses the requests for which a batch has room. A request of a few bytes can concern the largest
  * checkout, so the records that it makes each replica read count too. They bound its answer.
+ *
+ * <p>The other requests return to the front end's queue, where they count as larger ones.
  */
 record BatchRoom(Journal.View journal) {
   /** The positions of the cheapest requests that fit into one {@link ByteBudget}: at least one. */

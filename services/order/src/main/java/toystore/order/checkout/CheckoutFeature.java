@@ -27,6 +27,9 @@ import toystore.protocol.journal.JournalRecord;
 /**
  * Checkouts and cancellations in one replica of the order log. As in the {@link Journal}, memory
  * has only what H2 has not committed yet, and each read looks there first.
+ *
+ * <p>So only the disk limits the open checkouts. A record that moves stock has the whole checkout,
+ * so that the catalog needs no other record. An extension has only the new deadline.
  */
 public final class CheckoutFeature implements OrderFeature {
   private final Map<Long, JournalRecord> latest = new ConcurrentHashMap<>();

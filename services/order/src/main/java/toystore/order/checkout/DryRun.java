@@ -9,7 +9,12 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.journal.JournalRecord;
 
-/** Applies the {@link CheckoutRules} without an entry, as long as they only read the journal. */
+/**
+ * Applies the {@link CheckoutRules} without an entry, as long as they only read the journal.
+ *
+ * <p>The leader runs them between two entries, for a request about an existing checkout. It
+ * proposes an entry only if they would add a record.
+ */
 final class DryRun implements JournalWriter.Orders {
   private boolean needsEntry;
 

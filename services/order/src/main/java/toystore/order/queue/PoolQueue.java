@@ -24,6 +24,9 @@ import toystore.protocol.checkout.CheckoutRow;
  * The checkouts that wait for one pool. A million of them must fit into a small heap, so each has
  * only a <em>slot</em> in arrays of numbers. Slots are in the order of entry. A draw reorders the
  * places within a range of slots; the first reader sorts it, so that the log does not wait.
+ *
+ * <p>A waiting checkout takes about 25 bytes, and 20 more until its draw. The different baskets of
+ * all queues take up to about 25 MB. The limits of the queues keep both within the smallest heap.
  */
 final class PoolQueue {
 

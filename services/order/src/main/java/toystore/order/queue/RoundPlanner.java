@@ -30,6 +30,9 @@ import toystore.protocol.pool.Article;
  * Plans who leaves the queues in one round, and whose turn it is, from one state of the catalog
  * (docs/internals/design/pools.md). {@link Admission} then decides the new requests. Neither uses
  * storage or network.
+ *
+ * <p>If a close ends a long queue and is then undone, the leader still ends the rest. It does not
+ * log this intention, so after a failover in those seconds the rest keeps waiting.
  */
 public final class RoundPlanner {
 

@@ -22,6 +22,10 @@ import toystore.protocol.journal.PoolDrawn;
 /**
  * All queues of one replica. They follow from the journal alone, so every replica has the same
  * order. The thread that applies the log changes them, and any thread may read.
+ *
+ * <p>H2 has only the numbers of the waiting checkouts, and a start reads their records. It must
+ * rebuild exactly the queue that a running replica has, because the record of a draw counts its
+ * entries.
  */
 public final class WaitingRoom implements WaitingList, JournalRows.Index {
 

@@ -16,6 +16,11 @@ import toystore.protocol.token.TokenTable;
 /**
  * Gives each client its own keys for purchases, after the takeover
  * (docs/internals/design/clients.md).
+ *
+ * <p>An order keeps the shared id if it already has it. After the takeover, the log voids each new
+ * order with a shared id, and the front end repeats the purchase. So a key never has an order under
+ * both ids. The catalog likewise looks for both ids when it applies a change of products. Checkouts
+ * and cancellations have no shared ids.
  */
 public final class ClientKeys {
   private static final String AGAIN = "keys now belong to their clients";

@@ -24,6 +24,8 @@ import toystore.tests.models.LongHashSet;
  * <p>The system property {@code purchase.search} starts a search within other bounds: the stock,
  * the holds that each leader may ask for, and whether messages can be removed, for example {@code
  * 2,3,false}. See {@code docs/internals/correctness.md} for the command.
+ *
+ * <p>The search with two units, two holds and lost messages has never been completed.
  */
 class PurchaseProtocolTest {
   /** The result of a search. */

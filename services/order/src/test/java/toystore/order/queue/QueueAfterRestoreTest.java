@@ -24,6 +24,8 @@ import toystore.protocol.journal.PoolDrawn;
 /**
  * Holds histories with restores, paces, pauses and reopenings against a model of the queue: two
  * plain lists, which know only whether the pool was open when a checkout entered.
+ *
+ * <p>{@code -Dhistories=1000} lengthens the run.
  */
 class QueueAfterRestoreTest {
   private static final int STEPS = 60;

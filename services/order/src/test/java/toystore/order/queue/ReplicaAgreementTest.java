@@ -25,7 +25,11 @@ import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLog;
 import toystore.order.token.TokenFeature;
 
-/** Compares a follower that restarts, crashes and catches up with a leader that does not. */
+/**
+ * Compares a follower that restarts, crashes and catches up with a leader that does not.
+ *
+ * <p>{@code -Dhistories=10000} lengthens the run.
+ */
 class ReplicaAgreementTest {
   private static final int STEPS = 50;
 

@@ -17,7 +17,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/** Encodes values as CBOR, in the order in which the caller passes them. */
+/**
+ * Encodes values as CBOR, in the order in which the caller passes them.
+ *
+ * <p>Frequent messages and log entries use this class and {@code CborReader}, because Jackson's
+ * streaming CBOR costs 4 to 7 % of the purchases.
+ */
 public final class CborWriter {
   private byte[] bytes = new byte[256];
   private int length;

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The feature levels. A store has a level once all replicas of both groups have said that they know
  * it. Before that, nobody logs or sends what came with it (docs/internals/design/checkout.md).
+ *
+ * <p>The first archiving also needs level 1.
  */
 public final class FeatureLevel {
   /** Purchases without a customer. The journal has not begun. */

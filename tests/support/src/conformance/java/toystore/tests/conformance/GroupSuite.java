@@ -174,6 +174,11 @@ public abstract class GroupSuite {
     }
   }
 
+  // Published bugs that this test would find:
+  // - A leader that was cut off answers reads for two seconds after another one was elected.
+  //   https://github.com/sofastack/sofa-jraft/pull/34
+  // - A leader answers a read before a majority has confirmed that it leads.
+  //   https://github.com/deventlab/d-engine/issues/381
   /** The leader has not yet noticed the loss, and no entry is being replicated. */
   @Test
   @Tag("slow")

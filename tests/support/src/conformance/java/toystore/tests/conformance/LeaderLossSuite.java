@@ -135,6 +135,9 @@ public abstract class LeaderLossSuite {
     }
   }
 
+  // Published bug that this test would find:
+  // - Under load, a transfer fails because the next leader lacks the newest entries.
+  //   https://github.com/redpanda-data/redpanda/issues/2606
   @Test
   @ExtendWith(SkippedAfterPause.class)
   @Tag("slow")

@@ -34,6 +34,9 @@ public abstract class MemberRejoinSuite {
 
   @TempDir Path directory;
 
+  // Published bug that this test would find:
+  // - A member deletes its log and then votes for a member that lacks committed entries.
+  //   https://github.com/nats-io/nats-server/pull/5939
   @Test
   @DisplayName("A member that lost all files rejoins, and cannot vote again in earlier terms")
   void memberWithoutFilesRejoinsWithoutAVote() throws IOException {

@@ -36,6 +36,9 @@ public abstract class MissedEntriesSuite {
 
   @TempDir Path directory;
 
+  // Published bug that this test would find:
+  // - A leader stops sending to a follower that needs deleted entries.
+  //   https://github.com/apache/ratis/pull/360
   @Test
   @DisplayName("A member that is behind the start of the log installs the state of the leader")
   void memberBehindTheLogStartInstallsTheState() {
@@ -57,6 +60,9 @@ public abstract class MissedEntriesSuite {
     }
   }
 
+  // Published bug that this test would find:
+  // - After a failed install, a follower refuses every other attempt.
+  //   https://github.com/apache/ratis/pull/137
   @Test
   @DisplayName("A failed install is retried, even in an idle group")
   void failedInstallIsRetriedInAnIdleGroup() {
@@ -103,6 +109,9 @@ public abstract class MissedEntriesSuite {
     }
   }
 
+  // Published bug that this test would find:
+  // - After a restart, entries between the snapshot and the log are missing.
+  //   https://github.com/RedisLabs/redisraft/issues/43
   @Test
   @DisplayName("A member without data is not started if its log lacks the first entries")
   void incompleteLogWithoutDataIsRejected() throws IOException {

@@ -15,6 +15,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Lets Fray search the interleavings of each {@link RaceScenario}. The system property {@code
  * fray.seed} chooses other interleavings, and {@code fray.factor} multiplies their number.
+ *
+ * <p>Each operation must end before any timer is due, so a lost wake-up is a finding. CI omits this
+ * search, because one scenario does not repeat exactly. It needs Linux on x86-64, and takes about
+ * three minutes: {@code mvn verify -Pinterleavings -Dtest=FrayTest
+ * -Dsurefire.failIfNoSpecifiedTests=false}.
+ *
+ * <p>Fray samples interleavings, and does not switch at plain fields. The scenarios have no crash,
+ * install, member change or full socket buffer.
  */
 @EnabledOnOs(
     value = OS.LINUX,

@@ -52,6 +52,8 @@ import toystore.tests.models.ModelState;
  * <p>The front end awaits the attempt {@code a}, and has given up the attempts {@code A} with the
  * same key. The model takes from the stamps only what {@code LateMessageSearchTest} shows: none of
  * these appends an entry after the awaited one.
+ *
+ * <p>The model has neither extensions nor pruning.
  */
 final class CheckoutModel implements ModelState<CheckoutModel> {
   /**

@@ -81,6 +81,9 @@ class DamagedReplicaTest {
     assertAllEqual();
   }
 
+  // Published bug that this test would find:
+  // - A member restarts with an empty directory as if it had never taken part.
+  //   https://github.com/sofastack/sofa-jraft/issues/952
   @Test
   @DisplayName("A replica that might have forgotten its vote is healed with one command")
   void healsReplicaThatMayHaveForgottenItsVote() throws IOException {

@@ -26,6 +26,9 @@ import toystore.protocol.api.Checkout;
 /**
  * Runs the store as operators deploy it: on three hosts, with certificates, tokens and three
  * catalog replicas. No client may see an error. The tests print how long the clients waited.
+ *
+ * <p>The hosts are network namespaces. Without root, or with {@code -Dhosts.loopback}, the test
+ * uses loopback addresses, and pauses the processes of a silent host.
  */
 @Isolated("nine nodes need both cores")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)

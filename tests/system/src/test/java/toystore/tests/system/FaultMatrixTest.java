@@ -203,6 +203,9 @@ class FaultMatrixTest {
     experiment.inject(kill(leader()), () -> experiment.retryStorm(8, 4));
   }
 
+  // Published bug that this test would find:
+  // - A process that was paused returns old values after it continues.
+  //   https://github.com/etcd-io/etcd/issues/20418
   @ParameterizedTest
   @ValueSource(longs = {100, 700, 3000})
   @DisplayName("The leader is paused")
@@ -298,6 +301,9 @@ class FaultMatrixTest {
             });
   }
 
+  // Published bug that this test would find:
+  // - A member continues to take part after it could not write its files.
+  //   https://github.com/baidu/braft/issues/273
   @Test
   @DisplayName("A leader halts when a sync fails")
   void leaderHaltsWhenASyncFails() throws Exception {
@@ -307,6 +313,10 @@ class FaultMatrixTest {
     experiment.inject(diskFault(node, new DiskFault.FailedSyncs()), () -> awaitHalt(node));
   }
 
+  // Published bug that this test would find:
+  // - A member that was killed several times does not start, because a log file has fewer entries
+  //   than its name says.
+  //   https://github.com/canonical/dqlite/issues/190
   @Test
   @DisplayName("A replica is killed in the middle of a write")
   void replicaIsKilledInTheMiddleOfAWrite() throws Exception {
@@ -344,6 +354,9 @@ class FaultMatrixTest {
     Awaitility.await("end of " + node).atMost(TIMEOUT).until(() -> !store.isRunning(node));
   }
 
+  // Published bug that this test would find:
+  // - A group of one acknowledges a change before the change is durable.
+  //   https://github.com/etcd-io/etcd/issues/14370
   @Test
   @DisplayName("All replicas and the catalog lose power at once")
   void allReplicasAndTheCatalogLosePower() throws Exception {

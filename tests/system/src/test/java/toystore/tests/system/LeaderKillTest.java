@@ -25,6 +25,8 @@ import org.junit.jupiter.api.TestMethodOrder;
  * built-in engine and then on Apache Ratis. The tests use the same store in a fixed order, because
  * starting a store takes much CPU time. Therefore they also test the move from one engine to the
  * other.
+ *
+ * <p>{@code -Dleader.kills=100} lengthens the run.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")

@@ -50,6 +50,9 @@ import toystore.tests.models.ModelState;
  * <p>A round is planned, gets its holds, and is logged. Any other step can come between these, also
  * those of another round, which stands for a new leader. A round that never continues has lost its
  * leader or a message. The model keeps the places in a plain list of its own.
+ *
+ * <p>The model has no limits, and plays the leader's calls itself. Units that return while a round
+ * is on its way count only for the next round.
  */
 final class QueueModel implements ModelState<QueueModel> {
   /**

@@ -21,7 +21,11 @@ import toystore.protocol.codec.Json;
 import toystore.tests.http.EventReader;
 import toystore.tests.system.SequentialShop.Fault;
 
-/** Compares a store with a {@link SequentialShop}. The property {@code seed} repeats a run. */
+/**
+ * Compares a store with a {@link SequentialShop}. The property {@code seed} repeats a run.
+ *
+ * <p>{@code -Dsales.steps=5000} lengthens the run.
+ */
 @Timeout(300)
 @Tag("slow")
 class RandomCheckoutsTest {

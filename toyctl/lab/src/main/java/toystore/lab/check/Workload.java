@@ -10,7 +10,11 @@ import toystore.client.ApiHttpClient;
 import toystore.client.StoreClient;
 import toystore.toyctl.cluster.ErrorText;
 
-/** Concurrent clients of a store. Each client has its own thread and its own connections. */
+/**
+ * Concurrent clients of a store. Each client has its own thread and its own connections.
+ *
+ * <p>Each client prefers one front end, because all would otherwise soon wait for one that hangs.
+ */
 public final class Workload implements AutoCloseable {
   /**
    * The time limit of one request. This limit is longer than the deadline of a front end (10 s by

@@ -16,6 +16,9 @@ import toystore.protocol.api.Uuids;
 /**
  * One client of a workload. The client repeats each purchase with the same key until the purchase
  * has an outcome.
+ *
+ * <p>Unlike the clients of {@code toyctl load}, it retries after 25 ms, and reports every attempt
+ * to the checkers.
  */
 final class WorkloadClient {
   private static final int PURCHASES_KEPT = 64;

@@ -21,6 +21,8 @@ import toystore.toyctl.cluster.ToyctlException;
 /**
  * The HTTP server of a demo, on the loopback address. It performs the actions of the console, and
  * passes all other requests on to a front end.
+ *
+ * <p>The demo has a second front end without buttons, so its console survives each kill.
  */
 final class DemoServer implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(DemoServer.class.getName());

@@ -13,6 +13,8 @@ import java.util.Map;
  * A shared library ({@code disk.c}) that makes the disk of one process fail. The library intercepts
  * the calls with which the process writes or syncs files below one directory. A C compiler is
  * needed, but neither a kernel module nor special privileges.
+ *
+ * <p>These calls suffice, because no node writes through mapped memory.
  */
 public final class DiskFaultShim {
   /** The fields of the control file, in the order in which {@code disk.c} declares them. */

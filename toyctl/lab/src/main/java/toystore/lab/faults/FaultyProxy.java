@@ -12,6 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * both directions to all connections. The proxy closes a connection only after one of the nodes has
  * closed it. If the proxy drops all data that flow to a node, it also hides from this node that the
  * connection was closed.
+ *
+ * <p>Proxies need no root, but a refused connection appears as a reset. On Ratis, a contested first
+ * election can spread the proxy addresses of one member to the others. A cut of that member then
+ * separates them too.
  */
 final class FaultyProxy implements AutoCloseable {
   private static final int BACKLOG = 256;

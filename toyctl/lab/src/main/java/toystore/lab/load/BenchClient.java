@@ -14,7 +14,12 @@ import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
 import toystore.protocol.message.NodeReply;
 
-/** One client of a benchmark. The client uses one connection at a time. */
+/**
+ * One client of a benchmark. The client uses one connection at a time.
+ *
+ * <p>It sends prepared bytes on a blocking socket, because the JDK's HTTP client would take the
+ * cores from the store that it measures.
+ */
 final class BenchClient {
   private static final int CONNECT_MS = 1_000;
   private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -19,6 +19,9 @@ import toystore.toyctl.cluster.ErrorText;
  * A client that repeatedly queries a random product. If the product is in stock, the client buys it
  * with a given probability. At the end, the client reads each of its orders and compares the order
  * with the acknowledged purchase.
+ *
+ * <p>It acts as the reference system's client: it obeys {@code Retry-After}, and gives up at a
+ * deadline.
  */
 public final class LoadClient {
   private static final int MAX_QUANTITY = 5;

@@ -10,6 +10,10 @@ import toystore.lab.simulation.LocalState.Field;
 /**
  * Visits every state that three members can reach within some bounds, and checks the safety
  * properties of Raft in each of them. The members run the production class {@link Raft}.
+ *
+ * <p>States that differ only in the names of the members count as one ({@code GroupState.encode}).
+ * The names may be swapped because {@code Raft} compares ids only to answer a pre-vote. The search
+ * has no pre-votes, and lets any member start an election at any time instead.
  */
 final class ExhaustiveSearch {
   /** The numbers of terms, of entries in a log and of crashes up to which the search goes. */

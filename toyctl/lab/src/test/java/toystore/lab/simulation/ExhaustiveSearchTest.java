@@ -17,6 +17,9 @@ import toystore.lab.simulation.RaftSimulation.Mistake;
  * Visits every state that three members can reach within small bounds. The system property {@code
  * raft.search} starts a search within other bounds: the numbers of terms, entries and crashes, for
  * example {@code 3,3,2}. See {@code docs/internals/correctness.md} for the command.
+ *
+ * <p>The usual bounds are 3 terms, 2 entries and 1 crash. The search omits pre-votes, clocks and
+ * installs.
  */
 class ExhaustiveSearchTest {
   @Test

@@ -23,6 +23,13 @@ class MembershipProtocolTest {
 
   private final long seed = Long.getLong("members.seed", System.nanoTime());
 
+  // Published bugs that this test would find:
+  // - A change of the members during a partition loses commands.
+  //   https://github.com/RedisLabs/redisraft/issues/17
+  // - A member crashes when it undoes a change of the members.
+  //   https://github.com/canonical/raft/issues/323
+  // - A member that was added but never started leads to two leaders in one term.
+  //   https://github.com/tikv/tikv/issues/9579
   @ParameterizedTest(name = "{0} members, {1} that can be added")
   @CsvSource({"1, 3", "2, 2", "3, 2", "4, 1"})
   @DisplayName("No committed entry is lost while members are added and removed")

@@ -26,6 +26,24 @@ class RaftProtocolTest {
 
   private final long seed = Long.getLong("raft.seed", System.nanoTime());
 
+  // Published bugs that this test would find:
+  // - The vote of a restarted member does not count, because its term is too old.
+  //   https://github.com/canonical/raft/issues/279
+  // - A member that learns of a higher term removes entries that it has acknowledged.
+  //   https://github.com/microsoft/CCF/issues/5674
+  // - After a heartbeat, a follower commits entries that differ from the leader's entries.
+  //   https://github.com/atomix/copycat/issues/265
+  // - A follower marks old entries as committed, which the leader never had.
+  //   https://github.com/scylladb/scylladb/issues/9965
+  // - A former leader adopts the commit index before its log agrees with the new leader's log.
+  //   https://github.com/rabbitmq/ra/pull/508
+  // - A follower deletes committed entries, because it no longer has the entry before a request.
+  //   https://github.com/databendlabs/openraft/issues/511
+  // - On a conflict, a follower removes all entries after its commit index, including acknowledged
+  //   ones.
+  //   https://github.com/vesoft-inc/nebula/pull/2483
+  // - A candidate does not follow the leader that was elected in the same term.
+  //   https://github.com/adjoint-io/raft/pull/121
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 5})
   @DisplayName("No committed entry is lost or changed, and all members agree once the faults end")

@@ -36,6 +36,9 @@ class RaftTraceTest {
 
   @TempDir Path directory;
 
+  // Published bug that this test would find:
+  // - A candidate forgets its vote when it follows the leader of the same term.
+  //   https://github.com/microsoft/CCF/issues/5891
   /** One run of TLC checks all traces, because each run takes seconds to start. */
   @Test
   @DisplayName(

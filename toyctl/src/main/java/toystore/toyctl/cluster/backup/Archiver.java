@@ -27,6 +27,9 @@ import toystore.toyctl.cluster.verify.OrderFence;
  * only after this backup was synced and read back, and drops them in small steps. So the work can
  * be interrupted at any time, and can be repeated.
  *
+ * <p>A step has 1,000 orders. One large transaction would block all purchases, and several ranges
+ * at once make the file grow sevenfold.
+ *
  * @param timeout the time limit of each step
  * @param progress receives a sentence about each step
  */

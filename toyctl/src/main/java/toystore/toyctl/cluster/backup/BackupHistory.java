@@ -17,6 +17,9 @@ import toystore.protocol.message.LoggedOrder;
 /**
  * Tells by their running hashes how backups are related. Names of directories and of stores prove
  * nothing, and clocks can be wrong.
+ *
+ * <p>One backup contains another if it has that one's last order and last record. The id of a store
+ * is the hash of its first record or order.
  */
 public final class BackupHistory {
   private static final int ID_DIGITS = 8;

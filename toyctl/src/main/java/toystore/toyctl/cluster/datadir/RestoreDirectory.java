@@ -18,6 +18,9 @@ import toystore.toyctl.cluster.ToyctlException;
 /**
  * The temporary directories in which processes restore backups. They are in the data directory,
  * which can be a mount point. Each name ends with the id of the process.
+ *
+ * <p>A restore builds the files there, and then moves them up. No node starts while such a
+ * directory exists, because missing replicas would begin as new ones.
  */
 public final class RestoreDirectory {
   private static final String INFIX = ".restoring-";

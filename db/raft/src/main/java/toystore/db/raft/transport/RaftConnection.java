@@ -28,6 +28,9 @@ import toystore.tls.EncryptedSockets;
  *
  * <p>A connection is encrypted if the members have certificates. Each side then checks that the
  * certificate of the other side contains the name in the greeting.
+ *
+ * <p>A leader can send without blocking also under TLS, because at most 64 KiB are in flight and
+ * the send buffer has 256 KiB ({@code EncryptedConnectionTest}).
  */
 public final class RaftConnection implements Closeable {
   /** The kind of a message. A response has the kind of its request. */

@@ -57,6 +57,14 @@ class RaftTest {
     return raft.confirmDurable(append, response, log.sync());
   }
 
+  // Published bugs that this test would find:
+  // - A follower votes for two candidates in one term.
+  //   https://github.com/camunda/camunda/issues/5356
+  // - A member stores the term and the vote in two steps. After a crash between these steps, it can
+  //   vote again.
+  //   https://github.com/hashicorp/raft/issues/661
+  // - A member forgets its vote although its term has not changed.
+  //   https://github.com/etcd-io/etcd/pull/2461
   @Test
   @DisplayName("A vote is durable before it is granted, and a member votes once per term")
   void voteIsDurableAndGivenOncePerTerm() {
@@ -83,6 +91,11 @@ class RaftTest {
     assertThat(raft.term()).isEqualTo(7);
   }
 
+  // Published bugs that this test would find:
+  // - After the leader has ended, the followers refuse each other's pre-votes forever.
+  //   https://github.com/etcd-io/etcd/issues/9586
+  // - A follower refuses all pre-votes as long as it remembers a leader.
+  //   https://github.com/hashicorp/raft/issues/606
   @Test
   @DisplayName("A member that hears from a leader rejects pre-votes")
   void preVoteIsRejectedWhileALeaderIsHeard() {
@@ -109,6 +122,10 @@ class RaftTest {
     assertThat(member(MIDDLE).handleRequestVote(higher, 30).voteGranted()).isTrue();
   }
 
+  // Published bug that this test would find:
+  // - A follower always returns its last index when it rejects entries, so the leader repeats the
+  //   same request forever.
+  //   https://github.com/cubefs/cubefs/issues/2376
   @Test
   @DisplayName("A rejection skips one conflicting term at a time, and never a committed entry")
   void rejectionSkipsOneTermAndNoCommittedEntry() {
@@ -134,6 +151,12 @@ class RaftTest {
     assertThat(log.lastPosition()).isEqualTo(new LogPosition(8, 2));
   }
 
+  // Published bugs that this test would find:
+  // - A follower responds to a request although its term has changed while it was writing the
+  //   entries.
+  //   https://github.com/canonical/raft/pull/367
+  // - A follower acknowledges entries before it has synced them.
+  //   https://github.com/camunda/camunda/issues/4160
   @Test
   @DisplayName("A follower acknowledges only durable entries, and only in the term of the request")
   void onlyDurableEntriesOfTheTermAreAcknowledged() {
@@ -147,6 +170,10 @@ class RaftTest {
         .isEqualTo(new AppendEntriesResponse(10, false, 5));
   }
 
+  // Published bug that this test would find:
+  // - A leader repeats forever that a follower must install a snapshot that the follower already
+  //   has.
+  //   https://github.com/apache/ratis/pull/1567
   @Test
   @DisplayName(
       "A follower whose log ends where the leader's log begins gets entries instead of a state")
@@ -175,6 +202,12 @@ class RaftTest {
     assertThat(raft.handleInstallState(HIGH.name(), 4, 6, 0)).isTrue();
   }
 
+  // Published bugs that this test would find:
+  // - A leader commits entries of earlier terms by counting copies.
+  //   https://github.com/logcabin/logcabin/issues/44
+  // - A follower that catches up helps to commit entries of an earlier term, which a later leader
+  //   removes.
+  //   https://github.com/nats-io/nats-server/pull/6944
   @Test
   @DisplayName(
       "A leader commits entries of earlier terms only together with an entry of its own term")
@@ -296,6 +329,13 @@ class RaftTest {
     assertThat(raft.commitIndex()).isEqualTo(-1);
   }
 
+  // Published bugs that this test would find:
+  // - A follower that installs an older snapshot removes the entries after the snapshot.
+  //   https://github.com/camunda/camunda/issues/6092
+  // - A follower keeps its old log after it has installed a snapshot, and then rejects all entries.
+  //   https://github.com/camunda/camunda/issues/10202
+  // - After an install, a member keeps entries that differ from those in the snapshot.
+  //   https://github.com/databendlabs/openraft/pull/753
   @Test
   @DisplayName(
       "After an install, a member keeps its log only if the log has the last entry of the state")

@@ -202,6 +202,9 @@ class RaftLogTest {
     assertHolds(0, 4);
   }
 
+  // Published bug that this test would find:
+  // - A member continues to take part after it could not write its files.
+  //   https://github.com/baidu/braft/issues/273
   @Test
   @DisplayName("After a failed write the log appends and acknowledges nothing")
   void failedWriteStopsTheLog() throws IOException {
@@ -240,6 +243,9 @@ class RaftLogTest {
     assertHolds(0, 2);
   }
 
+  // Published bug that this test would find:
+  // - After a log was truncated to the beginning of a file, the indexes of later entries are wrong.
+  //   https://github.com/atomix/atomix/pull/295
   @Test
   @DisplayName("Truncated entries are removed, wherever the truncation starts")
   void truncatedEntriesAreRemoved() throws IOException {

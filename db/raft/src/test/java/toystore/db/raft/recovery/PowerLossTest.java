@@ -21,6 +21,12 @@ class PowerLossTest {
 
   private int powerLosses;
 
+  // Published bugs that this test would find:
+  // - The directory is not synced after a log file was renamed, so the file can disappear.
+  //   https://github.com/etcd-io/etcd/issues/6368
+  // - After a power loss, the disk contains a later write but not an earlier one, and the member
+  //   does not start.
+  //   https://github.com/etcd-io/etcd/issues/6378
   @Test
   @DisplayName("After a power loss at any time, a member starts and has forgotten nothing")
   void memberStartsAfterAPowerLoss() throws IOException {

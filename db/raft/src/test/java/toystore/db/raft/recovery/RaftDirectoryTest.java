@@ -48,6 +48,9 @@ class RaftDirectoryTest {
     }
   }
 
+  // Published bug that this test would find:
+  // - A member cuts a damaged log and continues to vote.
+  //   https://github.com/nats-io/nats-server/pull/7587
   @Test
   @DisplayName("After a member has stopped, every flipped bit and every truncation is detected")
   void flippedBitsAndTruncationAreDetected() throws IOException {

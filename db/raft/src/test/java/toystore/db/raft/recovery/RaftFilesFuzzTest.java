@@ -32,7 +32,11 @@ import toystore.db.raft.log.VoteFile;
 import toystore.tests.disk.SimulatedDisk;
 import toystore.tests.fuzz.FuzzTarget;
 
-/** A Raft directory with any content is either intact or damaged, and can always be replaced. */
+/**
+ * A Raft directory with any content is either intact or damaged, and can always be replaced.
+ *
+ * <p>To search for new input, run one method with {@code JAZZER_FUZZ=1} in the environment.
+ */
 class RaftFilesFuzzTest {
   private static final int MUTATIONS = 300;
   private static final int SEGMENT_BYTES = 1 << 10;

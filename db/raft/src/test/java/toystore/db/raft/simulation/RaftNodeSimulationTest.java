@@ -34,6 +34,8 @@ import toystore.tests.simulation.Simulation;
  * <p>A long run: {@code mvn test -Pslow -pl db/raft -am
  * -Dtest='RaftNodeSimulationTest#randomWorlds' -Dsurefire.failIfNoSpecifiedTests=false
  * -Dtest.limit.seconds=7200 -Dsimulation.steps=100000000}
+ *
+ * <p>A world with faults switches threads only at locks and blocking calls.
  */
 @Order(4)
 @ResourceLock(Simulation.LOCK)

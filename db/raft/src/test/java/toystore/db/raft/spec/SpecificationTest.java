@@ -142,6 +142,11 @@ class SpecificationTest {
     assertThat(result.distinctStates()).isGreaterThanOrEqualTo(states);
   }
 
+  // Published bugs that this test would find in the specification, but not in the code:
+  // - A new leader answers reads before it knows which entries are committed.
+  //   https://github.com/etcd-io/etcd/issues/7331
+  // - A new leader commits no entry of its own term, and returns old values.
+  //   https://github.com/RedisLabs/redisraft/pull/22
   @ParameterizedTest
   @EnumSource
   @DisplayName("TLC finds a state that violates a property if one rule of the protocol is wrong")
@@ -173,6 +178,12 @@ class SpecificationTest {
     assertThat(result.distinctStates()).isGreaterThan(6_000);
   }
 
+  // Published bugs that this test would find in the specification, but not in the code:
+  // - One member has the higher term, another one the longer log. Neither can win, and no message
+  //   tells the second member the higher term.
+  //   https://github.com/etcd-io/etcd/issues/8501
+  // - A refused pre-vote does not report the higher term, so no member is ever elected.
+  //   https://github.com/databendlabs/openraft/issues/1796
   @Test
   @DisplayName("TLC finds elections without end if pre-votes do not report higher terms")
   void electionsWithoutEndAreFound() throws IOException, InterruptedException {

@@ -29,7 +29,11 @@ import toystore.db.raft.transport.RaftConnection.Frame;
 import toystore.db.raft.transport.RaftConnection.Kind;
 import toystore.tests.fuzz.FuzzTarget;
 
-/** Everything that arrives over a connection of another member is read or rejected. */
+/**
+ * Everything that arrives over a connection of another member is read or rejected.
+ *
+ * <p>To search for new input, run one method with {@code JAZZER_FUZZ=1} in the environment.
+ */
 class RaftMessageFuzzTest {
   private static final int MUTATIONS = 3_000;
   private static final Member RECEIVER = new Member("a", 1, "localhost", 1);

@@ -15,6 +15,11 @@ import toystore.protocol.message.PurchaseRequest;
  * What remains of an archived order. A digest has 64 bits of a SHA-256 hash. That is enough,
  * because a digest is compared only with the holds and purchases that have the same order id.
  *
+ * <p>The command {@code Archive} replaces the oldest orders by these rows, with which purchases and
+ * holds are decided as before. Each replica recomputes the hashes, and changes nothing if the
+ * result differs from the archive's. The leader proposes the command only for orders that the
+ * catalog has accounted for, because the catalog cannot read them afterwards.
+ *
  * @param holdDigest the digest of the id of the hold
  * @param purchaseDigest the digest of the canonical name of the product, the quantity and the added
  *     fields of the purchase

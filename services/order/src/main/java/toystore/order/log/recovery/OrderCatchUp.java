@@ -11,6 +11,9 @@ import toystore.order.log.catchup.OrderPageCodec;
  * Requests from another member the orders that this replica missed. A replica does this if the
  * leader has deleted the log entries that the replica needs next. The cost is proportional to what
  * the replica missed.
+ *
+ * <p>The replica checks each page against its running hash, and continues after an interruption.
+ * Meanwhile it has orders from beyond its position, and treats their entries as duplicates.
  */
 public final class OrderCatchUp implements MissedStateFetcher.Source<OrderPage.Key, OrderPage> {
   public static final String PATH = "/missed";

@@ -12,6 +12,12 @@ import toystore.db.storage.Database;
  * Keeps the sums of each whole block of a table's rows; see
  * docs/internals/design/storage.md#sums-of-sales. Only the writer thread adds rows, and any thread
  * may read.
+ *
+ * <p>A replica keeps nothing between two pages of a report, so any other one can continue.
+ *
+ * <p>A block commits with its last row, and never changes. It takes a few bytes for a concert, and
+ * about 25 for each order if no product repeats. A report reads single rows where a block is
+ * incomplete, partly archived, or damaged.
  */
 public final class TableSums {
   public static final int BLOCK_ROWS = 4_096;
