@@ -1,4 +1,19 @@
-// Starts the shop. Its settings are environment variables; docs/guides/example-shop.md lists them.
+// Starts the shop (docs/guides/example-shop.md). It needs these environment variables:
+//
+//   STORE_URLS             the front ends, with commas
+//   STRIPE_SECRET_KEY      Stripe's key
+//   STRIPE_WEBHOOK_SECRET  the secret of the endpoint /stripe
+//   SHOP_DATA              the directory of the shop's records
+//
+// These are optional, and have their defaults in brackets:
+//
+//   STORE_CA, STORE_TOKEN  the path of ca.pem, and a token with the role sell
+//   SHOP_PORT              the port on the loopback interface (3000)
+//   SHOP_URL               the address that buyers use, which can have a path (that port)
+//   SHOP_ZONE              the time zone for buyers, such as Europe/Berlin (that of the computer)
+//   SHOP_POOL              the pool with the queue (Hall)
+//   SHOP_TURN_SECONDS      the time from the turn to the beginning of the payment (300)
+//   SHOP_HOLD_SECONDS      the time from there to the end of the reservation (1980)
 
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';

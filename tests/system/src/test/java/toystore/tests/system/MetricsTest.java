@@ -24,6 +24,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import toystore.tests.system.reference.GeneratedPage;
+import toystore.tests.system.reference.MetricsReference;
 
 /** Compares the metrics of a running store with docs/reference/metrics.md. */
 @ExtendWith(SharedStore.class)
@@ -31,30 +33,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class MetricsTest {
   private static final int MAX_BYTES = 105_000;
   private static final String OPEN_METRICS = "application/openmetrics-text";
-
-  /**
-   * A row of the table in docs/reference/metrics.md. The columns are name, type, unit, labels,
-   * nodes, meaning.
-   */
-  private static final Pattern ROW =
-      Pattern.compile(
-          "(?m)^\\| `(\\w+)` \\| (\\w+) \\| (\\w+) \\| ([^|]*) \\| ([^|]+) \\| ([^|]+) \\|$");
-
-  private static final Pattern HEAD =
-      Pattern.compile("(?m)^# HELP (\\w+) (.+)\n# TYPE \\1 (\\w+)\n((?:[^#].*\n)*)");
-  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
-
-  /** The metrics that Micrometer defines. The document describes them in one paragraph. */
-  private static final Pattern STANDARD =
-      Pattern.compile(
-          "jvm_(buffer|memory_pool|threads)_.+|jvm_gc_(live|max|memory|pause|concurrent)_.+|system_.+"
-              + "|process_(cpu_time|cpu_usage|uptime|start_time).*|toystore_.+_(seconds|size)_max");
-
-  /** The names of labels that the exposition format itself uses. */
-  private static final Set<String> FORMAT_LABELS = Set.of("le");
-
-  /** One metric, either as the document describes it or as a node exposes it. */
-  private record Metric(String name, String type, Set<String> labels, String meaning) {}
 
   private static String scrape(TestStore store, String nodeUrl) {
     return store.get(observe(nodeUrl) + "/metrics").body();
@@ -68,25 +46,6 @@ class MetricsTest {
   private static Map<String, String> nodes(TestStore store) {
     return Map.of(
         "frontend", store.frontEnd(), "order", store.orderReplica(3), "catalog", store.catalog());
-  }
-
-  private static Set<Metric> exposed(String exposition) {
-    Set<Metric> metrics = new TreeSet<>(Comparator.comparing(Metric::name));
-    Matcher matcher = HEAD.matcher(exposition);
-    while (matcher.find()) {
-      if (STANDARD.matcher(matcher.group(1)).matches()) {
-        continue;
-      }
-      Set<String> labels =
-          LABEL
-              .matcher(matcher.group(4))
-              .results()
-              .map(label -> label.group(1))
-              .filter(label -> !FORMAT_LABELS.contains(label))
-              .collect(Collectors.toCollection(TreeSet::new));
-      metrics.add(new Metric(matcher.group(1), matcher.group(3), labels, matcher.group(2)));
-    }
-    return metrics;
   }
 
   @Test
@@ -114,32 +73,12 @@ class MetricsTest {
 
   static void assertDocumented(TestStore store) throws IOException {
     addPool(store);
-    String document = Files.readString(SourceTree.HOME.resolve("docs/reference/metrics.md"), UTF_8);
-    Map<String, Set<Metric>> documented = new TreeMap<>();
-    Matcher row = ROW.matcher(document);
-    while (row.find()) {
-      String name = row.group(1);
-      String unit = row.group(3);
-      if (Set.of("seconds", "bytes").contains(unit)) {
-        assertThat(name.replaceAll("_total$", "")).endsWith("_" + unit);
-      }
-      Set<String> labels =
-          Arrays.stream(row.group(4).replace("`", "").split(", "))
-              .filter(label -> !label.isBlank())
-              .collect(Collectors.toCollection(TreeSet::new));
-      for (String node : row.group(5).split(", ", -1)) {
-        documented
-            .computeIfAbsent(node, key -> new TreeSet<>(Comparator.comparing(Metric::name)))
-            .add(new Metric(name, row.group(2), labels, row.group(6)));
-      }
-    }
-
-    nodes(store)
-        .forEach(
-            (role, url) ->
-                assertThat(exposed(scrape(store, url)))
-                    .as(role)
-                    .containsExactlyElementsOf(documented.getOrDefault(role, Set.of())));
+    GeneratedPage.assertCurrent(
+        "metrics",
+        MetricsReference.of(
+            scrape(store, store.frontEnd()),
+            scrape(store, store.orderReplica(3)),
+            scrape(store, store.catalog())));
   }
 
   @Test

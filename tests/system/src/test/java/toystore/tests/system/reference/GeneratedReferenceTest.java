@@ -1,6 +1,6 @@
 package toystore.tests.system.reference;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static toystore.tests.system.reference.GeneratedPage.assertCurrent;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
@@ -41,18 +41,5 @@ class GeneratedReferenceTest {
 
   private static String read(String file) throws IOException {
     return Files.readString(HOME.resolve(file));
-  }
-
-  private static void assertCurrent(String name, String expected) throws IOException {
-    Path page = HOME.resolve("docs/reference/" + name + ".md");
-    if (System.getProperty("reference.renew") != null) {
-      Files.writeString(page, expected);
-    }
-    assertThat(page)
-        .as(
-            "to renew: mvn verify -Dreference.renew -Dtest=GeneratedReferenceTest"
-                + " -Dsurefire.failIfNoSpecifiedTests=false")
-        .usingCharset("UTF-8")
-        .hasContent(expected);
   }
 }
