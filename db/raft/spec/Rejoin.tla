@@ -1,7 +1,7 @@
 ------------------------------- MODULE Rejoin -------------------------------
 (* A member that has lost its vote or its log rejoins the group under its old
-   name, as the class MemberRejoin does for "toyctl heal". The document
-   docs/internals/design/replication.md contains the proof that this is safe.              *)
+   name, as the class MemberRejoin does for "toyctl heal". The comment of that
+   class contains the proof that this is safe.                                *)
 EXTENDS Recovery
 
 VARIABLE rejoin  \* the rejoin that is in progress, or Nobody

@@ -20,6 +20,9 @@ import toystore.protocol.message.ProductReadRequest;
 /**
  * What readers see of products: the published state, or the applied state of a product that has
  * ever used a pool (docs/internals/design/cache.md). The caller confirms that this catalog leads.
+ *
+ * <p>A purchase changes the quantity of every product in its pool, so these products are not
+ * cached. Holds in a pool then need no announcement, but each read costs a call to the catalog.
  */
 final class ProductViews {
   /**

@@ -20,8 +20,21 @@ import toystore.protocol.message.CacheLeaseMessages;
  * catalog never accepts the id of an ended session again. If its answer that the session has ended
  * is lost, the front end repeats the request and gets the same answer.
  *
- * <p>This class makes decisions and sends nothing. The comments refer to the steps of a lease in
- * docs/internals/design/cache.md.
+ * <p>This class makes decisions and sends nothing. docs/internals/design/cache.md has the
+ * invariants.
+ *
+ * <p>The steps of a lease:
+ *
+ * <ol>
+ *   <li>After each third of the lease time, the front end reads its clock and asks for a lease.
+ *   <li>The catalog proves that it leads ({@code LeadershipProof}), and grants the lease. If it
+ *       does not know the session, it answers not continued.
+ *   <li>For the front end, the lease runs from the time of step 1, less {@code
+ *       cache.drift-allowance}. After not continued, it drops its cache and begins another session.
+ *   <li>The catalog extends no lease of a session that has left an invalidation unanswered for a
+ *       quarter of the lease time.
+ *   <li>A front end that stops drops its cache and returns its lease.
+ * </ol>
  */
 public class CacheSessions {
   /**

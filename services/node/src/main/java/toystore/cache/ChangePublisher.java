@@ -26,7 +26,22 @@ import toystore.protocol.message.ProductReadRequest;
  * published: readers see it, and the purchase that caused it is answered.
  *
  * <p>Changes that are announced during an invalidation round form the next round and share one
- * message. The comments refer to the steps of a change in docs/internals/design/cache.md.
+ * message. docs/internals/design/cache.md has the invariants.
+ *
+ * <p>The steps of a change:
+ *
+ * <ol>
+ *   <li>The catalog announces the products that a command will probably change, and submits the
+ *       command.
+ *   <li>While the log commits, the catalog sends an invalidation to each session, until it gets an
+ *       answer or the lease expires. It skips products that no cache has read since their last
+ *       invalidation.
+ *   <li>When both are complete, the change is published.
+ *   <li>If the command is refused or its outcome is unknown, the change ends unpublished. If it is
+ *       applied later, the catalog invalidates and publishes before the first answer that mentions
+ *       it.
+ *   <li>A release names no product, so its invalidation follows the commit.
+ * </ol>
  */
 public final class ChangePublisher implements AutoCloseable {
   private final CacheSessions sessions;

@@ -21,8 +21,18 @@ import toystore.protocol.message.NodeDetails;
  * the catalog and answers only while the lease of the session is valid. Without a valid lease the
  * cache counts as empty. The catalog sends an invalidation before it publishes a change.
  *
- * <p>This class makes decisions and sends nothing. The comments refer to the steps of a read and of
- * a lease in docs/internals/design/cache.md.
+ * <p>This class makes decisions and sends nothing. {@link CacheSessions} lists the steps of a
+ * lease, and docs/internals/design/cache.md has the invariants.
+ *
+ * <p>The steps of a read:
+ *
+ * <ol>
+ *   <li>The front end reads the cache entry first and the clock second. If the lease is valid then,
+ *       it was also valid for the entry.
+ *   <li>On a miss, the front end asks the catalog for the published state.
+ *   <li>It caches a cacheable answer only if its lease has been valid since before the miss, and no
+ *       invalidation of the product has arrived meanwhile.
+ * </ol>
  */
 public class ProductCache {
   /**

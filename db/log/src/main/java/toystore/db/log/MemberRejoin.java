@@ -10,13 +10,42 @@ import java.util.List;
  * Lets a member that has lost its log rejoin its group under its old name. Such a member no longer
  * knows how it voted and which entries it acknowledged. Before the member votes again, it must have
  * every committed entry that it may have acknowledged. The member must never vote for another
- * member in a term in which it may have voted before the loss. {@code
- * docs/internals/design/replication.md} proves that a member which rejoins through this class meets
- * these conditions.
+ * member in a term in which it may have voted before the loss. The proof below shows that both
+ * conditions hold.
  *
  * <p>A member can rejoin only if its group has a leader, and if every other member answers and
  * knows who the members are. Otherwise, {@link #findRejoinPoint} fails with the reason and changes
  * no file.
+ *
+ * <p>The member X takes no part in the group during these steps:
+ *
+ * <ol>
+ *   <li>Every other member must respond, and the leader L of term t commits a no-op entry f.
+ *   <li>All other members must have applied f, and must know who the members of the group are. The
+ *       settings of X must name each of these members. T is the highest term that any of them
+ *       reports after it has applied f.
+ *   <li>X installs the state of L at a position p ≥ f.
+ *   <li>X writes a Raft directory with term T and with its own name as its vote in T. Then X
+ *       starts, with an empty log that begins after p.
+ * </ol>
+ *
+ * <p>X does not vote twice. Suppose that X voted for another member C in term u before the loss. C
+ * stored u before it requested this vote. L proposed f after the loss, and C has applied f, so the
+ * term of C in step 2 is at least u. Hence u ≤ T. Because of step 4, X votes for no other member in
+ * any term up to T. A vote of X for itself in a term above T can count only in an election that the
+ * old process of X started, and that process has ended.
+ *
+ * <p>X loses no committed entry. It sent all its old acknowledgements before f was proposed, and
+ * they help to commit only entries at or before f. L led in term t with a log that contained all
+ * entries committed in older terms (Leader Completeness, §5.4.3). Every other member has accepted f
+ * in term t or later, so none still leads in an older term. A former leader can therefore commit
+ * nothing with an acknowledgement that is still in transit. L may count an old acknowledgement of
+ * X, or the match index that it stores for X, only for entries before f. These entries are
+ * committed, because f is committed. Since f ≤ p, the state of X contains all these entries when X
+ * votes again.
+ *
+ * <p>The group can still elect a leader. X starts no election until it has learned the members, but
+ * by step 2 all others know them. docs/internals/correctness.md names one case that remains.
  */
 public final class MemberRejoin {
   private static final System.Logger LOG = System.getLogger(MemberRejoin.class.getName());

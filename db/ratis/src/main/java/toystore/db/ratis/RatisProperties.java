@@ -14,7 +14,12 @@ import org.apache.ratis.util.TimeDuration;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 
-/** The properties of Ratis, with the reason for each value that differs from the default. */
+/**
+ * The properties of Ratis, with the reason for each value that differs from the default.
+ *
+ * <p>Setting {@code raft.server.log.appender.wait-time.min} to 0 and signalling the appenders less
+ * often gain no throughput. Both stay, because a barrier then never sleeps.
+ */
 final class RatisProperties {
   /** How long a member waits for the response of another member. */
   static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);

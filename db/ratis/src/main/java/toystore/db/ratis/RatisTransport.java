@@ -33,6 +33,9 @@ import toystore.tls.ProcessCertificate;
 /**
  * The gRPC transport of Ratis, corrected by {@link EntryAppender}, {@link EntryReceiver}, {@link
  * VoteRequests} and {@link PeerConnections}.
+ *
+ * <p>Handling entries and replies on the threads that receive them gains only 3 %, and a lock of
+ * Ratis could then stop the threads that all connections share.
  */
 final class RatisTransport extends GrpcFactory {
   private final Set<EntryAppender> appenders = ConcurrentHashMap.newKeySet();

@@ -23,6 +23,9 @@ import toystore.db.log.files.UninterruptibleFile;
  * <p>After a failed sync, the kernel returns content that is not on the disk, and a later sync
  * would succeed without writing this content. Therefore this class writes and syncs all unsynced
  * chunks again.
+ *
+ * <p>A truncated file can open with an older state. This is harmless, because that state has its
+ * own log position.
  */
 final class H2FileRecovery {
   private static final System.Logger LOG = System.getLogger(H2FileRecovery.class.getName());

@@ -14,6 +14,13 @@ import toystore.protocol.message.OrdersSince;
  * The decisions of the catalog, described in docs/internals/design/purchase.md. They use neither
  * storage nor network, so that a test can explore every sequence of messages with the production
  * code.
+ *
+ * <p>After {@code catalog.retention}, the catalog deletes ended holds, and the order log deletes
+ * tombstones. This makes no hold usable again. The order log voids a purchase whose hold was
+ * requested before that time, and the catalog treats an unknown hold of that age as ended.
+ *
+ * <p>A hold keeps its price, and stays open if its product is retired. An automatic restock skips
+ * products with open holds, because their units may return.
  */
 public final class HoldRules {
   private HoldRules() {}

@@ -24,7 +24,7 @@ import toystore.tls.TokenFile;
 
 /**
  * The access tokens that a front end accepts: those of its host's file before the takeover, and
- * then those of the order log (docs/internals/design/clients.md).
+ * then those of the order log (docs/internals/design/node.md#tokens).
  */
 public final class TokenRegistry {
   private static final System.Logger LOG = System.getLogger(TokenRegistry.class.getName());

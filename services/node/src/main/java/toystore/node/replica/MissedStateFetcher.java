@@ -16,6 +16,9 @@ import toystore.db.log.LogPosition;
  * interrupts the thread that installs the pages, and the install also fails with an {@link
  * IOException}.
  *
+ * <p>The log position of the replica changes only with the last page. A restore installs a backup
+ * in the same way.
+ *
  * @param <K> the type of the key by which the rows are ordered; a page contains the rows after a
  *     key
  * @param <P> the type of a page of rows

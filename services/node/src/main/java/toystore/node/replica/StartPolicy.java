@@ -6,12 +6,18 @@ import toystore.db.log.LogGroup;
 
 /**
  * Decides from the condition of a member's files whether the member may start, and which files must
- * be rebuilt first. This class neither reads nor changes files. The table in {@code
- * docs/internals/design/node.md} lists all cases.
+ * be rebuilt first. This class neither reads nor changes files. {@code ReplicaStartupTest} has a
+ * table of all cases.
  *
  * <p>A member must not take part in its group if it may have forgotten a vote, or entries that it
  * acknowledged. The H2 file of a member can be rebuilt from the member's own log if the log begins
  * at entry 0. If the log begins later, the H2 file can be rebuilt only from another member.
+ *
+ * <p>The state of any other member will do, because it has only committed entries, and so agrees
+ * with the log (State Machine Safety, §5.4.3). If it goes beyond the log, the member begins an
+ * empty log after it. An entry of the old log that the state lacks can no longer be committed.
+ *
+ * <p>A log with damage only in old entries counts as beginning after them.
  */
 final class StartPolicy {
   private final String node;

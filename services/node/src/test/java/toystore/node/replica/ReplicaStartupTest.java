@@ -40,7 +40,7 @@ import toystore.db.storage.Migrations;
 import toystore.db.storage.StorageException;
 import toystore.node.start.NewGroupCheck;
 
-/** Each row of the tables in {@code docs/internals/design/node.md} is a row of a test here. */
+/** Has tables of all cases of a start and of a heal (docs/internals/design/node.md). */
 @Execution(ExecutionMode.CONCURRENT)
 class ReplicaStartupTest {
   private static final Migrations MIGRATIONS =

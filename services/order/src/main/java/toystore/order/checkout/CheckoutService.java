@@ -35,6 +35,12 @@ import toystore.protocol.message.LoggedOrder;
  * A batch gets one attempt: one call to the catalog, one log entry unless nothing changes, and
  * another call if units return. The front end repeats what stays undecided, so a request that must
  * wait delays no other.
+ *
+ * <p>After the leader has confirmed that it leads, it looks up each key again, so that an earlier
+ * attempt wins over a refusal.
+ *
+ * <p>A basket stays undecided if open holds could cover its shortage, or if the customer's earlier
+ * baskets in the batch may use up a limit.
  */
 public final class CheckoutService {
   private static final CheckoutAnswer NO_CHECKOUT =

@@ -35,6 +35,10 @@ import toystore.protocol.pool.Article;
 /**
  * Serves the queues while this replica leads (docs/internals/design/pools.md). One round runs at a
  * time, for new requests or because the stock has changed.
+ *
+ * <p>A change that is logged during a round counts as later than the round. So the feed can show an
+ * expiry just before a turn that was planned without its units. A round that only refuses needs no
+ * entry.
  */
 public final class QueueService implements Queues {
 

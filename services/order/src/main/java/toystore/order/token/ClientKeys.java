@@ -15,7 +15,7 @@ import toystore.protocol.token.TokenTable;
 
 /**
  * Gives each client its own keys for purchases, after the takeover
- * (docs/internals/design/clients.md).
+ * (docs/internals/design/node.md#tokens).
  *
  * <p>An order keeps the shared id if it already has it. After the takeover, the log voids each new
  * order with a shared id, and the front end repeats the purchase. So a key never has an order under

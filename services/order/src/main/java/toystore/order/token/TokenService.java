@@ -28,8 +28,12 @@ import toystore.protocol.token.TokenMessages;
 import toystore.protocol.token.TokenTable;
 
 /**
- * What the order leader does for access tokens (docs/internals/design/clients.md). Before each
+ * What the order leader does for access tokens (docs/internals/design/node.md#tokens). Before each
  * call, this replica must have applied all committed entries.
+ *
+ * <p>A front end asks for the tokens twice a second, and each answer is valid for ten seconds from
+ * the question. A revocation succeeds when each front end has reported the new tokens, or has not
+ * asked for that long. A new leader counts from the first question that it gets.
  */
 public final class TokenService {
   private static final System.Logger LOG = System.getLogger(TokenService.class.getName());

@@ -16,6 +16,17 @@ import toystore.protocol.message.FeatureLevel;
  * What a record of the journal says, and what this means for the stock and the feed. An entry that
  * has a {@link CborTag} is encoded as it is declared. The others have the fixed fields of {@link
  * StoredRecord}.
+ *
+ * <p>To add a kind of entry:
+ *
+ * <ol>
+ *   <li>Declare a record with the next free {@code @CborTag} in {@code toystore.protocol.journal},
+ *       and permit it in {@code JournalEntry}. Override {@code key}, {@code move}, {@code event} or
+ *       {@code bytes} if it has a key, moves stock, appears in the feed or contains texts. Backups
+ *       contain the names of the record and its fields, so these never change.
+ *   <li>Append it in the rules of your feature, with {@code JournalWriter.append}. Require a new
+ *       feature level before you propose the command that causes it.
+ * </ol>
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
 public sealed interface JournalEntry

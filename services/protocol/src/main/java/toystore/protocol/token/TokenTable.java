@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * The tokens after some records of the journal. The first of these records is the <i>takeover</i>
- * (docs/internals/design/clients.md).
+ * (docs/internals/design/node.md#tokens).
  *
  * @param ordersBefore the number of orders before the takeover
  * @param recordHash the running hash of the last of the records; empty if there is none

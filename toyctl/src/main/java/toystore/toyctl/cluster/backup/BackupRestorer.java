@@ -35,6 +35,9 @@ import toystore.toyctl.cluster.process.NodeProcess;
 /**
  * Creates the data directory of a stopped store from a backup. Each replica of this host reads the
  * backup in a process of its own, and checks the running hash of each order.
+ *
+ * <p>All hosts must write the same bytes, so a restore reads no clock. It gets its time from the
+ * order leader's first record, and the catalog's first entry raises all versions by its own time.
  */
 public final class BackupRestorer {
   /** The time limit only ends a process that hangs. */

@@ -33,6 +33,17 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * <p>A replica that was fetching rows is refused, because it can have checkouts without their
  * orders. {@code backup create --stopped} takes the same steps on copies, without the records of a
  * restore.
+ *
+ * <p>It changes the files in place, so it needs no space for a copy. Each step can be repeated:
+ *
+ * <ol>
+ *   <li>The order replica applies its whole log, because it cannot know which entries were
+ *       committed. It adds the records of a restore.
+ *   <li>The catalog applies its whole log. That log may end earlier or later than the order log, so
+ *       the catalog keeps only what was stocked, and takes sold and reserved units from the orders.
+ *   <li>Each replica begins an empty log as the only member of a new group, and {@code nodes.json}
+ *       lists the other nodes as lost.
+ * </ol>
  */
 public final class LastHost {
   /** The time limit only ends a process that hangs. */

@@ -9,6 +9,9 @@ import toystore.db.log.Member;
 /**
  * Changes the members of a group (Ongaro's thesis §4.1 to §4.3), and tells members that have missed
  * such changes who the members are. Like {@link Raft}, this class only makes decisions.
+ *
+ * <p>A member that has installed a state may have missed changes, so it asks the others. Until it
+ * knows the members, it votes but starts no election.
  */
 public final class MemberChanges {
   private final Raft raft;

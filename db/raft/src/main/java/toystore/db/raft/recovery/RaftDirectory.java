@@ -21,6 +21,9 @@ import toystore.db.raft.log.Segment;
  * member. The directory must be checked before the member starts, because a running member takes
  * part in elections. In an election, a log that has lost its last entries looks like a log that is
  * merely behind.
+ *
+ * <p>The file {@code raft-meta} has the term and the vote, {@code raft-members} has the lists of
+ * members, and the files whose names begin with {@code log_} have the entries.
  */
 public sealed interface RaftDirectory {
   /** The directory contains neither a vote nor a log. */

@@ -30,7 +30,8 @@ import toystore.tests.fuzz.FuzzTarget;
  * Whatever a client sends, the check either refuses it or passes on requests that end where
  * Helidon's parser ends them. The division of the bytes into packets makes no difference.
  *
- * <p>To search for new input, run one method with {@code JAZZER_FUZZ=1} in the environment. {@code -Dfuzz.seed} repeats an ordinary run.
+ * <p>To search for new input, run one method with {@code JAZZER_FUZZ=1} in the environment. {@code
+ * -Dfuzz.seed} repeats an ordinary run.
  */
 class HttpFramingFuzzTest {
   private static final String REFUSED = "refused";
