@@ -122,6 +122,7 @@ export class Refunds {
     const payment_intent = session.payment_intent as string;
 
     // Stripe's list also has the refunds by hand, and those whose answer the shop never got.
+    // Stripe forgets a key after a day, so each refund carries its purpose.
     const unlisted = await this.attemptsBeside(debt);
     let refunded = 0;
     for await (const earlier of this.stripe.refunds.list({ payment_intent, limit: 100 })) {

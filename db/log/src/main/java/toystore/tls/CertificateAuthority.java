@@ -16,6 +16,10 @@ import java.util.List;
 /**
  * The private certificate authority of a store. It issues certificates to nodes, operators and
  * monitoring programs. Nobody else can issue a certificate that the nodes accept.
+ *
+ * <p>A certificate names its owner and role, so a front end cannot write to the order log. The
+ * JDK's {@code keytool} issues the certificates, where a library would add 9 MB. They are PEM
+ * files, which Prometheus and curl read too.
  */
 public final class CertificateAuthority {
   private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);

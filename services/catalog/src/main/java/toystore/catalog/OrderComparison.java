@@ -27,6 +27,9 @@ import toystore.protocol.message.OrdersSince;
  * leader reports a hold that the catalog never made. If the order leader has not reported the order
  * with the next number after some time, the catalog requests this order and all later ones, and
  * continues to grant holds.
+ *
+ * <p>Until the first comparison is done, the catalog grants no holds, but it answers reads. Units
+ * that it lacks become a shortfall, which returning units pay off first.
  */
 final class OrderComparison implements LeadershipListener {
   private static final System.Logger LOG = System.getLogger(OrderComparison.class.getName());

@@ -29,6 +29,9 @@ import toystore.protocol.codec.Json;
  * <p>With certificates, nodes refuse the messages of lost nodes. A front end asks the other hosts
  * once before it serves, to learn whether it is lost.
  *
+ * <p>{@code toyctl} sends a change to each replica that answers, and every 2 s each node asks a
+ * replica of another host. A node that learns of its own removal stops.
+ *
  * @param added the added nodes, also those that were removed later
  * @param lost the names of the removed nodes that {@code toyctl recover} has left behind. Their
  *     groups never agreed to this, so they may still take themselves for the store

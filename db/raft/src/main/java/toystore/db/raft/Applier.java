@@ -18,6 +18,19 @@ import toystore.db.raft.core.LogEntry;
  * applies it, because waking another thread takes longer. If applying may block or take long, a
  * separate thread of this class applies it. So the threads that respond to other members do not
  * have to wait.
+ *
+ * <p>An entry passes these threads:
+ *
+ * <ol>
+ *   <li>The submitting thread writes the entry to the leader's log, sends it if that cannot block,
+ *       and syncs the file.
+ *   <li>On a follower, the thread that reads the connection writes, syncs and responds.
+ *   <li>On the leader, the thread that reads the response commits, applies, and wakes the
+ *       submitter.
+ * </ol>
+ *
+ * <p>A member applies an entry only when it is committed and durable in its own log, so its data
+ * are ahead of its log only after an install.
  */
 final class Applier {
   /**

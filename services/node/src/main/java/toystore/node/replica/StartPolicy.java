@@ -13,9 +13,10 @@ import toystore.db.log.LogGroup;
  * acknowledged. The H2 file of a member can be rebuilt from the member's own log if the log begins
  * at entry 0. If the log begins later, the H2 file can be rebuilt only from another member.
  *
- * <p>The state of any other member will do, because it has only committed entries, and so agrees
- * with the log (State Machine Safety, §5.4.3). If it goes beyond the log, the member begins an
- * empty log after it. An entry of the old log that the state lacks can no longer be committed.
+ * <p>The state of any other member will do if it reaches to the beginning of the log, because it
+ * has only committed entries, and so agrees with the log (State Machine Safety, §5.4.3). If it goes
+ * beyond the log, the member begins an empty log after it. An entry of the old log that the state
+ * lacks can no longer be committed.
  *
  * <p>A log with damage only in old entries counts as beginning after them.
  */

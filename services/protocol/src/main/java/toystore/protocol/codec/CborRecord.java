@@ -7,6 +7,9 @@ package toystore.protocol.codec;
  * <p>A reader accepts additional fields that are null. It refuses a value in a field that it does
  * not know: a replica that skipped the value would differ from the others, and a node would carry
  * out another request than the one that was sent.
+ *
+ * <p>In a log entry, such a value halts the replica until it is upgraded. A request gets status
+ * 400, and a page or a backup is refused.
  */
 public interface CborRecord extends CborValue {
   /**

@@ -27,8 +27,11 @@ import toystore.toyctl.cluster.verify.OrderFence;
  * only after this backup was synced and read back, and drops them in small steps. So the work can
  * be interrupted at any time, and can be repeated.
  *
- * <p>A step has 1,000 orders. One large transaction would block all purchases, and several ranges
- * at once make the file grow sevenfold.
+ * <p>Replicas drop and write 1,000 orders at a time. One large transaction would block all
+ * purchases, and several ranges at once make the file grow sevenfold.
+ *
+ * <p>An archive is a backup to save a second format, and so that a backup always exists from which
+ * the catalog can be restored.
  *
  * @param timeout the time limit of each step
  * @param progress receives a sentence about each step

@@ -38,6 +38,8 @@ import toystore.toyctl.cluster.process.NodeProcess;
  *
  * <p>All hosts must write the same bytes, so a restore reads no clock. It gets its time from the
  * order leader's first record, and the catalog's first entry raises all versions by its own time.
+ *
+ * <p>A restore adds a record that closes all earlier checkouts, and expires the reserved ones.
  */
 public final class BackupRestorer {
   /** The time limit only ends a process that hangs. */

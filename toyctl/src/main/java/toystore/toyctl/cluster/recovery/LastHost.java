@@ -30,10 +30,6 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * Turns the stopped replicas in one data directory into a store with one replica in each group
  * (docs/internals/design/node.md). The replicas do the work in processes of their own.
  *
- * <p>A replica that was fetching rows is refused, because it can have checkouts without their
- * orders. {@code backup create --stopped} takes the same steps on copies, without the records of a
- * restore.
- *
  * <p>It changes the files in place, so it needs no space for a copy. Each step can be repeated:
  *
  * <ol>
@@ -44,6 +40,10 @@ import toystore.toyctl.cluster.process.NodeProcess;
  *   <li>Each replica begins an empty log as the only member of a new group, and {@code nodes.json}
  *       lists the other nodes as lost.
  * </ol>
+ *
+ * <p>A replica that was fetching rows is refused, because it can have checkouts without their
+ * orders. {@code backup create --stopped} takes the same steps on copies, without the records of a
+ * restore.
  */
 public final class LastHost {
   /** The time limit only ends a process that hangs. */

@@ -12,6 +12,8 @@ import toystore.db.log.Member;
  *
  * <p>A member that has installed a state may have missed changes, so it asks the others. Until it
  * knows the members, it votes but starts no election.
+ *
+ * <p>A new member catches up before it counts, and a leader never removes itself.
  */
 public final class MemberChanges {
   private final Raft raft;

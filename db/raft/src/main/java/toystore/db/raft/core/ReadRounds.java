@@ -19,6 +19,8 @@ import java.util.Map;
  * of its own term before it starts the first round. Then its commit index covers all entries that
  * were committed before the round started.
  *
+ * <p>A follower asks the leader for this index.
+ *
  * @param <R> what the caller needs to complete a read
  */
 public final class ReadRounds<R> {

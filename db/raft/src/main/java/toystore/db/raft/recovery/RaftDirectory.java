@@ -24,6 +24,10 @@ import toystore.db.raft.log.Segment;
  *
  * <p>The file {@code raft-meta} has the term and the vote, {@code raft-members} has the lists of
  * members, and the files whose names begin with {@code log_} have the entries.
+ *
+ * <p>After a failed sync, Linux still returns the new content, and later syncs succeed without
+ * writing it. So the member halts, and each start copies the vote and the open segment to new
+ * files.
  */
 public sealed interface RaftDirectory {
   /** The directory contains neither a vote nor a log. */

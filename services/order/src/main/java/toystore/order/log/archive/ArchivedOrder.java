@@ -20,6 +20,9 @@ import toystore.protocol.message.PurchaseRequest;
  * result differs from the archive's. The leader proposes the command only for orders that the
  * catalog has accounted for, because the catalog cannot read them afterwards.
  *
+ * <p>A row stays for each order, because a client that repeats an old key would otherwise buy
+ * twice.
+ *
  * @param holdDigest the digest of the id of the hold
  * @param purchaseDigest the digest of the canonical name of the product, the quantity and the added
  *     fields of the purchase
