@@ -21,6 +21,13 @@ import toystore.db.raft.log.Segment;
  * member. The directory must be checked before the member starts, because a running member takes
  * part in elections. In an election, a log that has lost its last entries looks like a log that is
  * merely behind.
+ *
+ * <p>The file {@code raft-meta} has the term and the vote, {@code raft-members} has the lists of
+ * members, and the files whose names begin with {@code log_} have the entries.
+ *
+ * <p>After a failed sync, Linux still returns the new content, and later syncs succeed without
+ * writing it. So the member halts, and each start copies the vote and the open segment to new
+ * files.
  */
 public sealed interface RaftDirectory {
   /** The directory contains neither a vote nor a log. */
