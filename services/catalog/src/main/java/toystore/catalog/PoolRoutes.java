@@ -81,7 +81,10 @@ final class PoolRoutes {
   }
 
   private void nextOpening(ServerRequest request, ServerResponse response) {
-    ApiResponses.sendJson(request, response, nextOpening.idleMs(clock.nowMs()));
+    boolean atAnyLoad = "any".equals(RequestParameters.text(request, "load"));
+    long nowMs = clock.nowMs();
+    ApiResponses.sendJson(
+        request, response, atAnyLoad ? nextOpening.untilMs(nowMs) : nextOpening.idleMs(nowMs));
   }
 
   private void pool(ServerRequest request, ServerResponse response) throws Exception {

@@ -38,6 +38,7 @@ import toystore.frontend.purchase.PurchaseRoute;
 import toystore.frontend.purchase.PurchaseSender;
 import toystore.frontend.purchase.RestoreReader;
 import toystore.frontend.purchase.ScanQueries;
+import toystore.frontend.rehearsal.Rehearsal;
 import toystore.frontend.report.RevenueReportRoute;
 import toystore.frontend.report.RevenueReports;
 import toystore.frontend.stream.EventStreams;
@@ -162,13 +163,14 @@ public final class FrontendMain {
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));
     }
+    Understudy understudy = node.understudy();
+    if (understudy != null) {
+      node.onStop(
+          "rehearsal", new Rehearsal(node, understudy, caller, readiness::ready).start(all));
+    }
     node.serve(all, () -> status(node, readiness, busy, orders, cache, requests));
     // Registered after the server, so that the streams end before the server stops.
     node.onStop("streams", streams);
-    Understudy understudy = node.understudy();
-    if (understudy != null && config.catalog().rehearseBefore().isPositive()) {
-      node.onStop("rehearsal", new Rehearsal(node, understudy, caller, entrance));
-    }
     if (cache != null) {
       // The lease must exist only while the server accepts invalidations.
       node.onStop(

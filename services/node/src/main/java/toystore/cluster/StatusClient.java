@@ -19,6 +19,7 @@ import toystore.protocol.api.FailureText;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.NodeStatus;
+import toystore.protocol.message.RehearsalState;
 
 /** Requests the status of individual nodes. */
 public final class StatusClient {
@@ -119,6 +120,11 @@ public final class StatusClient {
   /** Requests the settings of a node. Empty if it does not answer, or runs an earlier release. */
   public Optional<NodeSettings> settings(Node node, Duration limit) {
     return get(config.observeUrl(node), NodeSettings.PATH, NodeSettings.class, limit);
+  }
+
+  /** Requests the rehearsal of a front end. Empty in the same cases as {@link #settings}. */
+  public Optional<RehearsalState> rehearsal(Node node, Duration limit) {
+    return get(config.observeUrl(node), RehearsalState.PATH, RehearsalState.class, limit);
   }
 
   private static <T> Optional<T> get(String url, String path, Class<T> type, Duration limit) {

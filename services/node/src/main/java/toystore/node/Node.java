@@ -12,7 +12,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -33,9 +32,8 @@ import toystore.node.http.ListenerAddresses;
 import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.node.http.PortMonitor;
+import toystore.node.http.RealRequests;
 import toystore.protocol.message.NodeStatus;
-import toystore.protocol.message.RehearsalCue;
-import toystore.tls.PeerRole;
 import toystore.tls.ProcessCertificate;
 
 /**
@@ -322,9 +320,13 @@ public final class Node {
       // Hosts that a recovery has left behind must not sell, not even for a moment.
       poller.awaitFirstRound();
     } else if (understudy != null) {
-      routes.message(
-          RehearsalCue.PATH, RehearsalCue.class, Set.of(PeerRole.FRONTEND), understudy::follow);
+      understudy.addTo(routes);
     }
+    // A copy notes its requests too, because the compilers must see the same code.
+    routes.noteIn(
+        understudy == null
+            ? new RealRequests(self.role(), System::nanoTime)
+            : understudy.realRequests());
     AtomicReference<Supplier<NodeStatus>> source = new AtomicReference<>(status);
     if (endCopy != null) {
       onStop(

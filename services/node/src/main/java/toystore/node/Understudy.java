@@ -2,15 +2,24 @@ package toystore.node;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.db.log.files.DurableFiles;
+import toystore.node.http.NodeRoutes;
+import toystore.node.http.RealRequests;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.message.RehearsalCheck;
 import toystore.protocol.message.RehearsalCue;
+import toystore.tls.PeerRole;
 
 /**
  * Runs a second, throwaway copy of a node inside its process, so that the JVM compiles the code of
@@ -20,7 +29,10 @@ import toystore.protocol.message.RehearsalCue;
 public final class Understudy implements AutoCloseable {
 
   private static final System.Logger LOG = System.getLogger(Understudy.class.getName());
-  private static final Duration LONGEST = Duration.ofMinutes(2);
+
+  /** A copy ends after this time, also if its front end has died. */
+  public static final Duration LONGEST = Duration.ofMinutes(2);
+
   private static final Duration STOP_TIME = Duration.ofSeconds(10);
 
   /** A rehearsal writes about a tenth of this. It must never fill the disk of the real node. */
@@ -31,6 +43,7 @@ public final class Understudy implements AutoCloseable {
 
   private final Node node;
   private final Path data;
+  private final RealRequests realRequests;
 
   // The lock of this object guards the other fields.
   private @Nullable Thread thread;
@@ -42,7 +55,42 @@ public final class Understudy implements AutoCloseable {
   Understudy(Node node) {
     this.node = node;
     this.data = node.directory().resolve(RehearsalCue.DIRECTORY);
+    this.realRequests = new RealRequests(node.self().role(), System::nanoTime);
     deleteFiles();
+  }
+
+  RealRequests realRequests() {
+    return realRequests;
+  }
+
+  /** Lets front ends direct the copy of a replica. */
+  void addTo(NodeRoutes routes) {
+    Set<PeerRole> senders = Set.of(PeerRole.FRONTEND);
+    routes
+        .message(RehearsalCue.PATH, RehearsalCue.class, senders, this::follow)
+        .message(RehearsalCheck.PATH, RehearsalCheck.class, senders, this::answer);
+  }
+
+  /** Whether the real node has requests, so that no buyer of a rehearsal may send one. */
+  public boolean hasRealRequests() {
+    return realRequests.arePresent();
+  }
+
+  /** Says what speaks against a rehearsal in this node. */
+  public synchronized RehearsalCheck.Answer answer(RehearsalCheck check) {
+    boolean inAnother = thread != null && thread.isAlive() && portBase != check.portBase();
+    return new RehearsalCheck.Answer(hasRealRequests(), lacksHeap(), inAnother, false);
+  }
+
+  /** The other half is for the real sale. Garbage does not count. */
+  private static boolean lacksHeap() {
+    long live =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .map(MemoryPoolMXBean::getCollectionUsage)
+            .flatMap(Stream::ofNullable)
+            .mapToLong(MemoryUsage::getUsed)
+            .sum();
+    return live > Runtime.getRuntime().maxMemory() / 2;
   }
 
   /** Whether the current thread belongs to a copy. */

@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import toystore.call.HttpConnection;
 import toystore.call.NodeAddress;
@@ -44,6 +43,13 @@ public final class Crowd {
       {"action":"add","name":"Place","price":25,"quantity":1000000000,"uses":[{"name":"Club","quantity":1}]}]}
       """;
 
+  /** Tells the buyers when to go on. */
+  @FunctionalInterface
+  public interface Turns {
+    /** Waits until the buyer with this number, from 0, may go on. Returns false if it must end. */
+    boolean await(int buyer) throws InterruptedException;
+  }
+
   private final NodeAddress address;
   private final String headers;
   private final LongAdder answers = new LongAdder();
@@ -61,11 +67,9 @@ public final class Crowd {
             + (token == null ? "" : "Authorization: Bearer " + token + "\r\n");
   }
 
-  /**
-   * Adds the products of the sale as soon as the store is ready, unless the condition ends first.
-   */
-  public boolean addProducts(BooleanSupplier goOn) throws InterruptedException {
-    while (goOn.getAsBoolean()) {
+  /** Adds the products of the sale as soon as the store is ready, unless the turns end first. */
+  public boolean addProducts(Turns turns) throws InterruptedException {
+    while (turns.await(0)) {
       try (HttpConnection connection = new HttpConnection(address, CONNECT_MS)) {
         if (post(connection, ApiPaths.PRODUCT_CHANGES, STOCK, "stock").ok()) {
           return true;
@@ -79,25 +83,31 @@ public final class Crowd {
   }
 
   /**
-   * Buys while the condition holds, and returns the number of successful requests.
+   * Buys until the turns end.
    *
    * @param pause how long each buyer waits on average before another one takes its connection
    */
-  public long buy(int buyers, Duration pause, BooleanSupplier goOn) throws InterruptedException {
+  public void buy(int buyers, Duration pause, Turns turns) throws InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var _ =
           threads.invokeAll(
-              Collections.<Callable<Boolean>>nCopies(buyers, () -> visit(pause, goOn)));
+              IntStream.range(0, buyers)
+                  .<Callable<Boolean>>mapToObj(buyer -> () -> visit(buyer, pause, turns))
+                  .toList());
     }
+  }
+
+  /** The number of successful requests so far. */
+  public long successes() {
     return answers.sum();
   }
 
-  private boolean visit(Duration pause, BooleanSupplier goOn) throws InterruptedException {
-    while (goOn.getAsBoolean()) {
+  private boolean visit(int buyer, Duration pause, Turns turns) throws InterruptedException {
+    while (turns.await(buyer)) {
       try (HttpConnection connection = connect()) {
-        for (int i = 0; i < VISITS_PER_CONNECTION && goOn.getAsBoolean(); i++) {
-          Thread.sleep(ThreadLocalRandom.current().nextLong(2 * pause.toMillis() + 1));
+        for (int i = 0; i < VISITS_PER_CONNECTION && turns.await(buyer); i++) {
           act(connection);
+          Thread.sleep(ThreadLocalRandom.current().nextLong(2 * pause.toMillis() + 1));
         }
       } catch (IOException _) {
         // Only the compiled code matters, so the next buyer just tries again.

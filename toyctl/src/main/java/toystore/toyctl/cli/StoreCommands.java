@@ -38,6 +38,7 @@ import toystore.toyctl.cli.report.ReportCommand;
 import toystore.toyctl.cli.run.DownCommand;
 import toystore.toyctl.cli.run.HealCommand;
 import toystore.toyctl.cli.run.LeaderCommand;
+import toystore.toyctl.cli.run.RehearseCommand;
 import toystore.toyctl.cli.run.RestartCommand;
 import toystore.toyctl.cli.run.StartCommand;
 import toystore.toyctl.cli.run.StatusCommand;
@@ -73,6 +74,7 @@ final class StoreCommands {
         RUN.command("stop", "Stop single nodes", () -> new StopCommand(context)),
         RUN.command(
             "restart", "Restart nodes one after the other", () -> new RestartCommand(context)),
+        RUN.command("rehearse", "Warm the store up for a rush", () -> new RehearseCommand(context)),
         RUN.command(
             "top", "Show orders per second, CPU time and memory", () -> new TopCommand(context)),
         RUN.command(

@@ -41,6 +41,11 @@ public final class NextOpening {
       lookedMs = nowMs;
       seenIndex = index;
     }
-    return idle ? Math.max(0, openingUpTo.apply(nowMs + leadMs).orElse(nowMs) - nowMs) : 0;
+    return idle ? untilMs(nowMs) : 0;
+  }
+
+  /** The time until the next opening, or 0 if none is near. */
+  public long untilMs(long nowMs) {
+    return Math.max(0, openingUpTo.apply(nowMs + leadMs).orElse(nowMs) - nowMs);
   }
 }

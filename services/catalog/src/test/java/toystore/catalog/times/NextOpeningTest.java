@@ -27,6 +27,7 @@ class NextOpeningTest {
     entries.addAndGet(100);
     assertThat(next.idleMs(OPENS_MS - 597_000)).isZero();
     assertThat(next.idleMs(OPENS_MS - 596_900)).as("for a second front end").isZero();
+    assertThat(next.untilMs(OPENS_MS - 596_900)).as("for a paused rehearsal").isEqualTo(596_900);
 
     entries.addAndGet(5);
     assertThat(next.idleMs(OPENS_MS - 594_000)).isEqualTo(594_000);

@@ -63,6 +63,8 @@ public final class NodeRoutes {
   private @Nullable Filter first;
   private @Nullable TokenRegistry tokens;
   private Entrance entrance = Entrance.NONE;
+  private @Nullable RealRequests realRequests;
+  private @Nullable NodeRoutes observeRoutes;
 
   /** Observes the requests of all routes, after the client has shown its permission. */
   @FunctionalInterface
@@ -101,6 +103,19 @@ public final class NodeRoutes {
   public NodeRoutes enterBy(Entrance sales) {
     entrance = sales;
     return this;
+  }
+
+  /** Lets a rehearsal know of the requests to which it must yield. */
+  public void noteIn(RealRequests requests) {
+    realRequests = requests;
+  }
+
+  /** The routes of the node's other listener, which is not meant for buyers. */
+  public NodeRoutes onObservePort() {
+    if (observeRoutes == null) {
+      observeRoutes = new NodeRoutes();
+    }
+    return observeRoutes;
   }
 
   Entrance entrance() {
@@ -178,6 +193,9 @@ public final class NodeRoutes {
    */
   void addTo(HttpRouting.Builder routing, AccessControl control, @Nullable HttpMetrics metrics) {
     routing.addFilter(new RequestFilter());
+    if (realRequests != null) {
+      routing.addFilter(realRequests);
+    }
     byPath.forEach(
         (path, endpoints) -> {
           Map<String, Handler> handlers = new LinkedHashMap<>();

@@ -152,7 +152,9 @@ public final class NodeServer implements AutoCloseable {
                     .build())
             .routing(
                 OBSERVE,
-                routing -> ObserveRoutes.of(metrics, status, config).addTo(routing, access, null))
+                routing ->
+                    ObserveRoutes.of(routes.onObservePort(), metrics, status, config)
+                        .addTo(routing, access, null))
             .build();
     return started(server, config, node);
   }

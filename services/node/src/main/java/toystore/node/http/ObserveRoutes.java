@@ -34,11 +34,14 @@ final class ObserveRoutes {
     this.status = status;
   }
 
+  /** Adds these routes to those that only this kind of node has. */
   static NodeRoutes of(
-      PrometheusMeterRegistry metrics, Supplier<NodeStatus> status, StoreConfig config) {
+      NodeRoutes own,
+      PrometheusMeterRegistry metrics,
+      Supplier<NodeStatus> status,
+      StoreConfig config) {
     ObserveRoutes routes = new ObserveRoutes(metrics.getPrometheusRegistry(), status);
-    return new NodeRoutes()
-        .get(
+    return own.get(
             NodeSettings.PATH,
             (request, response) ->
                 ApiResponses.sendJson(

@@ -3,6 +3,7 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.protocol.codec.Json;
 
 /** A store with certificates before an opening (docs/internals/design/opening.md). */
 @Tag("slow")
@@ -52,8 +54,12 @@ class RehearsalTest {
     }
   }
 
+  private JsonNode rehearsal() throws IOException {
+    return Json.mapper().readTree(toyctl.run("status", "-o", "json").out()).at("/rehearsals/0");
+  }
+
   @Test
-  @DisplayName("A store rehearses before an opening, stops when it has begun, and keeps nothing")
+  @DisplayName("A store rehearses before an opening, yields to a read, stops, and keeps nothing")
   void rehearsalLeavesNothing() throws IOException {
     String settings =
         Files.writeString(
@@ -82,10 +88,12 @@ class RehearsalTest {
             Instant.now().plusSeconds(500).truncatedTo(ChronoUnit.SECONDS).toString())
         .succeeded();
     await()
-        .atMost(Duration.ofMinutes(2))
+        .atMost(Duration.ofMinutes(4))
         .pollInterval(Duration.ofMillis(500))
         .ignoreExceptions()
         .until(this::copyHasSold);
+    toyctl.run("product", "list").succeeded();
+    await().until(() -> log("frontend").contains("frontend pauses its rehearsal"));
     toyctl.run("product", "set", "Tux", "--opens-at", "now").succeeded();
     await()
         .until(
@@ -93,7 +101,10 @@ class RehearsalTest {
                 NODES.stream()
                     .noneMatch(node -> Files.exists(data.resolve(node).resolve("rehearsal"))));
 
-    assertThat(log("frontend")).containsPattern("the rehearsal has ended after [1-9]");
+    assertThat(rehearsal().path("phase").asText()).isEqualTo("given-up");
+    assertThat(toyctl.run("events").succeeded().out())
+        .contains("a sale opens soon")
+        .containsPattern("frontend has given up its rehearsal after [1-9]");
     for (String node : NODES) {
       assertThat(log(node))
           .as(node)

@@ -94,8 +94,8 @@ final class MixedTrainingLoad implements TrainingLoad {
 
   private static void runOpening(Crowd crowd, AtomicBoolean ending) {
     try {
-      if (crowd.addProducts(() -> !ending.get())) {
-        var _ = crowd.buy(CROWD, Duration.ZERO, () -> !ending.get());
+      if (crowd.addProducts(_ -> !ending.get())) {
+        crowd.buy(CROWD, Duration.ZERO, _ -> !ending.get());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -27,7 +27,7 @@ import toystore.toyctl.cluster.process.NodePorts;
     name = "events",
     description = {
       "Shows what happened to the nodes of this host, oldest first.",
-      "Events are starts, stops, crashes, elections, and problems. They come from the logs of the"
+      "Events are starts, stops, crashes, elections, rehearsals, and problems. They come from the logs of the"
           + " nodes, so this command also works while the store is stopped. Of a series of similar warnings, only the first is shown."
     })
 public final class EventsCommand implements Callable<Integer> {

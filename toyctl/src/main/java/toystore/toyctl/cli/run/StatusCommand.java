@@ -54,6 +54,7 @@ public final class StatusCommand implements Callable<Integer> {
                         ? ""
                         : "; supervised, pid " + report.supervisor())
                     + report.busyNodes()
+                    + report.rehearsalLines()
                     + report.reasons()
                     + report.delayedTransfers()
                     + report.wrongClocks()

@@ -6,7 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened to a node: a start, a stop, a crash, an election, or a problem.
+ * Something that happened to a node: a start, a stop, a crash, an election, a rehearsal, or a
+ * problem.
  *
  * @param level "INFO", "WARNING" or "SEVERE"
  */
@@ -26,6 +27,7 @@ public record StoreEvent(
           "toystore.node.replica.ReplicaEvents",
           "toystore.order.log.recovery.CatchUpReport",
           "toystore.catalog.CatalogOpening",
+          "toystore.frontend.rehearsal.RehearsalAgenda",
           "toystore.frontend.PurchaseReadiness");
 
   /** Names that such classes have in the logs of earlier releases. */

@@ -115,6 +115,18 @@ public final class NodeClient {
     return http.get(config.url(node) + path, limit);
   }
 
+  /** Like {@link #get}, at the observe port. */
+  public ApiHttpClient.Response getObserved(Node node, String path, Duration limit)
+      throws IOException, InterruptedException {
+    return http.get(config.observeUrl(node) + path, limit);
+  }
+
+  /** Sends a POST request with an empty body to the observe port. */
+  public ApiHttpClient.Response postObserved(Node node, String path, Duration limit)
+      throws IOException, InterruptedException {
+    return http.post(config.observeUrl(node) + path, new byte[0], null, limit);
+  }
+
   /** Sends a POST request with an empty body, and returns the answer, with any HTTP status. */
   public ApiHttpClient.Response post(Node node, String path, Duration limit)
       throws IOException, InterruptedException {

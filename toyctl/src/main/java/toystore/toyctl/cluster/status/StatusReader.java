@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import toystore.client.Deadline;
 import toystore.cluster.ClusterState;
 import toystore.cluster.ClusterState.Condition;
@@ -14,8 +15,10 @@ import toystore.cluster.NodeAnswer;
 import toystore.cluster.NodeSettings;
 import toystore.cluster.ProbeResult;
 import toystore.cluster.StatusClient;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
+import toystore.protocol.message.RehearsalState;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.datadir.NodeLog;
@@ -93,7 +96,18 @@ public final class StatusReader {
     List<String> warnings = new ArrayList<>(SettingsChecks.differences(config, running));
     certificates.forEach(finding -> warnings.add(finding.details()));
     foreign.find(TIMEOUT).ifPresent(problem -> warnings.add(problem.why()));
-    return new Inspection(report.withWarnings(warnings), running, certificates);
+    return new Inspection(
+        report.withWarnings(warnings).withRehearsals(rehearsals(answering)), running, certificates);
+  }
+
+  private List<RehearsalState> rehearsals(List<Node> nodes) throws InterruptedException {
+    List<Node> frontEnds = nodes.stream().filter(node -> node.role() == Role.FRONTEND).toList();
+    return ParallelTasks.forEach(frontEnds, node -> client.rehearsal(node, TIMEOUT))
+        .values()
+        .stream()
+        .flatMap(Optional::stream)
+        .filter(state -> state.phase() != RehearsalState.Phase.NONE)
+        .toList();
   }
 
   /** Whether all nodes are up and only disagree about a leader, as in each planned transfer. */

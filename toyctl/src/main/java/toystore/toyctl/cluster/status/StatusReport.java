@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import toystore.cluster.ClusterState;
 import toystore.config.StoreConfig;
+import toystore.protocol.message.RehearsalState;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.TextTable;
 import toystore.toyctl.cluster.monitoring.MonitoringService;
@@ -29,6 +30,7 @@ import toystore.toyctl.cluster.monitoring.MonitoringService;
  *     GET /cluster}
  * @param monitoring Prometheus and Grafana, as far as toyctl has started them on this host
  * @param warnings sentences about settings and certificates that need attention
+ * @param rehearsals the present or last rehearsal of each front end that has had one
  */
 public record StatusReport(
     Health health,
@@ -40,7 +42,8 @@ public record StatusReport(
     String jvmProfile,
     ClusterState cluster,
     List<MonitoringService> monitoring,
-    List<String> warnings) {
+    List<String> warnings,
+    List<RehearsalState> rehearsals) {
 
   /** The state of the store as a whole. */
   public enum Health {
@@ -173,7 +176,8 @@ public record StatusReport(
         jvmProfile,
         cluster,
         observers,
-        warnings);
+        warnings,
+        rehearsals);
   }
 
   /** Returns the same report with these warnings. */
@@ -188,7 +192,28 @@ public record StatusReport(
         jvmProfile,
         cluster,
         monitoring,
-        sentences);
+        sentences,
+        rehearsals);
+  }
+
+  StatusReport withRehearsals(List<RehearsalState> states) {
+    return new StatusReport(
+        health,
+        leader,
+        term,
+        catalogLeader,
+        nodes,
+        supervisor,
+        jvmProfile,
+        cluster,
+        monitoring,
+        warnings,
+        states);
+  }
+
+  /** One line for each rehearsal. Each begins with a line break. */
+  public String rehearsalLines() {
+    return rehearsals.stream().map(state -> "\n" + state.sentence()).collect(Collectors.joining());
   }
 
   /** One line for each running program that observes the store. Each begins with a line break. */

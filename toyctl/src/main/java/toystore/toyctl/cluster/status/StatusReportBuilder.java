@@ -58,6 +58,7 @@ final class StatusReportBuilder {
         JvmProfile.nameForThisMachine(config.jvm()),
         cluster,
         List.of(),
+        List.of(),
         List.of());
   }
 

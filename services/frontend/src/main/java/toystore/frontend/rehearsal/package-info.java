@@ -1,0 +1,5 @@
+/** Decides when a front end rehearses a sale, and keeps the rehearsal out of the store's way. */
+@NullMarked
+package toystore.frontend.rehearsal;
+
+import org.jspecify.annotations.NullMarked;
