@@ -79,11 +79,11 @@ def parse_response(data: bytes) -> Response | None:
                     bool(length) and not re.search(rb"\nconnection: *close", head))
 
 
-def reservation(port: int, product: str, headers: tuple[str, ...]) -> bytes:
-    """Returns the request that requests.lua calls "reserve"."""
+def reservation(port: int, product: str, headers: tuple[str, ...], wait: bool = False) -> bytes:
+    """Returns the request that requests.lua calls "reserve". With wait, it may join a queue."""
     key = str(uuid.uuid4())
     body = json.dumps({"lines": [{"name": product, "quantity": 2}], "customer": key,
-                       "expires_in": 86_400})
+                       "expires_in": 86_400, **({"wait": True} if wait else {})})
     return "\r\n".join(["POST /checkouts HTTP/1.1", f"Host: 127.0.0.1:{port}", *headers,
                         "Content-Type: application/json", f"Idempotency-Key: {key}",
                         f"Content-Length: {len(body)}", "", body]).encode()
