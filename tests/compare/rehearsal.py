@@ -53,7 +53,8 @@ def await_rehearsal(store: DeployedStore) -> None:
 
 def join_queue(store: DeployedStore, loops: int) -> bool:
     """Prints what the buyers and the store have seen, and returns whether all went well."""
-    store.toyctl("pool", "add", "Hall", "--quantity=1000", "--queue", "--opens-at=9999-01-01T00:00:00Z")
+    store.toyctl("pool", "add", "Hall", "--quantity=1000", "--queue",
+                 "--opens-at=9999-01-01T00:00:00Z")
     store.toyctl("product", "add", "Seat", "--price=25", f"--quantity={PLENTY}", "--uses=Hall")
     requests = [reservation(store.port, "Seat", store.headers, wait=True) for _ in range(FEW)]
     opens = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(minutes=9)
@@ -72,7 +73,8 @@ def join_queue(store: DeployedStore, loops: int) -> bool:
 def main(arguments: list[str]) -> int:
     interrupt_once()
     match arguments:
-        case [engine, *count] if engine in STORES and len(count) <= 1 and all(map(str.isdecimal, count)):
+        case [engine, *count] if engine in STORES and len(count) <= 1 and all(
+                word.isdecimal() for word in count):
             with (tempfile.TemporaryDirectory(prefix="rehearsal-") as directory,
                   started(STORES[engine](pathlib.Path(directory))) as store):
                 return 0 if join_queue(store, int(count[0]) if count else 0) else 1
