@@ -10,6 +10,8 @@ public record RehearsalCheck(int portBase) {
   public static final String PATH = "/rehearsal-checks";
 
   /**
+   * What a node says of itself.
+   *
    * @param serves whether the node has a real request, or has just had one
    * @param lacksHeap whether more than half of its heap is in use
    * @param rehearses whether it takes part in another rehearsal, or is about to begin one
