@@ -21,4 +21,9 @@ jobs:
       - run: >-
           sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"
           "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash .ci/run long
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: '**/target/surefire-reports'
       - run: sudo chown -R "$(id -u)" "$HOME/.m2"

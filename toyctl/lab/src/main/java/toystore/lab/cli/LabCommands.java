@@ -31,7 +31,8 @@ public final class LabCommands implements Laboratory {
             "check",
             "Check the promises of the running store, with clients that buy",
             () -> new CheckCommand(context)),
-        LABORATORY.command("load", "Run clients that read and buy", () -> new LoadCommand(context)),
+        LABORATORY.command(
+            "load", "Read and buy on the running store", () -> new LoadCommand(context)),
         LABORATORY.command(
             "bench", "Measure throughput and latency", () -> new BenchCommand(context)),
         LABORATORY.command(

@@ -73,13 +73,13 @@ public final class DoctorCommand implements Callable<Integer> {
     }
     String lack =
         caches.areCurrent()
-            ? "they have only the short training, so nodes reach their full speed later"
+            ? "they were made without load, so nodes reach their full speed later"
             : "none fit the engine " + EngineChange.name(engine) + ", so nodes start slowly";
     String train = engine == Engine.BUILTIN ? "train" : "--config FILE train";
     return new Finding(
         CACHES,
         Finding.Result.WARNING,
-        lack + "; before a sale, run " + Hints.program() + " " + train);
+        lack + "; before a sale, run " + Hints.program() + " " + train + " and restart the nodes");
   }
 
   private Finding settings(List<String> differences) {
