@@ -7,18 +7,16 @@ NEIGHBOURS endless loops begin during the rehearsal, just before the buyers, bec
 begin beside them. The exit code is 1 after an error, an election or "not ready".
 """
 
-import contextlib
 import datetime
 import pathlib
-import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
 
+from busy import neighbours
 from buyers import Buyers, reservation
 from opening import FEW
-from processes import CompareError, end, interrupt_once, started
+from processes import CompareError, interrupt_once, started
 from store import PLENTY, DeployedBuiltinStore, DeployedRatisStore, DeployedStore
 from watch import watched
 
@@ -28,17 +26,6 @@ UNDER_WAY = 2_000
 LIMIT_S = 240
 # Long enough for a paused rehearsal to end.
 AFTERWARDS_S = 20
-
-
-@contextlib.contextmanager
-def neighbours(count: int) -> Iterator[None]:
-    loop = f"import time\nend = time.time() + {2 * LIMIT_S}\nwhile time.time() < end: pass"
-    loops = [subprocess.Popen([sys.executable, "-Sc", loop], start_new_session=True)
-             for _ in range(count)]
-    try:
-        yield
-    finally:
-        end(loops)
 
 
 def await_rehearsal(store: DeployedStore) -> None:
