@@ -64,7 +64,8 @@ def main(arguments: list[str]) -> int:
                 word.isdecimal() for word in count):
             with (tempfile.TemporaryDirectory(prefix="rehearsal-") as directory,
                   started(STORES[engine](pathlib.Path(directory))) as store):
-                return 0 if join_queue(store, int(count[0]) if count else 0) else 1
+                harmless = join_queue(store, int(count[0]) if count else 0)
+            return 0 if harmless else 1
         case _:
             sys.exit(__doc__)
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -88,7 +89,7 @@ record StoreReader(
 
   @Override
   public boolean isMonitored() {
-    return !monitoredUntil.get().passed();
+    return !Objects.requireNonNull(monitoredUntil.get()).passed();
   }
 
   @Override

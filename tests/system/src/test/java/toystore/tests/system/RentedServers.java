@@ -21,20 +21,6 @@ final class RentedServers implements AutoCloseable {
   private static final Pattern COPY =
       Pattern.compile("(?s)(.*?) \\| ssh root@10\\.0\\.0\\.(\\d) ([^\n]*)\n(.*)");
 
-  private static final String PREPARE =
-      """
-      mkdir /srv/etc /srv/etc-work /srv/programs
-      mount -t overlay overlay -o lowerdir=/etc,upperdir=/srv/etc,workdir=/srv/etc-work /etc
-      for directory in /mnt /run /var/log /var/lib/caddy; do mount -t tmpfs tmpfs $directory; done
-      chown caddy: /var/lib/caddy
-      mkdir /mnt/backups
-      mount --bind '%s' /mnt/backups
-      echo 127.0.0.1 localhost store.example.com $(hostname) >/etc/hosts
-      cat >/srv/programs/systemctl
-      chmod +x /srv/programs/systemctl
-      ln -s '%s'
-      """;
-
   /** curl trusts only the proxy's local authority, as a phone would trust a public one. */
   private static final String ENVIRONMENT =
       """
@@ -64,7 +50,7 @@ final class RentedServers implements AutoCloseable {
     this.hosts = new TestHosts(temp);
     try {
       for (String host : TestHosts.NAMES) {
-        var _ = hosts.run(host, PREPARE.formatted(backups, archive), systemctl);
+        var _ = hosts.run(host, preparation(backups, archive), systemctl);
       }
     } catch (AssertionError e) {
       hosts.close();
@@ -129,5 +115,21 @@ final class RentedServers implements AutoCloseable {
   @Override
   public void close() throws IOException {
     hosts.close();
+  }
+
+  private static String preparation(Object backups, Object archive) {
+    return """
+      mkdir /srv/etc /srv/etc-work /srv/programs
+      mount -t overlay overlay -o lowerdir=/etc,upperdir=/srv/etc,workdir=/srv/etc-work /etc
+      for directory in /mnt /run /var/log /var/lib/caddy; do mount -t tmpfs tmpfs $directory; done
+      chown caddy: /var/lib/caddy
+      mkdir /mnt/backups
+      mount --bind '%s' /mnt/backups
+      echo 127.0.0.1 localhost store.example.com $(hostname) >/etc/hosts
+      cat >/srv/programs/systemctl
+      chmod +x /srv/programs/systemctl
+      ln -s '%s'
+      """
+        .formatted(backups, archive);
   }
 }
