@@ -59,15 +59,12 @@ def join_queue(store: DeployedStore, loops: int) -> bool:
 
 def main(arguments: list[str]) -> int:
     interrupt_once()
-    match arguments:
-        case [engine, *count] if engine in STORES and len(count) <= 1 and all(
-                word.isdecimal() for word in count):
-            with (tempfile.TemporaryDirectory(prefix="rehearsal-") as directory,
-                  started(STORES[engine](pathlib.Path(directory))) as store):
-                harmless = join_queue(store, int(count[0]) if count else 0)
-            return 0 if harmless else 1
-        case _:
-            sys.exit(__doc__)
+    engine, loops, *rest = [*arguments, "0", "0"]
+    if engine not in STORES or not loops.isdecimal() or len(rest) > 2:
+        sys.exit(__doc__)
+    with (tempfile.TemporaryDirectory(prefix="rehearsal-") as directory,
+          started(STORES[engine](pathlib.Path(directory))) as store):
+        return 0 if join_queue(store, int(loops)) else 1
 
 
 if __name__ == "__main__":

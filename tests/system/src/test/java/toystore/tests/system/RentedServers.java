@@ -117,7 +117,7 @@ final class RentedServers implements AutoCloseable {
     hosts.close();
   }
 
-  private static String preparation(Object backups, Object archive) {
+  private static String preparation(Path backups, String archive) {
     return """
       mkdir /srv/etc /srv/etc-work /srv/programs
       mount -t overlay overlay -o lowerdir=/etc,upperdir=/srv/etc,workdir=/srv/etc-work /etc
