@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import toystore.call.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.protocol.codec.Json;

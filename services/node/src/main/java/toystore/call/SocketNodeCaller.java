@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.protocol.message.MessageFrames;
 import toystore.protocol.message.NodeReply;
 

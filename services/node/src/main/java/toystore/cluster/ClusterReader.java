@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.protocol.api.FailureText;
 
 /**

@@ -27,7 +27,7 @@ import toystore.cluster.ClusterState.Condition;
 import toystore.cluster.ClusterState.Health;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeDetails;
 import toystore.protocol.message.NodeReply;

@@ -2,7 +2,7 @@ package toystore.db.log;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.tls.ProcessCertificate;
 
 /**

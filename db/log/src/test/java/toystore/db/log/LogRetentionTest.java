@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.db.log.LogRetention.Extent;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 
 /** The log of these tests has one entry in each file, and room for ten of them. */
 class LogRetentionTest implements LogRetention.Segments {

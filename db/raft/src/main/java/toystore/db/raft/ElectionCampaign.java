@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.MemberList;
 import toystore.db.raft.core.Raft;
 import toystore.db.raft.core.RequestVote;

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogSettings;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.FollowerProgress;
 import toystore.db.raft.core.Raft;
 

@@ -14,8 +14,8 @@ import toystore.db.log.LeadershipTransferPolicy;
 import toystore.db.log.LogListener;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
+import toystore.db.log.patience.Patience;
 import toystore.db.log.watch.CommitStallDetector;
-import toystore.db.log.watch.Patience;
 import toystore.db.raft.core.Raft;
 
 /**

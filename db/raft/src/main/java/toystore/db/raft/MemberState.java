@@ -17,7 +17,7 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.log.watch.MessageGaps;
+import toystore.db.log.patience.MessageGaps;
 import toystore.db.raft.core.ElectionTimeout;
 import toystore.db.raft.core.MemberList;
 import toystore.db.raft.core.PersistentState;

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogPosition;
 import toystore.db.log.Member;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.MemberHistory;

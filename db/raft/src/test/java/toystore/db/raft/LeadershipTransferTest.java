@@ -19,7 +19,7 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.core.RequestVote;
 import toystore.db.raft.transport.RaftClient;

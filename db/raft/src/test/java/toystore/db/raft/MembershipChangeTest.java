@@ -22,7 +22,7 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.ScriptedMember.Reaction;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;

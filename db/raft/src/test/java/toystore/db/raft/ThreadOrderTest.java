@@ -26,7 +26,7 @@ import toystore.db.log.Member;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.AppendEntries;
 import toystore.db.raft.core.LogEntry;
 import toystore.db.raft.core.MemberHistory;

@@ -20,7 +20,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 
 /** Sends requests of this member to the leader, as a client of Ratis. */
 final class LeaderCalls implements Closeable {

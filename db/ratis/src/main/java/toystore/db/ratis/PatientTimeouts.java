@@ -5,7 +5,7 @@ import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JvmPauseMonitor;
 import org.apache.ratis.util.TimeDuration;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 
 /**
  * Adds a member's {@link Patience} to the longest election timeout, which Ratis 3.3.0 reads only at

@@ -16,7 +16,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.util.PeerProxyMap;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 
 /**
  * The connections that Ratis has opened to other members. Ratis never gives up a silent connection,

@@ -29,8 +29,8 @@ import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.LogSettings;
-import toystore.db.log.watch.MessageGaps;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.MessageGaps;
+import toystore.db.log.patience.Patience;
 import toystore.tls.ProcessCertificate;
 
 /**

@@ -14,7 +14,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 
 /**
  * Begins an election when the leader has been silent for the election timeout. Ratis 3.3.0 looks

@@ -18,7 +18,7 @@ import toystore.client.Deadline;
 import toystore.config.ConfigException;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.node.Node;
 import toystore.node.Understudy;
 import toystore.node.http.ApiResponses;

@@ -17,7 +17,7 @@ import toystore.call.NodeCaller;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.RehearsalCheck;

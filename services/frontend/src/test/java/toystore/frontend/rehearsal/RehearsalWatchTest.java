@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.config.StoreConfig;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.frontend.rehearsal.Objection.Kind;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;

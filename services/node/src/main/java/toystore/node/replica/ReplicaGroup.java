@@ -15,7 +15,7 @@ import toystore.config.Topology;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.storage.Database;
 import toystore.db.storage.WriteBehind;
 import toystore.tls.ProcessCertificate;

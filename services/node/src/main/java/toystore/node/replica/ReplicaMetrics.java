@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.storage.Database;
 import toystore.node.DiskUsage;
 import toystore.node.metrics.MeasuredLog;

@@ -19,7 +19,7 @@ import toystore.call.NodeAddress;
 import toystore.call.NodeCaller;
 import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.protocol.message.NodeReply;
 
 /**

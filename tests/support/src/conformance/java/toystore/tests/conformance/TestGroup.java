@@ -43,7 +43,7 @@ import toystore.db.log.Member;
 import toystore.db.log.MemberRejoin;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.tests.ports.TestPorts;
 import toystore.tls.CertificateFiles;
 import toystore.tls.ProcessCertificate;

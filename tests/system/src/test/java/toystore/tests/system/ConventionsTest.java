@@ -376,6 +376,7 @@ class ConventionsTest {
                             "toystore.client..",
                             "toystore.config..",
                             "toystore.db.log.files..",
+                            "toystore.db.log.patience..",
                             "toystore.protocol..",
                             "toystore.tls.."))))
         .orShould()
@@ -388,14 +389,15 @@ class ConventionsTest {
   @ParameterizedTest
   @CsvSource({
     "db.log.files, db.log.files",
+    "db.log.patience, db.log.patience",
     "tls, tls db.log.files",
     "db.framing, db.framing",
     "protocol, protocol db.framing",
     "config, config db.log.files protocol",
     "productfile, productfile config protocol",
     "client, client protocol tls",
-    "call, call client config protocol tls",
-    "cluster, cluster call client config protocol tls",
+    "call, call client config db.log.patience protocol tls",
+    "cluster, cluster call client config db.log.patience protocol tls",
     "rehearsal, rehearsal call client config protocol tls"
   })
   @DisplayName("Packages that share a module with others depend only on the layers below them")

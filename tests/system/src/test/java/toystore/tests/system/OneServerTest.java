@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class OneServerTest {
-  private static final String PAGE = "one-server.md";
+  private static final String PAGE = "docs/operating/one-server.md";
+  private static final String GROWING = "docs/operating/growing.md";
   private static final String SITE = "https://store.example.com";
   private static final String SHOP = "-H \"Authorization: Bearer $(cat secret)\" ";
 
@@ -154,8 +155,8 @@ class OneServerTest {
       follow(servers, "one", "4.", "5.");
       buy(servers, "one", 0);
 
-      var _ = servers.follow("one", RentedServers.blocks("growing.md", "1.").getFirst());
-      List<String> addition = RentedServers.blocks("growing.md", "2.");
+      var _ = servers.follow("one", RentedServers.blocks(GROWING, "1.").getFirst());
+      List<String> addition = RentedServers.blocks(GROWING, "2.");
       for (int number : List.of(2, 3)) {
         String address = "10.0.0." + number;
         var _ = servers.follow("one", addition.get(0).replace("10.0.0.2", address));

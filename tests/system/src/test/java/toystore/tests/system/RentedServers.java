@@ -58,9 +58,9 @@ final class RentedServers implements AutoCloseable {
     }
   }
 
-  /** The blocks of commands below a heading of a page in {@code docs/operating}. */
+  /** The blocks of commands below a heading of a page. */
   static List<String> blocks(String page, String heading) throws IOException {
-    String text = Files.readString(SourceTree.HOME.resolve("docs/operating").resolve(page));
+    String text = Files.readString(SourceTree.HOME.resolve(page));
     assertThat(text).contains("\n## " + heading);
     String section = text.substring(text.indexOf("\n## " + heading) + 1).split("\n## ", 2)[0];
     List<String> blocks =

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import toystore.client.Deadline;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 
 /** The option {@code --wait-timeout}. Each command has its own default and its own help for it. */
 @Command

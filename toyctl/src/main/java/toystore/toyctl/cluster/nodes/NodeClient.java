@@ -11,7 +11,7 @@ import toystore.cluster.ProbeResult;
 import toystore.cluster.StatusClient;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.codec.Json;

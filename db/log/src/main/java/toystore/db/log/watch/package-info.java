@@ -1,4 +1,4 @@
-/** Tells members that hang from members that are slow. Every engine uses these classes. */
+/** Finds members that neither work nor end. Every engine uses these classes. */
 @NullMarked
 package toystore.db.log.watch;
 

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import toystore.db.log.LogGroup;
 import toystore.db.log.Member;
-import toystore.db.log.watch.Patience;
+import toystore.db.log.patience.Patience;
 import toystore.db.raft.core.AppendEntriesResponse;
 import toystore.db.raft.core.MemberHistory;
 import toystore.db.raft.transport.RaftClient;

@@ -1,4 +1,4 @@
-package toystore.db.log.watch;
+package toystore.db.log.patience;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;

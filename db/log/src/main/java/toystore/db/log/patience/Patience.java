@@ -1,4 +1,4 @@
-package toystore.db.log.watch;
+package toystore.db.log.patience;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +65,8 @@ public final class Patience {
 
   /** A patience that follows this machine. */
   public static Patience ofThisMachine() {
-    return new Patience(System::nanoTime, new RunQueue(Path.of("/proc")), LONGEST);
+    // The simulation of Raft replaces the clock in a lambda, but not in a method reference.
+    return new Patience(() -> System.nanoTime(), new RunQueue(Path.of("/proc")), LONGEST);
   }
 
   /** A patience that leaves every timeout as it is. */

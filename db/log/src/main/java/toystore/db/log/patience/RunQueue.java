@@ -1,4 +1,4 @@
-package toystore.db.log.watch;
+package toystore.db.log.patience;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package toystore.db.log.watch;
+package toystore.db.log.patience;
 
 import java.time.Duration;
 import java.util.HashMap;
