@@ -266,7 +266,7 @@
   </build>
 
   <profiles>
-    <!-- On a suitable JDK, Maven selects no other one, and compiles all modules in its own JVM. That takes half the time.
+    <!-- On a suitable JDK, Maven selects no other one, and compiles all modules in its own JVM.
          The java on PATH can still be older. -->
     <profile><id>own-jdk</id><activation><jdk>[25,)</jdk></activation><properties><java.command>${java.home}/bin/java</java.command></properties></profile>
     <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
