@@ -30,9 +30,12 @@ final class RentedServers implements AutoCloseable {
 
   private static final String SITE = "store.example.com {\n";
 
-  /** Caddy listens on loopback, asks no ACME server, and leaves the system's authorities alone. */
+  /**
+   * Caddy listens on loopback, asks no ACME server, and leaves the authorities of the system alone.
+   * The address is a name, because the steps for growing replace each 127.0.0.1 in the file.
+   */
   private static final String LOCAL_CADDY =
-      "{\n\tdefault_bind 127.0.0.1\n\tlocal_certs\n\tskip_install_trust\n\tauto_https disable_redirects\n}\n";
+      "{\n\tdefault_bind localhost\n\tlocal_certs\n\tskip_install_trust\n\tauto_https disable_redirects\n}\n";
 
   private final Path temp;
   private final TestHosts hosts;
