@@ -36,6 +36,13 @@ frontends: 1
 # files and toyctl always have bare numbers with two decimal places.
 currency: ''
 
+office:
+  # Whether the box office of a store that ran release 1.1.0 or an earlier one offers refunds of an
+  # amount, refunds in cash, and exchanges. Set it to true once every program that pays refunds obeys
+  # `amount` and `pay_back`; the example shop of 1.1.0 would pay the whole price for each
+  # cancellation. A store that began with a later release always offers them.
+  amounts: false
+
 security:
   # The directory with the certificates of this store, as an absolute path. With certificates, all
   # connections to the nodes and between them use TLS, and a node answers only who has a certificate

@@ -2,13 +2,15 @@ package toystore.tls;
 
 import java.util.Locale;
 
-/** What a client with an access token may do. Each role includes the previous one. */
+/** What a client with an access token may do. */
 public enum TokenRole {
   /** Read products, orders and the state of the store. */
   READ,
   /** Also buy. */
   BUY,
-  /** Also cancel orders, list checkouts, read the feed, and see who has bought. */
+  /** Only admit tickets, and read products and pools. */
+  DOOR,
+  /** All of the above, and cancel orders, list checkouts, read the feed, and see who has bought. */
   SELL,
   /** Also operate the store. */
   OPERATE;

@@ -29,9 +29,11 @@ import toystore.protocol.api.FullCancellation;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.FullProduct;
 import toystore.protocol.api.Pool;
+import toystore.protocol.api.Refund;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
+import toystore.protocol.api.TicketEvent;
 import toystore.protocol.api.UnsendableTextException;
 import toystore.protocol.codec.Json;
 
@@ -218,14 +220,21 @@ public final class Sales {
 
   /** All cancellations of an order, oldest first. */
   public List<Cancellation> cancellations(long order) throws InterruptedException {
-    List<Cancellation> all = new ArrayList<>();
+    return allPages(
+        ApiPaths.ORDERS + "/" + order + ApiPaths.CANCELLATIONS, null, Cancellation.class);
+  }
+
+  /** Tickets, the door, and refunds of chosen tickets or amounts. */
+  public Tickets tickets() {
+    return new Tickets(this);
+  }
+
+  <T> List<T> allPages(String path, @Nullable String view, Class<T> type)
+      throws InterruptedException {
+    List<T> all = new ArrayList<>();
     String after = null;
     do {
-      Page<Cancellation> page =
-          get(
-              ApiPaths.withQuery(
-                  ApiPaths.ORDERS + "/" + order + ApiPaths.CANCELLATIONS, given("after", after)),
-              page(Cancellation.class));
+      Page<T> page = get(ApiPaths.withQuery(path, given("view", view, "after", after)), page(type));
       all.addAll(page.items());
       after = page.next();
     } while (after != null);
@@ -283,7 +292,7 @@ public final class Sales {
    * @param after the id of the last event that the caller has, or null for the beginning
    */
   public List<FeedEvent> events(@Nullable String after, int limit) throws InterruptedException {
-    return events(false, after, limit);
+    return events(null, after, limit);
   }
 
   /**
@@ -291,14 +300,21 @@ public final class Sales {
    * and more of each cancellation. The id of an event works in both views.
    */
   public List<FeedEvent> fullEvents(@Nullable String after, int limit) throws InterruptedException {
-    return events(true, after, limit);
+    return events("full", after, limit);
   }
 
-  private List<FeedEvent> events(boolean full, @Nullable String after, int limit)
+  /**
+   * Like {@link #fullEvents}, with tickets, amounts, and each kind of event that a later release
+   * adds. The data of an unknown kind is a {@link JsonNode}; skip such an event.
+   */
+  public List<FeedEvent> allEvents(@Nullable String after, int limit) throws InterruptedException {
+    return events("all", after, limit);
+  }
+
+  private List<FeedEvent> events(@Nullable String view, @Nullable String after, int limit)
       throws InterruptedException {
     return get(
-        ApiPaths.withQuery(
-            ApiPaths.EVENTS, given("view", full ? "full" : null, "after", after, "limit", limit)),
+        ApiPaths.withQuery(ApiPaths.EVENTS, given("view", view, "after", after, "limit", limit)),
         response -> {
           List<FeedEvent> events = new ArrayList<>();
           for (JsonNode event : data(response)) {
@@ -306,8 +322,14 @@ public final class Sales {
             Class<?> content =
                 switch (type) {
                   case FeedEvent.ORDER_PLACED -> FullOrder.class;
-                  case FeedEvent.ORDER_CANCELLED ->
-                      full ? FullCancellation.class : Cancellation.class;
+                  case FeedEvent.ORDER_CANCELLED, FeedEvent.ORDER_REFUNDED ->
+                      view == null
+                          ? Cancellation.class
+                          : view.equals("full") ? FullCancellation.class : Refund.class;
+                  case FeedEvent.TICKET_ADMITTED,
+                      FeedEvent.TICKET_UNDONE,
+                      FeedEvent.TICKET_REPLACED ->
+                      TicketEvent.class;
                   case FeedEvent.POOL_DRAWN -> Draw.class;
                   default -> type.startsWith("checkout.") ? Checkout.class : JsonNode.class;
                 };
@@ -369,7 +391,7 @@ public final class Sales {
     return data;
   }
 
-  private static <T> FrontEndSelector.Decode<T> one(Class<T> type) {
+  static <T> FrontEndSelector.Decode<T> one(Class<T> type) {
     return response -> Json.lenient(data(response), type);
   }
 
@@ -384,13 +406,12 @@ public final class Sales {
     };
   }
 
-  private <T> T get(String path, FrontEndSelector.Decode<T> content) throws InterruptedException {
+  <T> T get(String path, FrontEndSelector.Decode<T> content) throws InterruptedException {
     return send(path, null, null, content);
   }
 
   /** Sends a write that needs a key. Without a body, {@link #send} would make a read of it. */
-  private <T> T write(
-      String path, @Nullable Object body, String key, FrontEndSelector.Decode<T> content)
+  <T> T write(String path, @Nullable Object body, String key, FrontEndSelector.Decode<T> content)
       throws InterruptedException {
     HeaderText.requireKey(key);
     if (body == null) {

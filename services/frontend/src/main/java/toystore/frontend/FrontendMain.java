@@ -42,6 +42,10 @@ import toystore.frontend.rehearsal.Rehearsal;
 import toystore.frontend.report.RevenueReportRoute;
 import toystore.frontend.report.RevenueReports;
 import toystore.frontend.stream.EventStreams;
+import toystore.frontend.ticket.DoorMetrics;
+import toystore.frontend.ticket.TicketQueries;
+import toystore.frontend.ticket.TicketRoutes;
+import toystore.frontend.ticket.TicketSender;
 import toystore.frontend.token.TokenPoller;
 import toystore.node.Node;
 import toystore.node.Understudy;
@@ -138,6 +142,11 @@ public final class FrontendMain {
                 new OrderQueries(orderReader, restores, orders, timeout),
                 new CheckoutRoutes(sales, refusals, new LongBodies(timeout), maxBodyBytes),
                 new CheckoutQueries(new JournalQueries(orderReader)),
+                new TicketRoutes(
+                    node.onStop("tickets", new TicketSender(orders, config)),
+                    new DoorMetrics(node.metrics()),
+                    maxBodyBytes),
+                new TicketQueries(new JournalQueries(orderReader), config.office()),
                 new FeedRoutes(orderReader),
                 new RevenueReportRoute(new RevenueReports(orderReader, orders::leader, timeout)),
                 new ProductQueries(products, catalogReader),

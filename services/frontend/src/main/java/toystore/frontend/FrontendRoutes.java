@@ -1,5 +1,7 @@
 package toystore.frontend;
 
+import static toystore.node.access.Access.ADMIT;
+import static toystore.node.access.Access.BROWSE;
 import static toystore.node.access.Access.BUY;
 import static toystore.node.access.Access.OPERATE;
 import static toystore.node.access.Access.READ;
@@ -25,6 +27,8 @@ import toystore.frontend.purchase.ScanQueries;
 import toystore.frontend.report.RevenueReportRoute;
 import toystore.frontend.stream.EventStreams;
 import toystore.frontend.stream.ReopenedStreams;
+import toystore.frontend.ticket.TicketQueries;
+import toystore.frontend.ticket.TicketRoutes;
 import toystore.frontend.token.AccessRoute;
 import toystore.node.http.NodeRoutes;
 import toystore.protocol.api.ApiException;
@@ -41,6 +45,8 @@ record FrontendRoutes(
     OrderQueries orders,
     CheckoutRoutes sales,
     CheckoutQueries checkouts,
+    TicketRoutes door,
+    TicketQueries tickets,
     FeedRoutes feed,
     RevenueReportRoute report,
     ProductQueries products,
@@ -56,17 +62,24 @@ record FrontendRoutes(
     return new NodeRoutes()
         .answerErrorsWith(new ReopenedStreams())
         .post(BUY, ApiPaths.ORDERS, purchase)
-        .get(READ, ApiPaths.PRODUCTS + "/{name}", reads.measured("product", products::product))
+        .get(BROWSE, ApiPaths.PRODUCTS + "/{name}", reads.measured("product", products::product))
         .get(READ, ApiPaths.ORDERS + "/{number}", reads.measured("order", orders::order))
-        .get(READ, ApiPaths.PRODUCTS, reads.measured("products", products::products))
+        .get(BROWSE, ApiPaths.PRODUCTS, reads.measured("products", products::products))
         .get(READ, ApiPaths.ORDERS, reads.measured("orders", orders::orders))
         .post(BUY, ApiPaths.CHECKOUTS, steps.creating(sales::create))
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/confirm", steps.buying("confirm", sales::confirm))
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/release", steps.measured("release", sales::release))
         .post(BUY, ApiPaths.CHECKOUTS + "/{id}/extend", steps.measured("extend", sales::extend))
         .get(BUY, ApiPaths.CHECKOUTS + "/{id}", checkouts::checkout)
-        .get(READ, ApiPaths.POOLS + "/{name}", reads.measured("pool", pools::pool))
-        .get(READ, ApiPaths.POOLS, reads.measured("pools", pools::pools))
+        .get(BROWSE, ApiPaths.POOLS + "/{name}", reads.measured("pool", pools::pool))
+        .get(BROWSE, ApiPaths.POOLS, reads.measured("pools", pools::pools))
+        .post(ADMIT, ApiPaths.ADMISSIONS, door::admit)
+        .get(BUY, ApiPaths.CHECKOUTS + "/{id}" + ApiPaths.TICKETS, tickets::ofCheckout)
+        .get(ADMIT, ApiPaths.ADMISSIONS, tickets::count)
+        .get(ADMIT, ApiPaths.TICKETS + "/{code}", tickets::ticket)
+        .get(SELL, ApiPaths.ORDERS + "/{number}" + ApiPaths.TICKETS, tickets::ofOrder)
+        .post(SELL, ApiPaths.ORDERS + "/{number}/tickets/{unit}/replace", door::replace)
+        .get(SELL, ApiPaths.REFUND_OPTIONS, tickets::refundOptions)
         .get(SELL, ApiPaths.CHECKOUTS, checkouts::checkouts)
         .post(
             SELL,
@@ -87,10 +100,10 @@ record FrontendRoutes(
         .get(READ, PageFiles.STORE, pages::store)
         .get(READ, PageFiles.CONSOLE, pages::file)
         .get(SELL, PageFiles.OFFICE, pages::file)
-        .get(READ, ApiPaths.ACCESS, new AccessRoute(config.security()))
+        .get(BROWSE, ApiPaths.ACCESS, new AccessRoute(config.security()))
         .get(SELL, ApiPaths.ORDER_REPORT, scans::orders)
         .get(SELL, ApiPaths.MINUTE_REPORT, scans::minutes)
-        .get(READ, PageFiles.FOLDER + "*", pages::file)
+        .get(BROWSE, PageFiles.FOLDER + "*", pages::file)
         .post(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::change)
         .get(OPERATE, ApiPaths.PRODUCT_CHANGES, changes::list)
         .get(READ, ApiPaths.ORDERS + "/{number}/origin", orders::origin)

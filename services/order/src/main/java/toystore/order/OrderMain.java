@@ -24,6 +24,7 @@ import toystore.node.rpc.LeaderClient;
 import toystore.node.rpc.LeaderObserver;
 import toystore.order.archive.ArchiveRoutes;
 import toystore.order.checkout.BasketClient;
+import toystore.order.checkout.CancellationRoutes;
 import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
 import toystore.order.checkout.CheckoutMaintenance;
@@ -60,6 +61,10 @@ import toystore.order.read.OrderHistoryReader;
 import toystore.order.read.OrderRoutes;
 import toystore.order.report.RevenuePageRoutes;
 import toystore.order.scan.ScanRoutes;
+import toystore.order.ticket.RefundRules;
+import toystore.order.ticket.ReplicaTicketRoutes;
+import toystore.order.ticket.TicketFeature;
+import toystore.order.ticket.TicketService;
 import toystore.order.token.ClientKeys;
 import toystore.order.token.TokenFeature;
 import toystore.order.token.TokenRoutes;
@@ -84,8 +89,12 @@ public final class OrderMain {
 
   /** The features that have entries in the journal, in the order in which they see a command. */
   public static List<OrderFeature> features(Journal journal) {
-    CheckoutFeature checkouts = new CheckoutFeature(journal);
-    return List.of(checkouts, new QueueFeature(journal, checkouts), new TokenFeature(journal));
+    CheckoutFeature checkouts = new CheckoutFeature(journal, RefundRules::decide);
+    return List.of(
+        checkouts,
+        new QueueFeature(journal, checkouts),
+        new TokenFeature(journal),
+        new TicketFeature(journal));
   }
 
   private static void assemble(Node node) {
@@ -140,10 +149,11 @@ public final class OrderMain {
     replica.onLeadership(tasks);
     proposer.afterEachChange(tasks::wake);
     LevelUpgrade upgrade = new LevelUpgrade(log.journal(), proposer, peers, node::config);
+    TicketService tickets = new TicketService(log, proposer);
     tasks.repeat(
         () -> {
           upgrade.tryToRaise(FeatureLevel.NEWEST);
-          return log.journal().level() < FeatureLevel.NEWEST;
+          return !tickets.tryToBegin() || log.journal().level() < FeatureLevel.NEWEST;
         },
         () -> {});
 
@@ -187,6 +197,8 @@ public final class OrderMain {
     new LeaderCheckoutRoutes(
             replica, selling, log.feature(QueueFeature.class).room(), upgrade, reads, timeout)
         .addTo(routes);
+    new CancellationRoutes(log, upgrade, reads).addTo(routes);
+    new ReplicaTicketRoutes(replica, tickets, book::checkout, upgrade, timeout).addTo(routes);
     new OrderFeedRoutes(replica, gaps, reads, upgrade, timeout).addTo(routes);
     new ArchiveRoutes(replica, proposer, catalog, upgrade, timeout).addTo(routes);
     new RevenuePageRoutes(replica, timeout).addTo(routes);

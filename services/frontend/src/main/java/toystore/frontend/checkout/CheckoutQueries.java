@@ -59,11 +59,17 @@ public record CheckoutQueries(JournalQueries journal) {
 
   public void cancellations(ServerRequest request, ServerResponse response) throws Exception {
     var _ = RequestParameters.after(request);
-    journal.relay(
+    String view = RequestParameters.text(request, "view");
+    if (view != null && !view.equals("all")) {
+      throw ApiException.badRequest("view must be all, or be left out");
+    }
+    journal.relayBelow(
+        view == null ? "" : CheckoutPaths.ALL,
         request,
         response,
         ApiPaths.ORDERS + "/" + RequestParameters.orderNumber(request) + ApiPaths.CANCELLATIONS,
         "after",
-        "limit");
+        "limit",
+        "view");
   }
 }

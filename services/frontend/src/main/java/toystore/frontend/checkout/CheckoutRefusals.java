@@ -28,6 +28,12 @@ public final class CheckoutRefusals implements BasketErrors {
     EnumSet<Refusal.Reason> reasons =
         EnumSet.range(Refusal.Reason.OUT_OF_STOCK, Refusal.Reason.TOO_MANY);
     reasons.addAll(EnumSet.range(Refusal.Reason.NOT_OPEN, Refusal.Reason.WAITING));
+    reasons.addAll(
+        List.of(
+            Refusal.Reason.CANCELLED,
+            Refusal.Reason.ALREADY_ADMITTED,
+            Refusal.Reason.TOO_MUCH,
+            Refusal.Reason.ALREADY_REFUNDED));
     for (Refusal.Reason reason : reasons) {
       counters.put(
           reason,
@@ -74,15 +80,41 @@ public final class CheckoutRefusals implements BasketErrors {
           refused(
               "the order has only " + remaining + " left to cancel",
               new Refusal(Refusal.Reason.TOO_MANY, null, null, remaining));
+      case CheckoutAnswer.NotRefunded refusal -> notRefunded(refusal);
       case CheckoutAnswer.NoProduct(String name) -> named(products.notFound(name).problem());
       case CheckoutAnswer.Failed(var problem) -> new ApiException(problem);
       case CheckoutAnswer.Done _,
           CheckoutAnswer.Cancelled _,
+          CheckoutAnswer.Refunded _,
           CheckoutAnswer.Undecided _,
           CheckoutAnswer.NoRoom _,
           CheckoutAnswer.Lapsed _ ->
           throw new IllegalArgumentException("not a refusal: " + answer.getClass());
     };
+  }
+
+  private ApiException notRefunded(CheckoutAnswer.NotRefunded answer) {
+    BigDecimal left = BigDecimal.valueOf(answer.remainingCents(), 2);
+    Refusal.Reason reason = answer.reason();
+    String message =
+        switch (reason) {
+          case CANCELLED -> "ticket " + answer.unit() + " of the order is already cancelled";
+          case ALREADY_ADMITTED -> "ticket " + answer.unit() + " of the order has been used";
+          case TOO_MUCH -> "the order has only " + left + " left to refund";
+          case ALREADY_REFUNDED -> "the order already has a cancellation with this label in once";
+          default -> throw new IllegalArgumentException("no refund is refused with " + reason);
+        };
+    return refused(
+        message,
+        new Refusal(
+            reason,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            reason == Refusal.Reason.TOO_MUCH ? left : null));
   }
 
   /** The refusal of a request that is allowed only a number of times. */

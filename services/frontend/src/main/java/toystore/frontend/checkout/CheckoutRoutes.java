@@ -3,7 +3,6 @@ package toystore.frontend.checkout;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +11,12 @@ import toystore.frontend.http.BodyFields;
 import toystore.frontend.http.IdempotencyKey;
 import toystore.node.admission.LongBodies;
 import toystore.node.http.ApiResponses;
-import toystore.node.http.RequestParameters;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.InputLimits;
 import toystore.protocol.checkout.CheckoutAnswer;
-import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRequest;
 
 /** The requests that change checkouts or cancel orders. */
@@ -27,8 +24,6 @@ public record CheckoutRoutes(
     CheckoutSender leader, CheckoutRefusals refusals, LongBodies baskets, int maxBodyBytes) {
   /** The largest basket fits, even if each character of its names is escaped. */
   private static final int MAX_BASKET_BYTES = 2 << 20;
-
-  private static final BigDecimal MAX_TOTAL = BigDecimal.valueOf(Long.MAX_VALUE, 2);
 
   /** Returns whether the checkout waits in a queue. */
   public boolean create(ServerRequest request, ServerResponse response) throws Exception {
@@ -56,12 +51,12 @@ public record CheckoutRoutes(
             "confirm",
             "wait");
     return new CheckoutRequest.Create(
-        keyId(request, ApiPaths.CHECKOUTS),
+        IdempotencyKey.id(request, ApiPaths.CHECKOUTS),
         lines(body.list("lines", Basket.MAX_LINES)),
         body.optionalText("customer", InputLimits.MAX_LABEL),
         body.optionalText("reference", InputLimits.MAX_LABEL),
         body.has("expires_in") ? seconds(body) : Basket.DEFAULT_SECONDS,
-        body.has("expected_total") ? cents(body.decimal("expected_total")) : null,
+        body.has("expected_total") ? body.cents("expected_total") : null,
         body.has("confirm") && body.flag("confirm"),
         waits(body) ? true : null);
   }
@@ -109,17 +104,6 @@ public record CheckoutRoutes(
     return (int) body.number("expires_in", 1, Basket.MAX_SECONDS);
   }
 
-  /** No step expands a number such as 1e999999999 before it is refused. */
-  private static long cents(BigDecimal total) {
-    if (total.signum() < 0
-        || total.compareTo(MAX_TOTAL) > 0
-        || total.stripTrailingZeros().scale() > 2) {
-      throw ApiException.badRequest(
-          "expected_total must be from 0 to " + MAX_TOTAL + ", with at most two decimal places");
-    }
-    return total.stripTrailingZeros().movePointRight(2).longValueExact();
-  }
-
   public void confirm(ServerRequest request, ServerResponse response) throws InterruptedException {
     BodyFields body = BodyFields.read(request, maxBodyBytes, "if_expired");
     boolean retry =
@@ -142,37 +126,16 @@ public record CheckoutRoutes(
     answer(
         request,
         response,
-        new CheckoutRequest.Extend(keyId(request, checkout.toString()), checkout, seconds));
+        new CheckoutRequest.Extend(
+            IdempotencyKey.id(request, checkout.toString()), checkout, seconds));
   }
 
   public void cancel(ServerRequest request, ServerResponse response) throws InterruptedException {
-    BodyFields body = BodyFields.read(request, maxBodyBytes, "quantity", "restock", "reason");
-    long order = RequestParameters.orderNumber(request);
-    answer(
-        request,
-        response,
-        new CheckoutRequest.Cancel(
-            keyId(request, Long.toString(order)),
-            order,
-            body.quantity(),
-            body.flag("restock"),
-            body.optionalText("reason", InputLimits.MAX_REASON)));
+    answer(request, response, CancellationBody.read(request, maxBodyBytes));
   }
 
   static UUID checkout(ServerRequest request) {
     return InputLimits.checkoutId(request.path().pathParameters().get("id"));
-  }
-
-  /**
-   * The id of a request. A key belongs to one client and one path. Without a key, the id is new.
-   *
-   * @param target stands for the path, however the client has spelled it
-   */
-  private static UUID keyId(ServerRequest request, String target) {
-    UUID id = IdempotencyKey.id(request);
-    return IdempotencyKey.isIn(request)
-        ? CheckoutIds.of("key", IdempotencyKey.owner(), target, id.toString())
-        : id;
   }
 
   private void answer(ServerRequest request, ServerResponse response, CheckoutRequest sale)
@@ -187,6 +150,7 @@ public record CheckoutRoutes(
       case CheckoutAnswer.Done done -> send(request, response, done.view(), done.replayed());
       case CheckoutAnswer.Cancelled done ->
           send(request, response, done.cancellation(), done.replayed());
+      case CheckoutAnswer.Refunded done -> send(request, response, done.view(), done.replayed());
       case CheckoutAnswer.Failed(var problem)
           when sale instanceof CheckoutRequest.Extend && problem.code() == 409 ->
           throw refusals.noneLeft(problem.message());

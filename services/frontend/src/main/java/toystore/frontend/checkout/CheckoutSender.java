@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.frontend.leader.Attempt;
@@ -62,6 +63,9 @@ public final class CheckoutSender implements AutoCloseable {
 
   /** Whether a leader has accepted a batch, which proves that all replicas know checkouts. */
   private volatile boolean accepted;
+
+  /** Like {@link #accepted}, for the fields of cancellations that came with tickets. */
+  private volatile boolean refundsAccepted;
 
   public CheckoutSender(LeaderClient orders, StoreConfig config) {
     this.orders = orders;
@@ -142,29 +146,66 @@ public final class CheckoutSender implements AutoCloseable {
 
   private List<Attempt<CheckoutAnswer>> call(List<CheckoutRequest> part, Deadline deadline)
       throws IOException {
-    NodeReply reply = send(CheckoutPaths.POOL_REQUESTS, part, deadline);
-    return reply.status() == 404 ? callOlderLeader(part, deadline) : attempts(reply, part);
+    if (part.stream()
+        .noneMatch(request -> hasTerms(request) || !anonymous(request).equals(request))) {
+      return callWithoutRefunds(part, deadline);
+    }
+    NodeReply reply = send(CheckoutPaths.REFUND_REQUESTS, part, deadline);
+    refundsAccepted |= reply.ok();
+    if (refundsAccepted || !NodeErrors.isNotUpgraded(reply)) {
+      return attempts(reply, part);
+    }
+    return refusing(
+        CheckoutSender::hasTerms,
+        NodeErrors.ofMessage(reply),
+        part.stream().map(CheckoutSender::anonymous).toList(),
+        others -> callWithoutRefunds(others, deadline));
   }
 
   /**
-   * A node from before pools has answered. It need not be the leader, and it is soon upgraded, so
-   * every batch tries the new path first. Such a node could not read a request that waits.
+   * Status 404 comes from a node from before pools. It need not be the leader, and it is soon
+   * upgraded, so every batch tries the new path first. Such a node could not read a request that
+   * waits.
    */
-  private List<Attempt<CheckoutAnswer>> callOlderLeader(
+  private List<Attempt<CheckoutAnswer>> callWithoutRefunds(
       List<CheckoutRequest> part, Deadline deadline) throws IOException {
-    List<CheckoutRequest> older = part.stream().filter(request -> !waits(request)).toList();
+    NodeReply reply = send(CheckoutPaths.POOL_REQUESTS, part, deadline);
+    return reply.status() != 404
+        ? attempts(reply, part)
+        : refusing(
+            CheckoutSender::waits,
+            NodeErrors.olderNode(),
+            part,
+            others -> attempts(send(CheckoutPaths.REQUESTS, others, deadline), others));
+  }
+
+  private interface OlderCall {
+    List<Attempt<CheckoutAnswer>> send(List<CheckoutRequest> requests) throws IOException;
+  }
+
+  /** Refuses the requests that need a newer store, and sends the others. */
+  private static List<Attempt<CheckoutAnswer>> refusing(
+      Predicate<CheckoutRequest> tooNew,
+      ApiException why,
+      List<CheckoutRequest> part,
+      OlderCall call)
+      throws IOException {
+    List<CheckoutRequest> others = part.stream().filter(tooNew.negate()).toList();
     Iterator<Attempt<CheckoutAnswer>> answers =
-        older.isEmpty()
-            ? Collections.emptyIterator()
-            : attempts(send(CheckoutPaths.REQUESTS, older, deadline), older).iterator();
+        others.isEmpty() ? Collections.emptyIterator() : call.send(others).iterator();
     List<Attempt<CheckoutAnswer>> attempts = new ArrayList<>(part.size());
     for (CheckoutRequest request : part) {
-      attempts.add(
-          waits(request)
-              ? new Attempt.Refused<>(NodeErrors.olderNode().problem())
-              : answers.next());
+      attempts.add(tooNew.test(request) ? new Attempt.Refused<>(why.problem()) : answers.next());
     }
     return attempts;
+  }
+
+  private static boolean hasTerms(CheckoutRequest request) {
+    return request instanceof CheckoutRequest.Cancel cancel && cancel.terms() != null;
+  }
+
+  private static CheckoutRequest anonymous(CheckoutRequest request) {
+    return request instanceof CheckoutRequest.Cancel cancel ? cancel.anonymous() : request;
   }
 
   private static boolean waits(CheckoutRequest request) {
@@ -182,8 +223,7 @@ public final class CheckoutSender implements AutoCloseable {
       throws IOException {
     if (reply.ok()) {
       accepted = true;
-    } else if (accepted
-        && (reply.status() == 404 || reply.status() == CheckoutPaths.NOT_UPGRADED)) {
+    } else if (accepted && NodeErrors.isNotUpgraded(reply)) {
       // This node is behind. The same call may have reached the leader before it, with effect.
       throw new IOException("the order leader answered " + reply.status());
     }

@@ -40,7 +40,8 @@ public record FeedRoutes(OrderReader replicas) {
     return switch (RequestParameters.text(request, "view")) {
       case null -> "";
       case "full" -> CheckoutPaths.FULL;
-      default -> throw ApiException.badRequest("view must be full, or be left out");
+      case "all" -> CheckoutPaths.ALL;
+      default -> throw ApiException.badRequest("view must be full or all, or be left out");
     };
   }
 

@@ -107,6 +107,17 @@ public record BodyFields(JsonNode object) {
     return object.path(field).decimalValue();
   }
 
+  /** A sum of money. No step expands a number such as 1e999999999 before it is refused. */
+  public long cents(String field) {
+    BigDecimal sum = decimal(field);
+    BigDecimal most = BigDecimal.valueOf(Long.MAX_VALUE, 2);
+    if (sum.signum() < 0 || sum.compareTo(most) > 0 || sum.stripTrailingZeros().scale() > 2) {
+      throw ApiException.badRequest(
+          field + " must be from 0 to " + most + ", with at most two decimal places");
+    }
+    return sum.stripTrailingZeros().movePointRight(2).longValueExact();
+  }
+
   public boolean flag(String field) {
     if (!object.path(field).isBoolean()) {
       throw ApiException.badRequest(field + " must be true or false");

@@ -12,6 +12,7 @@ import toystore.node.access.IdentifiedClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.KeyIds;
 
 /** The header field with which a client makes it safe to repeat a request. */
@@ -36,6 +37,16 @@ public final class IdempotencyKey {
       throw ApiException.badRequest("Idempotency-Key is given more than once");
     }
     return Uuids.fromIdempotencyKey(keys.getFirst());
+  }
+
+  /**
+   * The id of a request whose key belongs to one client and one path. Without a key, it is new.
+   *
+   * @param target stands for the path, however the client has spelled it
+   */
+  public static UUID id(ServerRequest request, String target) {
+    UUID id = id(request);
+    return isIn(request) ? CheckoutIds.of("key", owner(), target, id.toString()) : id;
   }
 
   /** The owner of the key of the request that this thread answers. */

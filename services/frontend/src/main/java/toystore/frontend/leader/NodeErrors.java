@@ -39,7 +39,17 @@ public final class NodeErrors {
     if (reply.ok()) {
       return reply.body();
     }
-    throw error(reply, Objects::isNull);
+    throw ofMessage(reply);
+  }
+
+  /** The error in a reply to a message that has failed. */
+  public static ApiException ofMessage(NodeReply reply) throws IOException {
+    return error(reply, Objects::isNull);
+  }
+
+  /** Whether the store is too old for a message whose handler never answers with status 404. */
+  public static boolean isNotUpgraded(NodeReply reply) {
+    return reply.status() == 404 || reply.status() == CheckoutPaths.NOT_UPGRADED;
   }
 
   /** Whether the reply to a message comes from an older node, which does not know its path. */

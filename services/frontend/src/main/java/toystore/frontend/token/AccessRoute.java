@@ -35,6 +35,9 @@ public record AccessRoute(SecuritySettings settings) implements Handler {
     if (access.contains(Access.SELL)) {
       return TokenRole.SELL;
     }
+    if (access.contains(Access.ADMIT)) {
+      return TokenRole.DOOR;
+    }
     return access.contains(Access.BUY) || settings.anonymous() == SecuritySettings.Anonymous.BUY
         ? TokenRole.BUY
         : TokenRole.READ;

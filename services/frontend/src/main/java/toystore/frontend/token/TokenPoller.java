@@ -57,8 +57,12 @@ public final class TokenPoller implements AutoCloseable {
     TokenMessages.Poll poll = tokens.poll(frontEnd);
     long sentNanos = System.nanoTime();
     try {
-      NodeReply reply =
-          orders.call(TokenMessages.POLLS, MessageCodec.toCbor(poll), Deadline.in(TIMEOUT));
+      byte[] body = MessageCodec.toCbor(poll);
+      Deadline deadline = Deadline.in(TIMEOUT);
+      NodeReply reply = orders.call(TokenMessages.DOOR_POLLS, body, deadline);
+      if (reply.status() == 404) {
+        reply = orders.call(TokenMessages.POLLS, body, deadline);
+      }
       TokenMessages.Answer answer =
           reply.status() == 404
               ? OLDER

@@ -9,10 +9,14 @@ import toystore.tls.TokenRole;
 public enum Access {
   /** Reading the health and the metrics of a node. */
   MONITOR,
-  /** Reading products, orders and the state of the store through a front end. */
+  /** Reading products, pools and the files of the pages through a front end. */
+  BROWSE,
+  /** Reading orders and the state of the store through a front end. */
   READ,
   /** Buying through a front end. */
   BUY,
+  /** Admitting tickets. */
+  ADMIT,
   /** Cancelling orders, and reading who has bought what. */
   SELL,
   /** Operating the store, and reading what a single node has stored. */
@@ -32,9 +36,10 @@ public enum Access {
   /** What a client with an access token may do. */
   static Set<Access> of(TokenRole role) {
     return switch (role) {
-      case READ -> EnumSet.of(READ);
-      case BUY -> EnumSet.of(READ, BUY);
-      case SELL -> EnumSet.of(READ, BUY, SELL);
+      case READ -> EnumSet.of(BROWSE, READ);
+      case BUY -> EnumSet.of(BROWSE, READ, BUY);
+      case DOOR -> EnumSet.of(BROWSE, ADMIT);
+      case SELL -> EnumSet.range(BROWSE, SELL);
       case OPERATE -> EnumSet.range(MONITOR, OPERATE);
     };
   }

@@ -60,7 +60,7 @@ public final class AccessControl {
    */
   public Handler require(Access access, Handler handler) {
     Handler permitted = requirePermission(access, handler);
-    return access == Access.OPERATE || access == Access.SELL
+    return access == Access.OPERATE || access == Access.SELL || access == Access.ADMIT
         ? OriginCheck.before(permitted)
         : permitted;
   }

@@ -23,4 +23,10 @@ public record IdentifiedClient(String name, Set<Access> access, BooleanSupplier 
   public static @Nullable IdentifiedClient current() {
     return CURRENT.isBound() ? CURRENT.get() : null;
   }
+
+  /** The name of the {@link #current} client, or null. */
+  public static @Nullable String currentName() {
+    IdentifiedClient client = current();
+    return client == null ? null : client.name();
+  }
 }

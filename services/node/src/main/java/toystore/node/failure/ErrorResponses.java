@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiException;
+import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.Json;
@@ -37,9 +38,10 @@ public final class ErrorResponses {
     return problem;
   }
 
-  /** A path without the id of a checkout, with which a reader could confirm or release it. */
+  /** A path without the id of a checkout or the code of a ticket, which a reader could use. */
   public static String forLog(String path) {
-    return path.replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "{id}");
+    return path.replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "{id}")
+        .replaceFirst("^" + ApiPaths.TICKETS + "/.*", ApiPaths.TICKETS + "/{code}");
   }
 
   /** Adds an error's {@link Refusal} or its further fields to a body of either format. */

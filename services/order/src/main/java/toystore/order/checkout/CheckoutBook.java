@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalBook;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
-import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRequest;
@@ -22,6 +21,8 @@ import toystore.protocol.message.OrdersSince;
 /** Reads checkouts and cancellations from the journal. */
 public interface CheckoutBook {
   JournalBook journal();
+
+  Refunds refunds();
 
   /** The newest record of the checkout that began with this record, or else that record itself. */
   @Nullable JournalRecord lastChange(long number);
@@ -86,7 +87,7 @@ public interface CheckoutBook {
 
   /** The cancelled units of the order with this number. */
   default int cancelled(long order) {
-    return (int) journal().value(CheckoutIndex.cancellationsOf(order));
+    return (int) journal().value(OrderCancelled.of(order));
   }
 
   /** The answer to a request whose key has been used, or null for any other request. */
@@ -101,15 +102,18 @@ public interface CheckoutBook {
     if (!keyed.key().equals(first.entry().key())) {
       return CheckoutRules.OTHER_BODY;
     }
-    if (first.entry() instanceof OrderCancelled(_, BoughtOrder from, Cancellation made)) {
-      return new CheckoutAnswer.Cancelled(
+    if (first.entry() instanceof OrderCancelled(_, var from, var made, var row)) {
+      Cancellation now =
           new Cancellation(
               made.orderNumber(),
               made.quantity(),
               made.restock(),
               made.reason(),
-              remaining(from.order())),
-          true);
+              remaining(from.order()));
+      return request instanceof CheckoutRequest.Cancel cancel && cancel.terms() != null
+          ? new CheckoutAnswer.Refunded(
+              now, from, requireNonNull(row), first.stamp().wallMs(), true)
+          : new CheckoutAnswer.Cancelled(now, true);
     }
     JournalRecord now =
         requireNonNull(

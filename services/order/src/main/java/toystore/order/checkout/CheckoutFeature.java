@@ -34,10 +34,12 @@ import toystore.protocol.journal.JournalRecord;
 public final class CheckoutFeature implements OrderFeature {
   private final Map<Long, JournalRecord> latest = new ConcurrentHashMap<>();
   private final AtomicLong open;
+  private final Refunds refunds;
   private final View forLog;
   private final View forClients;
 
-  public CheckoutFeature(Journal journal) {
+  public CheckoutFeature(Journal journal, Refunds refunds) {
+    this.refunds = refunds;
     this.forLog = new View(journal.forLog());
     this.forClients = new View(journal.forClients());
     this.open = new AtomicLong(journal.forLog().read(CheckoutTables::countOpen));
@@ -134,6 +136,11 @@ public final class CheckoutFeature implements OrderFeature {
     @Override
     public Journal.View journal() {
       return journal;
+    }
+
+    @Override
+    public Refunds refunds() {
+      return refunds;
     }
 
     @Override

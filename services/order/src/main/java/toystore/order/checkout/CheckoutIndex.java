@@ -18,8 +18,8 @@ public record CheckoutIndex(CheckoutBook book) implements JournalRows.Index {
   public void index(JournalRecord record, Map<UUID, Long> values, List<UUID> lists) {
     String customer = null;
     String reference = null;
-    if (record.entry() instanceof OrderCancelled(_, BoughtOrder from, Cancellation made)) {
-      UUID name = cancellationsOf(made.orderNumber());
+    if (record.entry() instanceof OrderCancelled(_, BoughtOrder from, Cancellation made, _)) {
+      UUID name = OrderCancelled.of(made.orderNumber());
       values.put(name, book.journal().value(name) + made.quantity());
       lists.add(name);
       customer = from.customer();
@@ -53,11 +53,6 @@ public record CheckoutIndex(CheckoutBook book) implements JournalRows.Index {
   /** Lists contain only the first record of a checkout. */
   static boolean isListed(JournalRecord record) {
     return firstNumber(record) == record.number();
-  }
-
-  /** Names the cancelled units of an order, and the list of its cancellations. */
-  static UUID cancellationsOf(long order) {
-    return CheckoutIds.of("order", Long.toString(order));
   }
 
   /** Names the list of a customer's checkouts, purchases and cancellations. */

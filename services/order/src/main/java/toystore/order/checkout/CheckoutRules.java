@@ -8,13 +8,12 @@ import java.util.UUID;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Basket;
-import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.checkout.BasketHold;
-import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRequest;
@@ -26,7 +25,6 @@ import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.Extension;
 import toystore.protocol.journal.ExtensionNoted;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 
 /**
@@ -36,9 +34,7 @@ import toystore.protocol.message.FeatureLevel;
 public final class CheckoutRules {
   /** The answer to a request whose key another request has used. */
   public static final CheckoutAnswer OTHER_BODY =
-      new CheckoutAnswer.Failed(
-          new ApiProblem(
-              422, "this Idempotency-Key was used for a request with another body; use a new key"));
+      new CheckoutAnswer.Failed(ApiException.keyReused().problem());
 
   /** An older front end could not read a kind of answer that is only for this refusal. */
   private static final CheckoutAnswer NO_MORE_EXTENSIONS =
@@ -103,7 +99,8 @@ public final class CheckoutRules {
       case CheckoutRequest.Retake retake -> retake(current(retake), step.held(), step.cause());
       case CheckoutRequest.Release release -> release(current(release));
       case CheckoutRequest.Extend extend -> extend(current(extend), extend);
-      case CheckoutRequest.Cancel cancel -> cancel(cancel, requireNonNull(step.bought()));
+      case CheckoutRequest.Cancel cancel ->
+          book.refunds().decide(book.journal(), writer, cancel, requireNonNull(step.bought()));
     };
   }
 
@@ -321,22 +318,6 @@ public final class CheckoutRules {
     boolean longer = deadlineMs > checkout.deadlineMs();
     writer.append(new Extension(key, checkout.number(), base, count, deadlineMs, longer));
     return done(checkout.until(deadlineMs));
-  }
-
-  private CheckoutAnswer cancel(CheckoutRequest.Cancel cancel, BoughtOrder bought) {
-    int remaining = book.remaining(bought.order());
-    if (cancel.quantity() > remaining) {
-      return new CheckoutAnswer.TooMany(remaining);
-    }
-    Cancellation made =
-        new Cancellation(
-            cancel.order(),
-            cancel.quantity(),
-            cancel.restock(),
-            cancel.reason(),
-            remaining - cancel.quantity());
-    writer.append(new OrderCancelled(cancel.key(), bought, made));
-    return new CheckoutAnswer.Cancelled(made, false);
   }
 
   private CheckoutAnswer done(CheckoutRow checkout) {

@@ -14,19 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.order.journal.Journal;
+import toystore.order.log.FullOrders;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
-import toystore.protocol.api.PoolUse;
 import toystore.protocol.checkout.BasketHold;
-import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutAnswer;
-import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.CheckoutStep;
-import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.LoggedOrder;
 
@@ -214,18 +211,8 @@ public final class CheckoutService {
           new CheckoutAnswer.Failed(
               new ApiProblem(404, "order not found", Long.toString(number), null)));
     } else {
-      attempt.leaveToLog(bought(order));
+      attempt.leaveToLog(new FullOrders(journal).bought(order));
     }
-  }
-
-  private BoughtOrder bought(LoggedOrder order) {
-    if (!CheckoutIds.isFromJournal(order.holdId())) {
-      return new BoughtOrder(order.sale(), null);
-    }
-    CheckoutRow checkout = CheckoutBook.checkoutIn(requireNonNull(journal.placing(order.number())));
-    List<PoolUse> uses =
-        PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()));
-    return new BoughtOrder(order.sale(), checkout.customer(), uses.isEmpty() ? null : uses);
   }
 
   private void hold(List<CheckoutAttempt> wanting, Deadline deadline) throws Exception {

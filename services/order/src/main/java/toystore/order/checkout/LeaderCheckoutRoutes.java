@@ -24,7 +24,6 @@ import toystore.order.log.leader.BatchDecider;
 import toystore.order.log.leader.LevelUpgrade;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
-import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.FailureText;
 import toystore.protocol.api.FeedEvent;
@@ -37,7 +36,6 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalRecord;
-import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.FeatureLevel;
 import toystore.tls.PeerRole;
 
@@ -87,22 +85,28 @@ public final class LeaderCheckoutRoutes {
             Set.of(PeerRole.FRONTEND),
             guard.leaderOnly(this::decide))
         .message(
+            CheckoutPaths.REFUND_REQUESTS,
+            CheckoutRequest.Batch.class,
+            Set.of(PeerRole.FRONTEND),
+            guard.leaderOnly(this::decideRefunds))
+        .message(
             CheckoutPaths.MOVES,
             StockMove.Since.class,
             Set.of(PeerRole.CATALOG),
             guard.leaderOnly(this::moves))
         .get(ApiPaths.CHECKOUTS + "/{id}", reads.handler(this::checkout))
-        .get(ApiPaths.CANCELLED_UNITS, reads.handler(this::cancelledUnits))
         .get(ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
-        .get(CheckoutPaths.FULL + ApiPaths.CHECKOUTS, reads.handler(this::checkouts))
-        .get(
-            ApiPaths.ORDERS + "/{number}" + ApiPaths.CANCELLATIONS,
-            reads.handler(this::cancellations));
+        .get(CheckoutPaths.FULL + ApiPaths.CHECKOUTS, reads.handler(this::checkouts));
   }
 
   private CheckoutAnswer.Batch decideWithoutPools(CheckoutRequest.Batch batch) throws Exception {
     return new CheckoutAnswer.Batch(
         decide(batch).answers().stream().map(CheckoutAnswer::withoutPools).toList());
+  }
+
+  private CheckoutAnswer.Batch decideRefunds(CheckoutRequest.Batch batch) throws Exception {
+    upgrade.require(FeatureLevel.TICKETS);
+    return decide(batch);
   }
 
   /** The front end needs a checkout's place, but not its pools, which could fill the message. */
@@ -204,38 +208,5 @@ public final class LeaderCheckoutRoutes {
       next = checkout == null ? Long.toString(number) : checkout.id().toString();
     }
     return new Found(page, numbers.size() < MAX_SCANNED ? null : next);
-  }
-
-  private record CancelledUnits(long orderNumber, long quantity) {}
-
-  private Found cancelledUnits(ServerRequest request) {
-    return new Found(
-        RequestParameters.orderNumbers(request).stream()
-            .map(order -> new CancelledUnits(order, book.cancelled(order)))
-            .filter(units -> units.quantity() > 0)
-            .toList(),
-        null);
-  }
-
-  private Found cancellations(ServerRequest request) {
-    long order = RequestParameters.orderNumber(request);
-    int limit = RequestParameters.limit(request, FeedEvent.MAX_PAGE, FeedEvent.MAX_PAGE);
-    if (order >= log.head().orders()) {
-      throw ApiException.notFound("order not found", Long.toString(order), null);
-    }
-    UUID name = CheckoutIndex.cancellationsOf(order);
-    if (journal.value(name) == 0) {
-      log.lookup().requireKept(order);
-      return new Found(List.of(), null);
-    }
-    List<Long> numbers = journal.list(name, RequestParameters.after(request), limit + 1);
-    CheapRead.check(request, () -> journal.bytesOfPage(numbers.stream()));
-    List<Cancellation> page =
-        numbers.stream()
-            .limit(limit)
-            .map(number -> (OrderCancelled) requireNonNull(journal.record(number)).entry())
-            .map(OrderCancelled::cancellation)
-            .toList();
-    return new Found(page, numbers.size() > limit ? numbers.get(limit - 1).toString() : null);
   }
 }

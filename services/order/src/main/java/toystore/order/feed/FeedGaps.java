@@ -3,6 +3,7 @@ package toystore.order.feed;
 import static java.util.Objects.requireNonNull;
 
 import java.lang.System.Logger.Level;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -26,11 +27,13 @@ public final class FeedGaps implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("feed-gaps").factory());
 
-  private final Search plain = new Search(FeedView.PLAIN);
-  private final Search full = new Search(FeedView.FULL);
+  private final Map<FeedView, Search> searches = new EnumMap<>(FeedView.class);
 
   public FeedGaps(Journal.View journal) {
     this.journal = journal;
+    for (FeedView view : FeedView.values()) {
+      searches.put(view, new Search(view));
+    }
   }
 
   /** Searches the journal in the background, and then its new records each second. */
@@ -53,13 +56,12 @@ public final class FeedGaps implements AutoCloseable {
   /** Continues up to the newest record. Only one thread calls this method. */
   void search() {
     long end = journal.count();
-    plain.continueTo(end);
-    full.continueTo(end);
+    searches.values().forEach(search -> search.continueTo(end));
   }
 
   /** The number of the last record of the known gap that has this record, or else its own. */
   long lastOf(FeedView view, long record) {
-    Map.Entry<Long, Long> gap = (view == FeedView.FULL ? full : plain).gaps.floorEntry(record);
+    Map.Entry<Long, Long> gap = requireNonNull(searches.get(view)).gaps.floorEntry(record);
     return gap == null ? record : Math.max(record, gap.getValue());
   }
 
@@ -68,7 +70,7 @@ public final class FeedGaps implements AutoCloseable {
     timer.shutdown();
   }
 
-  /** The gaps of one view. The entries of a queue are a gap only in the plain one. */
+  /** The gaps of one view. For example, admissions are a gap in all but {@link FeedView#ALL}. */
   private final class Search {
     private final FeedView view;
 

@@ -100,7 +100,7 @@ public final class FeedReader {
     Journal.View journal = log.journal();
     Stream<Long> read = LongStream.range(first - 1, last).mapToObj(n -> shownBy(journal, n));
     int bytes = journal.bytesOfPage(read) + orders * ByteBudget.FIXED;
-    for (long n = first; view == FeedView.FULL && n < last && bytes <= Bulkhead.CHEAP_BYTES; n++) {
+    for (long n = first; view != FeedView.PLAIN && n < last && bytes <= Bulkhead.CHEAP_BYTES; n++) {
       bytes += bytesOfPlacing(new FullOrders(journal), journal.entry(n));
     }
     return bytes;
@@ -164,14 +164,14 @@ public final class FeedReader {
 
         JournalEntry entry = next.entry().inFeed(journal::entry);
         if (!budget.admits(
-            entry.bytes() + (view == FeedView.FULL ? bytesOfPlacing(views, entry) : 0))) {
+            entry.bytes() + (view != FeedView.PLAIN ? bytesOfPlacing(views, entry) : 0))) {
           break;
         }
         record = next;
         FeedEvent event = view.event(entry, id(), next.stamp());
         long last = Math.min(gaps.lastOf(view, next.number()), end.records() - 1);
         if (event != null) {
-          events.add(view == FeedView.FULL ? completed(event, next, views) : event);
+          events.add(view != FeedView.PLAIN ? completed(event, next, views) : event);
         } else if (last > next.number()) {
           record = journal.record(last);
           records = journal.between(records(), end.records()).iterator();
@@ -192,7 +192,7 @@ public final class FeedReader {
                 id(),
                 FeedEvent.ORDER_PLACED,
                 order,
-                view == FeedView.FULL ? order.placedAt() : null));
+                view != FeedView.PLAIN ? order.placedAt() : null));
       } else {
         break;
       }
@@ -201,11 +201,12 @@ public final class FeedReader {
   }
 
   /** Adds what the full view has beyond the entry. The journal also knows archived orders. */
-  private static FeedEvent completed(FeedEvent event, JournalRecord record, FullOrders views) {
-    Object data =
-        record.entry() instanceof OrderCancelled made
-            ? made.full(views.checkoutOf(made.from().order()))
-            : event.data();
+  private FeedEvent completed(FeedEvent event, JournalRecord record, FullOrders views) {
+    Object data = event.data();
+    if (record.entry() instanceof OrderCancelled made) {
+      String checkout = views.checkoutOf(made.from().order());
+      data = view == FeedView.ALL ? views.refund(record, checkout) : made.full(checkout);
+    }
     return new FeedEvent(
         event.id(), event.type(), data, Instant.ofEpochMilli(record.stamp().wallMs()).toString());
   }

@@ -30,6 +30,7 @@ public record OrderFeedRoutes(
     return routes
         .get(ApiPaths.EVENTS, reads.handler(request -> events(request, FeedView.PLAIN)))
         .get(CheckoutPaths.FULL + ApiPaths.EVENTS, reads.handler(this::fullEvents))
+        .get(CheckoutPaths.ALL + ApiPaths.EVENTS, reads.handler(this::allEvents))
         .get(ApiPaths.RESTORES, this::restores);
   }
 
@@ -37,6 +38,11 @@ public record OrderFeedRoutes(
   private JournalReads.Found fullEvents(ServerRequest request) throws InterruptedException {
     upgrade.require(FeatureLevel.POOLS);
     return events(request, FeedView.FULL);
+  }
+
+  private JournalReads.Found allEvents(ServerRequest request) throws InterruptedException {
+    upgrade.require(FeatureLevel.TICKETS);
+    return events(request, FeedView.ALL);
   }
 
   private JournalReads.Found events(ServerRequest request, FeedView view) {

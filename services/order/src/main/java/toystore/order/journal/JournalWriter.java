@@ -43,6 +43,11 @@ public final class JournalWriter {
     return stamp.timeMs();
   }
 
+  /** The leader's wall clock at this entry, which is only for people. */
+  public long wallMs() {
+    return stamp.wallMs();
+  }
+
   /** Begins the journal, and notes the time of a restore, unless this has happened. */
   public void begin() {
     if (book.count() == 0 || book.endsWithRestore()) {

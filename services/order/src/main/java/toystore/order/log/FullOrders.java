@@ -3,15 +3,21 @@ package toystore.order.log;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.order.journal.Journal;
 import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
+import toystore.protocol.api.Refund;
+import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.PoolShare;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrdersSince;
 
@@ -39,15 +45,33 @@ public final class FullOrders {
     return view(order, idOf(placed), placed.checkout().customer(), placed.checkout().reference());
   }
 
-  /** Whether an order has taken units of a pool, whatever its product uses today. */
-  public boolean hasTakenFrom(String pool, LoggedOrder order) {
+  /** An order with its customer and the pools that it took, whatever its product uses today. */
+  public BoughtOrder bought(LoggedOrder order) {
     if (!CheckoutIds.isFromJournal(order.holdId())) {
-      return false;
+      return new BoughtOrder(order.sale(), null);
     }
     CheckoutRow checkout = placing(order.number()).checkout();
-    return PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()))
-        .stream()
-        .anyMatch(use -> use.name().equals(pool));
+    List<PoolUse> uses =
+        PoolShare.usesOf(checkout.shares(), (int) (order.number() - checkout.firstOrder()));
+    return new BoughtOrder(order.sale(), checkout.customer(), uses.isEmpty() ? null : uses);
+  }
+
+  /** Whether an order has taken units of a pool. */
+  public boolean hasTakenFrom(String pool, LoggedOrder order) {
+    List<PoolUse> uses = bought(order).uses();
+    return uses != null && uses.stream().anyMatch(use -> use.name().equals(pool));
+  }
+
+  /**
+   * All fields of the cancellation in a record.
+   *
+   * @param checkout the id of the checkout that has placed the order, if the view shows it
+   */
+  public Refund refund(JournalRecord record, @Nullable String checkout) {
+    OrderCancelled made = (OrderCancelled) record.entry();
+    UUID all = OrderCancelled.of(made.cancellation().orderNumber());
+    return made.row(() -> journal.list(all, -1, Integer.MAX_VALUE).indexOf(record.number()) + 1)
+        .view(made.cancellation(), made.from(), record.stamp().wallMs(), checkout);
   }
 
   /** The id of the checkout that has placed an order, or null if a purchase has. */

@@ -15,10 +15,12 @@ import toystore.protocol.codec.CborTag;
 import toystore.protocol.codec.CborWriter;
 import toystore.protocol.codec.RecordCodec;
 import toystore.protocol.codec.RunningHash;
+import toystore.protocol.journal.TicketSecret;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.PlacedOrder;
 import toystore.protocol.message.PurchaseRequest;
+import toystore.protocol.ticket.TicketStep;
 import toystore.protocol.token.TokenChange;
 
 /**
@@ -186,6 +188,14 @@ public sealed interface OrderLogCommand extends CborRecord {
   /** Serves the queues. The result is a list with one {@link QueueRound.Outcome}. */
   @CborTag(10)
   record Serve(long timeMs, long wallMs, QueueRound round) implements ToJournal {}
+
+  /** Decides requests about tickets. The result is a list with one outcome for each step. */
+  @CborTag(11)
+  record ChangeTickets(long timeMs, long wallMs, List<TicketStep> steps) implements ToJournal {}
+
+  /** Gives the store the secret of its codes, unless it has one. */
+  @CborTag(12)
+  record SetSecret(long timeMs, long wallMs, TicketSecret secret) implements ToJournal {}
 
   /** The log's decision about an {@link Entry}. */
   sealed interface Outcome {}

@@ -77,7 +77,9 @@ public final class ClientKeys {
                 : request,
         service,
         answer ->
-            answer instanceof CheckoutAnswer.Done || answer instanceof CheckoutAnswer.Cancelled,
+            answer instanceof CheckoutAnswer.Done
+                || answer instanceof CheckoutAnswer.Cancelled
+                || answer instanceof CheckoutAnswer.Refunded,
         new CheckoutAnswer.Undecided(AGAIN));
   }
 

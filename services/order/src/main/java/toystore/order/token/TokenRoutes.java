@@ -40,14 +40,19 @@ public final class TokenRoutes {
             TokenMessages.POLLS,
             TokenMessages.Poll.class,
             Set.of(PeerRole.FRONTEND),
-            guard.leaderOnly(this::poll))
+            guard.leaderOnly((TokenMessages.Poll poll) -> poll(poll, false)))
+        .message(
+            TokenMessages.DOOR_POLLS,
+            TokenMessages.Poll.class,
+            Set.of(PeerRole.FRONTEND),
+            guard.leaderOnly((TokenMessages.Poll poll) -> poll(poll, true)))
         .get(TokenMessages.TOKENS, afterTakeover(this::list))
         .post(TokenMessages.TOKENS, afterTakeover(this::change));
   }
 
-  private TokenMessages.Answer poll(TokenMessages.Poll poll) throws Exception {
+  private TokenMessages.Answer poll(TokenMessages.Poll poll, boolean knowsDoor) throws Exception {
     guard.awaitAllCommitted(TIMEOUT);
-    return service.answer(poll);
+    return service.answer(poll, knowsDoor);
   }
 
   /** Even without a leader, a replica can tell that the files of the hosts still count. */

@@ -49,7 +49,7 @@ public final class TokenService {
     void propose(List<TokenChange> changes) throws Exception;
   }
 
-  private record Heard(TokenMessages.Poll poll, long nanos) {}
+  private record Heard(TokenMessages.Poll poll, long nanos, boolean knowsDoor) {}
 
   private final JournalBook journal;
   private final TokenFeature tokens;
@@ -95,9 +95,14 @@ public final class TokenService {
     return heard;
   }
 
-  TokenMessages.Answer answer(TokenMessages.Poll poll) throws Exception {
+  /** A front end from before tickets would fail on the role door, and then refuse all tokens. */
+  private TokenTable tableFor(boolean knowsDoor) {
+    return knowsDoor ? table() : table().beforeTickets();
+  }
+
+  TokenMessages.Answer answer(TokenMessages.Poll poll, boolean knowsDoor) throws Exception {
     synchronized (this) {
-      heard().put(poll.frontEnd(), new Heard(poll, nanos.getAsLong()));
+      heard().put(poll.frontEnd(), new Heard(poll, nanos.getAsLong(), knowsDoor));
     }
     if (!tokens.table().takenOver()) {
       propose(takeover());
@@ -112,7 +117,7 @@ public final class TokenService {
     for (TokenChange noted : poll.changes()) {
       proposeNoted(noted);
     }
-    TokenTable table = table();
+    TokenTable table = tableFor(knowsDoor);
     return new TokenMessages.Answer(
         true,
         table.tag(),
@@ -190,6 +195,13 @@ public final class TokenService {
 
   private void propose(List<TokenChange> changes) throws Exception {
     List<TokenChange> fresh = changes.stream().filter(change -> !isLogged(change)).toList();
+    if (journal.level() < FeatureLevel.TICKETS
+        && fresh.stream()
+            .flatMap(each -> each.added().stream())
+            .anyMatch(StoredToken::needsTickets)) {
+      throw ApiException.badRequest(
+          "the role door needs all replicas upgraded, because an older one would halt at it");
+    }
     if (!fresh.isEmpty()) {
       proposer.propose(fresh);
     }
@@ -226,7 +238,6 @@ public final class TokenService {
 
   /** The front ends that have not reported the present tokens, and whose lease may still last. */
   synchronized List<String> behind() {
-    String tag = table().tag();
     Set<String> names = new TreeSet<>(frontEnds.get());
     names.addAll(heard().keySet());
     long now = nanos.getAsLong();
@@ -235,7 +246,8 @@ public final class TokenService {
           Heard last = heard.get(name);
           return last == null
               ? now - heardSince > LEASE_NANOS
-              : last.poll().tag().equals(tag) || now - last.nanos() > LEASE_NANOS;
+              : last.poll().tag().equals(tableFor(last.knowsDoor()).tag())
+                  || now - last.nanos() > LEASE_NANOS;
         });
     return List.copyOf(names);
   }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalRows;
 import toystore.order.journal.JournalWriter;
+import toystore.order.ticket.RefundRules;
+import toystore.order.ticket.TicketIndex;
 import toystore.protocol.journal.JournalRecord;
 
 /** A journal in a list, for the rules alone. */
@@ -21,6 +23,11 @@ final class MemoryJournal implements CheckoutBook, JournalBook, JournalWriter.Or
 
   Stream<JournalRecord> records() {
     return rows.stream().map(JournalRows::record);
+  }
+
+  @Override
+  public Refunds refunds() {
+    return RefundRules::decide;
   }
 
   @Override
@@ -85,6 +92,6 @@ final class MemoryJournal implements CheckoutBook, JournalBook, JournalWriter.Or
 
   @Override
   public void append(JournalRecord record) {
-    rows.add(JournalRows.of(record, List.of(new CheckoutIndex(this))));
+    rows.add(JournalRows.of(record, List.of(new CheckoutIndex(this), new TicketIndex(this))));
   }
 }

@@ -102,11 +102,11 @@ class TakeoverTest {
 
   private String poll(String frontEnd, List<TokenChange> changes, String... file) throws Exception {
     List<StoredToken> tokens = Stream.of(file).map(TakeoverTest::token).toList();
-    return service.answer(new TokenMessages.Poll(frontEnd, "", tokens, changes)).tag();
+    return service.answer(new TokenMessages.Poll(frontEnd, "", tokens, changes), true).tag();
   }
 
   private void confirm(String frontEnd) throws Exception {
-    service.answer(new TokenMessages.Poll(frontEnd, service.table().tag(), null, List.of()));
+    service.answer(new TokenMessages.Poll(frontEnd, service.table().tag(), null, List.of()), true);
   }
 
   private void takeOver(String... file) throws Exception {
@@ -138,7 +138,7 @@ class TakeoverTest {
     List<TokenChange> changes = List.of(revoke("b"), create("x1"), revoke("x"), create("x2"));
     assertThat(poll("one", changes, "a1", "x2")).isEmpty();
     assertThat(poll("two", List.of())).as("a replica may be older").isEmpty();
-    service.answer(new TokenMessages.Poll("two", "", null, List.of()));
+    service.answer(new TokenMessages.Poll("two", "", null, List.of()), true);
     commit(List.of());
     assertThat(poll("one", changes, "a1", "x2")).as("a file is unreadable").isEmpty();
     assertThat(poll("two", List.of(), "a1", "b1", "c1", "x1", "x2")).isNotEmpty();

@@ -72,6 +72,12 @@ public final class ApiException extends RuntimeException {
             null));
   }
 
+  /** The error for a request whose key another request has used. */
+  public static ApiException keyReused() {
+    return new ApiException(
+        422, "this Idempotency-Key was used for a request with another body; use a new key");
+  }
+
   public static ApiException badRequest(String message) {
     return new ApiException(400, message);
   }

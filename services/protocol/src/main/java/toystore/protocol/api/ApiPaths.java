@@ -14,6 +14,9 @@ public final class ApiPaths {
   public static final String CHECKOUTS = "/checkouts";
 
   public static final String POOLS = "/pools";
+  public static final String TICKETS = "/tickets";
+  public static final String ADMISSIONS = "/admissions";
+  public static final String REFUND_OPTIONS = "/refund-options";
   public static final String EVENTS = "/events";
   public static final String CANCELLED_UNITS = "/cancelled-units";
   public static final String ORDER_REPORT = "/reports/orders";
@@ -177,6 +180,11 @@ public final class ApiPaths {
   /** The path of a checkout. */
   public static String checkout(String id) {
     return below(CHECKOUTS, id, "the id of a checkout");
+  }
+
+  /** The path of the ticket with a code. */
+  public static String ticket(String code) {
+    return below(TICKETS, code, "the code of a ticket");
   }
 
   /** With an empty segment, the path would be that of the list. */

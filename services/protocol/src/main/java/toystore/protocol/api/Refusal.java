@@ -19,6 +19,8 @@ import toystore.protocol.codec.Json;
  * @param remaining the units that the order has left
  * @param opensAt when the sale opens, as an RFC 3339 time in UTC
  * @param cause why a late payment was refused
+ * @param ticket the ticket that was refused
+ * @param remainingAmount the money that the order has left to refund
  */
 public record Refusal(
     Reason reason,
@@ -26,7 +28,23 @@ public record Refusal(
     @Added @Nullable BigDecimal total,
     @Added @Nullable Integer remaining,
     @Added @Nullable String opensAt,
-    @Added @Nullable Reason cause) {
+    @Added @Nullable Reason cause,
+    @Added @Nullable Ticket ticket,
+    @Added @Nullable BigDecimal remainingAmount) {
+  public Refusal(
+      Reason reason,
+      @Nullable List<Line> lines,
+      @Nullable BigDecimal total,
+      @Nullable Integer remaining,
+      @Nullable String opensAt,
+      @Nullable Reason cause) {
+    this(reason, lines, total, remaining, opensAt, cause, null, null);
+  }
+
+  /** The refusal of a request about a ticket. */
+  public static Refusal of(Reason reason, Ticket ticket) {
+    return new Refusal(reason, null, null, null, null, null, ticket, null);
+  }
 
   public Refusal(
       Reason reason,
@@ -73,7 +91,14 @@ public record Refusal(
     WAITING,
     IN_USE,
     /** Only a {@link Refusal#cause}: a product is no longer sold. */
-    RETIRED;
+    RETIRED,
+    REPLACED,
+    CANCELLED,
+    WRONG_PLACE,
+    ALREADY_ADMITTED,
+    NOT_ADMITTED,
+    TOO_MUCH,
+    ALREADY_REFUNDED;
 
     @Override
     @SuppressWarnings("EnumOrdinal") // new constants are appended

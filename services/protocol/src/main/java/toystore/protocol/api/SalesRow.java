@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.codec.Added;
 
 /**
- * A row of the report of sales. A cancellation counts on its own day, at the price of its order.
+ * A row of the report of sales. A cancellation counts on its own day, with its amount.
  *
  * @param day such as {@code 2027-01-08}; null in a report by product
  * @param sold the units that were ordered, including those that were cancelled later

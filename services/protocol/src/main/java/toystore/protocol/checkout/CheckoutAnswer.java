@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.ApiProblem;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Refund;
 import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
@@ -32,6 +33,27 @@ public sealed interface CheckoutAnswer extends CborRecord {
 
   @CborTag(1)
   record Cancelled(Cancellation cancellation, boolean replayed) implements CheckoutAnswer {}
+
+  /** Like {@link Cancelled}, for a request with {@link RefundTerms}. */
+  @CborTag(13)
+  record Refunded(
+      Cancellation cancellation, BoughtOrder from, RefundRow row, long wallMs, boolean replayed)
+      implements CheckoutAnswer {
+    /** What the client sees. */
+    public Refund view() {
+      return row.view(cancellation, from, wallMs, null);
+    }
+  }
+
+  /**
+   * The {@link RefundTerms} of a request refuse it.
+   *
+   * @param unit the ticket that is cancelled or was admitted, or 0
+   * @param remainingCents what is left of the order's total
+   */
+  @CborTag(14)
+  record NotRefunded(Refusal.Reason reason, int unit, long remainingCents)
+      implements CheckoutAnswer {}
 
   /** The request may or may not have had an effect, and must be repeated. */
   @CborTag(2)

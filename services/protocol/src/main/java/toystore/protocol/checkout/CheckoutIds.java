@@ -75,7 +75,8 @@ public final class CheckoutIds {
     return digest(out -> Stream.of(texts).forEach(out::text));
   }
 
-  static UUID digest(CborValue value) {
+  /** An id that only this value leads to. */
+  public static UUID digest(CborValue value) {
     ByteBuffer hash =
         ByteBuffer.wrap(
             new RunningHash()

@@ -8,6 +8,9 @@ public final class CheckoutPaths {
   /** Like {@link #REQUESTS}, for a front end that can read the answers about pools and queues. */
   public static final String POOL_REQUESTS = "/pool-requests";
 
+  /** Like {@link #POOL_REQUESTS}, for cancellations with the fields that came with tickets. */
+  public static final String REFUND_REQUESTS = "/refund-requests";
+
   /** Like {@link #CHANGES}, for a front end that knows pools and sale times. */
   public static final String POOL_EDITS = "/pool-edits";
 
@@ -34,6 +37,9 @@ public final class CheckoutPaths {
 
   /** Comes before a public path to request its full view. Older nodes would ignore a parameter. */
   public static final String FULL = "/full";
+
+  /** Like {@link #FULL}, for the view {@code all}. */
+  public static final String ALL = "/all";
 
   /** The parameter that adds the cancelled units to full orders. Older replicas ignore it. */
   public static final String WITH_CANCELLED = "cancelled";

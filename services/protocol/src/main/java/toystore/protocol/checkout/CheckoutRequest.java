@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Basket;
+import toystore.protocol.api.Refund;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborRecord;
 import toystore.protocol.codec.CborTag;
@@ -106,13 +107,45 @@ public sealed interface CheckoutRequest extends CborRecord {
   record Extend(UUID keyId, UUID checkout, int seconds)
       implements CheckoutRequest, Keyed, ToCheckout {}
 
+  /**
+   * Cancels units of an order, or gives money back.
+   *
+   * @param terms null unless the request has one of these fields
+   * @param by the name of the client
+   */
   @CborTag(6)
-  record Cancel(UUID keyId, long order, int quantity, boolean restock, @Nullable String reason)
+  record Cancel(
+      UUID keyId,
+      long order,
+      int quantity,
+      boolean restock,
+      @Nullable String reason,
+      @Added @Nullable RefundTerms terms,
+      @Added @Nullable String by)
       implements CheckoutRequest, Keyed {
+    public Cancel(UUID keyId, long order, int quantity, boolean restock, @Nullable String reason) {
+      this(keyId, order, quantity, restock, reason, null, null);
+    }
+
+    /** This request as a front end from before tickets would send it, if it has no terms. */
+    public Cancel anonymous() {
+      return new Cancel(keyId, order, quantity, restock, reason, terms, null);
+    }
+
+    /** A repetition can come through a front end that does not name its client. */
+    @Override
+    public RequestKey key() {
+      return new RequestKey(keyId, CheckoutIds.digest(anonymous()));
+    }
+
     @Override
     public int bytes() {
-      // The leader adds the product and the customer.
-      return 5 * ByteBudget.FIXED + ByteBudget.of(reason);
+      // The leader adds the product and the customer, and its answer may name each ticket.
+      int units = Math.min(quantity, Refund.MAX_UNITS);
+      return 5 * ByteBudget.FIXED
+          + ByteBudget.of(reason)
+          + ByteBudget.of(by)
+          + (terms == null ? 0 : ByteBudget.of(terms.once()) + RefundRow.UNIT_BYTES * units);
     }
   }
 

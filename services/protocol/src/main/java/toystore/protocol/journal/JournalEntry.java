@@ -21,9 +21,9 @@ import toystore.protocol.message.FeatureLevel;
  *
  * <ol>
  *   <li>Declare a record with the next free {@code @CborTag} in {@code toystore.protocol.journal},
- *       and permit it in {@code JournalEntry}. Override {@code key}, {@code move}, {@code event} or
- *       {@code bytes} if it has a key, moves stock, appears in the feed or contains texts. Backups
- *       contain the names of the record and its fields, so these never change.
+ *       and permit it in {@code JournalEntry}. Override {@code key}, {@code move}, {@code anyEvent}
+ *       or {@code bytes} if it has a key, moves stock, appears in the feed or contains texts.
+ *       Backups contain the names of the record and its fields, so these never change.
  *   <li>Append it in the rules of your feature, with {@code JournalWriter.append}. Require a new
  *       feature level before you propose the command that causes it.
  * </ol>
@@ -38,7 +38,9 @@ public sealed interface JournalEntry
         ExtensionNoted,
         Extension,
         PoolDrawn,
-        TokensChanged {
+        TokensChanged,
+        TicketSecret,
+        TicketEntry {
   /** The request that made this entry, if a repetition of it must be recognised. */
   default @Nullable RequestKey key() {
     return null;
@@ -71,6 +73,11 @@ public sealed interface JournalEntry
   /** The event of the full view, without its time. It exists wherever {@link #event} does. */
   default @Nullable FeedEvent fullEvent(String id, JournalRecord.Stamp stamp) {
     return event(id, stamp);
+  }
+
+  /** The event of the view {@code all}, without its time. A new kind of event is only there. */
+  default @Nullable FeedEvent anyEvent(String id, JournalRecord.Stamp stamp) {
+    return fullEvent(id, stamp);
   }
 
   /** Whether a restore has added this entry. All such entries of one restore have one index. */

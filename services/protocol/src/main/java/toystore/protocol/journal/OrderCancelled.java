@@ -3,6 +3,8 @@ package toystore.protocol.journal;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
+import java.util.UUID;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FeedEvent;
@@ -11,15 +13,49 @@ import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.Price;
 import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.PoolShare;
+import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.message.OrdersSince;
 
-/** A cancellation with its order, which may be archived later. */
-public record OrderCancelled(RequestKey key, BoughtOrder from, Cancellation cancellation)
+/**
+ * A cancellation with its order, which may be archived later.
+ *
+ * @param refund null if the store did not know tickets yet
+ */
+public record OrderCancelled(
+    RequestKey key, BoughtOrder from, Cancellation cancellation, @Nullable RefundRow refund)
     implements JournalEntry {
+  public OrderCancelled(RequestKey key, BoughtOrder from, Cancellation cancellation) {
+    this(key, from, cancellation, null);
+  }
+
+  /** Names the cancelled units of an order, and the list of its cancellations. */
+  public static UUID of(long order) {
+    return CheckoutIds.of("order", Long.toString(order));
+  }
+
+  /** The money that the buyer gets back. */
+  public long cents() {
+    return refund == null
+        ? from.order().unitPriceCents() * cancellation.quantity()
+        : refund.cents();
+  }
+
+  /**
+   * The {@link #refund}, also for a cancellation that has none.
+   *
+   * @param number counts the order's cancellations up to this one
+   */
+  public RefundRow row(IntSupplier number) {
+    return refund != null
+        ? refund
+        : RefundRow.ofEarlier(cancellation, from.order().unitPriceCents(), number.getAsInt());
+  }
+
   @Override
   public StockMove move(long orders) {
     if (!cancellation.restock()) {
@@ -52,8 +88,15 @@ public record OrderCancelled(RequestKey key, BoughtOrder from, Cancellation canc
   }
 
   @Override
-  public FeedEvent event(String id, JournalRecord.Stamp stamp) {
-    return new FeedEvent(id, FeedEvent.ORDER_CANCELLED, cancellation);
+  public @Nullable FeedEvent event(String id, JournalRecord.Stamp stamp) {
+    return cancellation.quantity() == 0 ? null : anyEvent(id, stamp);
+  }
+
+  @Override
+  public FeedEvent anyEvent(String id, JournalRecord.Stamp stamp) {
+    String type =
+        cancellation.quantity() == 0 ? FeedEvent.ORDER_REFUNDED : FeedEvent.ORDER_CANCELLED;
+    return new FeedEvent(id, type, cancellation);
   }
 
   /** The data of the event in the full view, given the checkout that has placed the order. */
@@ -76,6 +119,7 @@ public record OrderCancelled(RequestKey key, BoughtOrder from, Cancellation canc
         + 2 * ByteBudget.of(from.order().name())
         + ByteBudget.of(from.customer())
         + 2 * PoolShare.bytes(shares())
-        + ByteBudget.of(cancellation.reason());
+        + ByteBudget.of(cancellation.reason())
+        + (refund == null ? 0 : refund.bytes());
   }
 }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.codec.Added;
 import toystore.protocol.codec.CborReader;
@@ -52,7 +53,8 @@ record StoredRecord(
     }
   }
 
-  record Cancelled(BoughtOrder from, Cancellation cancellation) {}
+  record Cancelled(
+      BoughtOrder from, Cancellation cancellation, @Added @Nullable RefundRow refund) {}
 
   /** Looks only at the kind, which is the fourth field. */
   static boolean isCancellation(byte[] encoded) throws IOException {
@@ -72,7 +74,7 @@ record StoredRecord(
         tagged ? null : entry.key(),
         !tagged && entry instanceof CheckoutEntry change ? change.checkout() : null,
         entry instanceof OrderCancelled made
-            ? new Cancelled(made.from(), made.cancellation())
+            ? new Cancelled(made.from(), made.cancellation(), made.refund())
             : null,
         record.hash(),
         entry instanceof TokensChanged changed ? changed.change() : null,
@@ -128,7 +130,10 @@ record StoredRecord(
           case PURCHASED -> new CheckoutEntry.Purchased(needed(key), needed(checkout));
           case RETURNED, WRITTEN_OFF ->
               new OrderCancelled(
-                  needed(key), needed(cancelled).from(), needed(cancelled).cancellation());
+                  needed(key),
+                  needed(cancelled).from(),
+                  needed(cancelled).cancellation(),
+                  needed(cancelled).refund());
           case RESTORED -> new JournalEntry.Restored();
           case TOKENS -> new TokensChanged(needed(tokens));
           case ENTRY -> needed(entry);

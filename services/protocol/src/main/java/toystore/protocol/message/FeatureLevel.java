@@ -29,8 +29,11 @@ public final class FeatureLevel {
    */
   public static final int POOLS = 3;
 
+  /** Tickets, admissions, refunds of chosen tickets or amounts, and tokens with the role door. */
+  public static final int TICKETS = 4;
+
   /** The highest level that this version knows. */
-  public static final int NEWEST = POOLS;
+  public static final int NEWEST = TICKETS;
 
   private FeatureLevel() {}
 

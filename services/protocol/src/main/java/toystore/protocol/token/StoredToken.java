@@ -10,9 +10,14 @@ import org.jspecify.annotations.Nullable;
 public record StoredToken(
     String name, String role, String created, String hash, @Nullable Long untilMs) {
   public StoredToken {
-    if (!role.matches("read|buy|sell|operate")) {
+    if (!role.matches("read|buy|door|sell|operate")) {
       throw new IllegalArgumentException("a token has an unknown role");
     }
+  }
+
+  /** Whether a node from before tickets would fail on this token. */
+  public boolean needsTickets() {
+    return role.equals("door");
   }
 
   boolean isValidAt(long wallMs) {

@@ -15,6 +15,9 @@ public final class TokenMessages {
   /** Front ends send a {@link Poll} here. */
   public static final String POLLS = "/token-polls";
 
+  /** Like {@link #POLLS}, for a front end that knows the role {@code door}. */
+  public static final String DOOR_POLLS = "/door-token-polls";
+
   /** A front end accepts tokens for this long after it has sent a poll that was answered. */
   public static final Duration LEASE = Duration.ofSeconds(10);
 

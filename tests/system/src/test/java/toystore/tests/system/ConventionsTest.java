@@ -123,7 +123,16 @@ class ConventionsTest {
   @DisplayName("The features of the front end meet only through interfaces, never at their routes")
   void frontEndFeaturesMeetThroughInterfaces() {
     List<String> features =
-        Stream.of("purchase", "checkout", "product", "pool", "feed", "report", "token", "page")
+        Stream.of(
+                "purchase",
+                "checkout",
+                "product",
+                "pool",
+                "feed",
+                "report",
+                "token",
+                "ticket",
+                "page")
             .map(name -> "toystore.frontend." + name + "..")
             .toList();
     for (String feature : features) {

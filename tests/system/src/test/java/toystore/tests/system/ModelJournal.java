@@ -13,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 import toystore.catalog.state.ModelStock;
 import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutIndex;
+import toystore.order.checkout.Refunds;
 import toystore.order.journal.JournalBook;
 import toystore.order.journal.JournalRows;
 import toystore.order.journal.JournalWriter;
 import toystore.order.queue.WaitingRoom;
+import toystore.order.ticket.RefundRules;
+import toystore.order.ticket.TicketIndex;
 import toystore.protocol.checkout.StockMove;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
@@ -135,6 +138,11 @@ final class ModelJournal implements CheckoutBook, JournalBook, JournalWriter.Ord
   }
 
   @Override
+  public Refunds refunds() {
+    return RefundRules::decide;
+  }
+
+  @Override
   public JournalBook journal() {
     return this;
   }
@@ -151,7 +159,9 @@ final class ModelJournal implements CheckoutBook, JournalBook, JournalWriter.Ord
 
   @Override
   public void append(JournalRecord record) {
-    journal.add(JournalRows.of(record, List.of(new CheckoutIndex(this), new WaitingRoom())));
+    journal.add(
+        JournalRows.of(
+            record, List.of(new CheckoutIndex(this), new WaitingRoom(), new TicketIndex(this))));
   }
 
   @Override

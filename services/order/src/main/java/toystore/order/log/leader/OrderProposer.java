@@ -22,8 +22,10 @@ import toystore.order.log.OrderLogCommand;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.QueueRound;
+import toystore.protocol.journal.TicketSecret;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
+import toystore.protocol.ticket.TicketStep;
 import toystore.protocol.token.TokenChange;
 
 /** Proposes commands to the replicated order log while this replica leads. */
@@ -111,6 +113,19 @@ public final class OrderProposer {
     catchUpTime(timeout);
     var command = new OrderLogCommand.Serve(timeMs(), System.currentTimeMillis(), round);
     return (QueueRound.Outcome) ((List<?>) submit(command, timeout).result()).getFirst();
+  }
+
+  /** Proposes an {@link OrderLogCommand.ChangeTickets}, and returns one outcome for each step. */
+  public List<?> changeTickets(List<TicketStep> steps, Duration timeout) throws Exception {
+    var command = new OrderLogCommand.ChangeTickets(timeMs(), System.currentTimeMillis(), steps);
+    return (List<?>) submit(command, timeout).result();
+  }
+
+  /** Proposes an {@link OrderLogCommand.SetSecret}. */
+  public void setSecret(TicketSecret secret) throws Exception {
+    var _ =
+        submit(
+            new OrderLogCommand.SetSecret(timeMs(), System.currentTimeMillis(), secret), TIMEOUT);
   }
 
   /** After idle hours, the time catches up in steps, which must not shorten a new reservation. */

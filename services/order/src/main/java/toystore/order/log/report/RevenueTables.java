@@ -15,8 +15,8 @@ import toystore.protocol.journal.JournalRecord;
  * damaged.
  */
 final class RevenueTables {
-  /** The texts of a cancellation have limits that keep its record well below this length. */
-  private static final int MAX_CANCELLATION_BYTES = 8 << 10;
+  /** The limits of its texts, pools and units keep a cancellation well below this length. */
+  private static final int MAX_CANCELLATION_BYTES = 64 << 10;
 
   private RevenueTables() {}
 

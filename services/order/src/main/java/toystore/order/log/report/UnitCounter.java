@@ -19,16 +19,23 @@ public interface UnitCounter {
     count(order.placedAtMs(), order.name(), order.unitPriceCents(), order.quantity(), 0);
   }
 
-  /** Counts nothing but a cancellation, because the orders of a record have rows of their own. */
+  /**
+   * Counts nothing but a cancellation, because the orders of a record have rows of their own.
+   *
+   * <p>An amount counts as one unit at that price, and a line without a price corrects the units.
+   * So stored sums keep their format, and a front end from before amounts reports them rightly.
+   */
   default void count(JournalRecord record) {
     if (record.entry() instanceof OrderCancelled made) {
       OrdersSince.Sale order = made.from().order();
-      count(
-          record.stamp().wallMs(),
-          order.name(),
-          order.unitPriceCents(),
-          0,
-          made.cancellation().quantity());
+      long timeMs = record.stamp().wallMs();
+      int units = made.cancellation().quantity();
+      if (made.cents() == order.unitPriceCents() * units) {
+        count(timeMs, order.name(), order.unitPriceCents(), 0, units);
+      } else {
+        count(timeMs, order.name(), made.cents(), 0, 1);
+        count(timeMs, order.name(), 0, 0, units - 1L);
+      }
     }
   }
 }

@@ -62,6 +62,17 @@ public final class OrderLookup {
   }
 
   /**
+   * Returns null if the order does not exist.
+   *
+   * @throws ApiException with status 410 if it is archived
+   */
+  public @Nullable LoggedOrder kept(long number) {
+    LoggedOrder row = byNumber(number);
+    requireKept(number);
+    return row;
+  }
+
+  /**
    * Like {@link #byNumber}, on the connection that is reserved for the log. A change of the leader
    * interrupts the thread that installs orders, and this would end a wait for the pool with an
    * error.

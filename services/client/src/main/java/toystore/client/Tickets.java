@@ -1,0 +1,85 @@
+package toystore.client;
+
+import java.util.List;
+import java.util.Map;
+import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.Ticket;
+
+/**
+ * Tickets, the door and refunds; see {@link Sales#tickets}. The methods repeat and fail like those
+ * of {@link Sales}. A refusal at the door has the ticket in {@link Refusal#ticket}. Thread-safe.
+ */
+public final class Tickets {
+  private final Sales requests;
+
+  Tickets(Sales requests) {
+    this.requests = requests;
+  }
+
+  /** All tickets of a checkout. The list is empty unless it is confirmed. */
+  public List<Ticket> ofCheckout(String id) throws InterruptedException {
+    return requests.allPages(ApiPaths.checkout(id) + ApiPaths.TICKETS, null, Ticket.class);
+  }
+
+  /** All tickets of an order. */
+  public List<Ticket> ofOrder(long order) throws InterruptedException {
+    return requests.allPages(order(order) + ApiPaths.TICKETS, null, Ticket.class);
+  }
+
+  /** Reads a ticket without using it. */
+  public Ticket ticket(String code) throws InterruptedException {
+    return requests.get(ApiPaths.ticket(code), Sales.one(Ticket.class));
+  }
+
+  /**
+   * Lets the holder of a code in, once for each key.
+   *
+   * @param at a pool of the ticket, or its product if it took no units of a pool
+   */
+  public Ticket admit(String code, String at, String key) throws InterruptedException {
+    return requests.write(
+        ApiPaths.ADMISSIONS, Map.of("code", code, "at", at), key, Sales.one(Ticket.class));
+  }
+
+  /** Lets a ticket be admitted at a place again, once for each key. */
+  public Ticket undo(String code, String at, String key) throws InterruptedException {
+    return requests.write(
+        ApiPaths.ADMISSIONS,
+        Map.of("code", code, "at", at, "undo", true),
+        key,
+        Sales.one(Ticket.class));
+  }
+
+  /** Gives a ticket a new code, once for each key. The old one no longer gets in. */
+  public Ticket replace(long order, int unit, String key) throws InterruptedException {
+    return requests.write(
+        order(order) + ApiPaths.TICKETS + "/" + unit + "/replace",
+        Map.of(),
+        key,
+        Sales.one(Ticket.class));
+  }
+
+  /** How many are admitted at a place now. */
+  public AdmissionCount admitted(String at) throws InterruptedException {
+    return requests.get(
+        ApiPaths.withQuery(ApiPaths.ADMISSIONS, Map.of("at", at)), Sales.one(AdmissionCount.class));
+  }
+
+  /** Cancels tickets of an order, or gives money back, once for each key. */
+  public Refund refund(long order, RefundRequest request, String key) throws InterruptedException {
+    return requests.write(
+        order(order) + ApiPaths.CANCELLATIONS, request, key, Sales.one(Refund.class));
+  }
+
+  /** All cancellations of an order with all their fields, oldest first. */
+  public List<Refund> refunds(long order) throws InterruptedException {
+    return requests.allPages(order(order) + ApiPaths.CANCELLATIONS, "all", Refund.class);
+  }
+
+  private static String order(long number) {
+    return ApiPaths.ORDERS + "/" + number;
+  }
+}

@@ -1,0 +1,84 @@
+package toystore.frontend.ticket;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import toystore.client.Deadline;
+import toystore.config.StoreConfig;
+import toystore.frontend.leader.Attempt;
+import toystore.frontend.leader.Forwarder;
+import toystore.frontend.leader.NodeErrors;
+import toystore.node.admission.Cost;
+import toystore.node.admission.Visit;
+import toystore.node.rpc.Batcher;
+import toystore.node.rpc.DeadlineItem;
+import toystore.node.rpc.LeaderClient;
+import toystore.protocol.checkout.ByteBudget;
+import toystore.protocol.message.MessageCodec;
+import toystore.protocol.message.NodeReply;
+import toystore.protocol.ticket.TicketAnswer;
+import toystore.protocol.ticket.TicketRequest;
+
+/** Lets the order leader decide requests about tickets. They wait behind no buyer. */
+public final class TicketSender implements AutoCloseable {
+  private static final Duration MAX_PAUSE = Duration.ofMillis(100);
+
+  private final LeaderClient orders;
+  private final Duration timeout;
+  private final Forwarder<TicketRequest, TicketAnswer> batches;
+
+  /** Whether a leader has accepted a batch, which proves that all replicas know tickets. */
+  private volatile boolean accepted;
+
+  public TicketSender(LeaderClient orders, StoreConfig config) {
+    this.orders = orders;
+    this.timeout = config.http().requestDeadline();
+    this.batches = new Forwarder<>("ticket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+  }
+
+  /** Returns the final answer, or throws like {@link Forwarder#decide}. */
+  TicketAnswer decide(TicketRequest request) throws InterruptedException {
+    return batches.decide(request, true, Visit.current().deadline(timeout));
+  }
+
+  private final class Batches
+      implements Batcher.Send<DeadlineItem<TicketRequest>, Attempt<TicketAnswer>> {
+    @Override
+    public Cost cost(DeadlineItem<TicketRequest> waiting) {
+      return new Cost(waiting.item().keyId(), 3 * ByteBudget.FIXED);
+    }
+
+    @Override
+    public List<Attempt<TicketAnswer>> send(List<DeadlineItem<TicketRequest>> batch)
+        throws IOException {
+      Deadline deadline = DeadlineItem.latest(batch);
+      var requests = new TicketRequest.Batch(deadline.left().toMillis(), DeadlineItem.items(batch));
+      NodeReply reply = orders.call(TicketRequest.PATH, MessageCodec.toCbor(requests), deadline);
+      if (reply.ok()) {
+        accepted = true;
+        return MessageCodec.fromCbor(reply.body(), TicketAnswer.Batch.class).answers().stream()
+            .map(TicketSender::attempt)
+            .toList();
+      }
+      if (accepted || !NodeErrors.isNotUpgraded(reply)) {
+        // The same call may have reached an earlier leader, with effect.
+        throw new IOException("the order leader answered " + reply.status());
+      }
+      // An upgrade takes longer than a client should wait.
+      return Collections.nCopies(
+          batch.size(), new Attempt.Refused<>(NodeErrors.ofMessage(reply).problem()));
+    }
+  }
+
+  private static Attempt<TicketAnswer> attempt(TicketAnswer answer) {
+    return answer instanceof TicketAnswer.Undecided(String why)
+        ? new Attempt.Undecided<>(why)
+        : new Attempt.Decided<>(answer);
+  }
+
+  @Override
+  public void close() {
+    batches.close();
+  }
+}

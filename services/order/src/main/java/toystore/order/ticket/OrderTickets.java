@@ -1,0 +1,87 @@
+package toystore.order.ticket;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalBook;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.journal.TicketEntry;
+
+/**
+ * Reads the tickets of one order from the journal. A ticket to which nothing has happened has no
+ * record, and costs no query.
+ *
+ * <p>An instance knows the cancellations up to its creation. It reads the admissions afterwards, so
+ * a ticket that a cancellation has passed over as used never seems cancelled.
+ */
+public final class OrderTickets {
+  private final JournalBook journal;
+  private final UUID names;
+  private final int remaining;
+  private final @Nullable RefundRow lastRefund;
+
+  /** Reads the order with this number, which has this many units. */
+  public OrderTickets(JournalBook journal, long order, int quantity) {
+    this.journal = journal;
+    this.names = TicketIndex.ofOrder(order);
+    long last = journal.value(names);
+    // No value names a cancellation from before tickets.
+    List<Long> found =
+        last != 0 ? List.of(last) : journal.list(OrderCancelled.of(order), -1, Integer.MAX_VALUE);
+    OrderCancelled newest =
+        found.isEmpty() ? null : (OrderCancelled) journal.entry(found.getLast());
+    this.remaining = newest == null ? quantity : newest.cancellation().remaining();
+    this.lastRefund = newest == null ? null : newest.row(found::size);
+  }
+
+  /** The newest cancellation, or null if the order has none. */
+  @Nullable RefundRow lastRefund() {
+    return lastRefund;
+  }
+
+  int remaining() {
+    return remaining;
+  }
+
+  /** See {@link RefundRow#unusedFrom}. */
+  int unusedFrom() {
+    return lastRefund == null ? remaining + 1 : lastRefund.unusedFrom();
+  }
+
+  /** See {@link RefundRow#allFrom}. */
+  int allFrom() {
+    return lastRefund == null ? remaining + 1 : lastRefund.allFrom();
+  }
+
+  public TicketState ticket(int unit) {
+    List<Long> numbers = journal.list(TicketIndex.ofUnit(names, unit), -1, Integer.MAX_VALUE);
+    List<Ticket.Admission> admissions = new ArrayList<>();
+    List<String> replacements = new ArrayList<>();
+    boolean used = false;
+    boolean named = false;
+    for (long number : numbers) {
+      JournalRecord record = requireNonNull(journal.record(number));
+      switch (record.entry()) {
+        case TicketEntry.TicketAdmitted made -> {
+          String time = Instant.ofEpochMilli(record.stamp().wallMs()).toString();
+          admissions.add(new Ticket.Admission(made.at(), time, made.by()));
+          used = true;
+        }
+        case TicketEntry.TicketUndone made ->
+            admissions.removeIf(each -> each.at().equals(made.at()));
+        case TicketEntry.TicketReplaced _ -> replacements.add(record.hash());
+        case OrderCancelled _ -> named = true;
+        default -> throw new IllegalStateException("record " + number + " concerns no ticket");
+      }
+    }
+    boolean cancelled = named || unit >= (used ? allFrom() : unusedFrom());
+    return new TicketState(cancelled, admissions, used, replacements, numbers.size());
+  }
+}

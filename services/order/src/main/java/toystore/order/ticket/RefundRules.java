@@ -1,0 +1,170 @@
+package toystore.order.ticket;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.order.journal.JournalBook;
+import toystore.order.journal.JournalWriter;
+import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.checkout.BoughtOrder;
+import toystore.protocol.checkout.CheckoutAnswer;
+import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.RefundRow;
+import toystore.protocol.checkout.RefundTerms;
+import toystore.protocol.journal.OrderCancelled;
+import toystore.protocol.message.FeatureLevel;
+
+/** Decides one cancellation: which tickets it takes, and how much money it gives back. */
+public final class RefundRules {
+  private final JournalBook journal;
+  private final JournalWriter writer;
+  private final CheckoutRequest.Cancel cancel;
+  private final BoughtOrder bought;
+  private final RefundTerms terms;
+  private final OrderTickets tickets;
+  private final long remainingCents;
+
+  /** The chosen tickets, but no more than a record can name. */
+  private final List<Integer> units = new ArrayList<>();
+
+  private int chosen;
+  private int unusedFrom;
+  private int allFrom;
+
+  private RefundRules(
+      JournalBook journal,
+      JournalWriter writer,
+      CheckoutRequest.Cancel cancel,
+      BoughtOrder bought) {
+    this.journal = journal;
+    this.writer = writer;
+    this.cancel = cancel;
+    this.bought = bought;
+    this.terms = requireNonNullElse(cancel.terms(), RefundTerms.DEFAULT);
+    this.tickets = new OrderTickets(journal, cancel.order(), bought.order().quantity());
+    RefundRow last = tickets.lastRefund();
+    this.remainingCents = last == null ? priceOf(tickets.remaining()) : last.remainingCents();
+    this.unusedFrom = tickets.unusedFrom();
+    this.allFrom = tickets.allFrom();
+  }
+
+  /** Adds a cancellation with a new key to the journal, or refuses it. */
+  public static CheckoutAnswer decide(
+      JournalBook journal,
+      JournalWriter writer,
+      CheckoutRequest.Cancel cancel,
+      BoughtOrder bought) {
+    return new RefundRules(journal, writer, cancel, bought).decide();
+  }
+
+  private long priceOf(int quantity) {
+    return bought.order().unitPriceCents() * quantity;
+  }
+
+  private CheckoutAnswer decide() {
+    // This comes first, so that whoever repeats a task learns that it is done.
+    String once = terms.once();
+    if (once != null && journal.byKey(TicketIndex.withLabel(cancel.order(), once)) != null) {
+      return refusal(Refusal.Reason.ALREADY_REFUNDED, 0);
+    }
+    if (cancel.quantity() > tickets.remaining()) {
+      return new CheckoutAnswer.TooMany(tickets.remaining());
+    }
+    if (journal.level() < FeatureLevel.TICKETS) {
+      return append(null);
+    }
+    List<Integer> named = terms.units();
+    CheckoutAnswer refused = named == null ? choose() : take(named);
+    if (refused != null) {
+      return refused;
+    }
+    long cents =
+        requireNonNullElse(terms.cents(), Math.min(priceOf(cancel.quantity()), remainingCents));
+    return cents > remainingCents ? refusal(Refusal.Reason.TOO_MUCH, 0) : append(row(cents));
+  }
+
+  /** Returns the refusal, or null if these tickets can be cancelled. */
+  private @Nullable CheckoutAnswer take(List<Integer> named) {
+    int quantity = bought.order().quantity();
+    int used = 0;
+    for (int unit : named) {
+      if (unit > quantity) {
+        return new CheckoutAnswer.Failed(
+            new ApiProblem(
+                400, "units names ticket " + unit + ", but the order has only " + quantity));
+      }
+      TicketState ticket = tickets.ticket(unit);
+      if (ticket.cancelled()) {
+        return refusal(Refusal.Reason.CANCELLED, unit);
+      }
+      used = used == 0 && ticket.used() ? unit : used;
+    }
+    units.addAll(named);
+    return used > 0 && terms.ifUnused() ? refusal(Refusal.Reason.ALREADY_ADMITTED, used) : null;
+  }
+
+  /** Takes unused tickets from the highest number down, and then used ones. Returns as above. */
+  private @Nullable CheckoutAnswer choose() {
+    while (chosen < cancel.quantity() && unusedFrom > 1) {
+      TicketState ticket = tickets.ticket(--unusedFrom);
+      if (!ticket.cancelled() && !ticket.used()) {
+        note(unusedFrom);
+      }
+    }
+    while (chosen < cancel.quantity()) {
+      TicketState ticket = tickets.ticket(--allFrom);
+      if (!ticket.cancelled() && ticket.used()) {
+        if (terms.ifUnused()) {
+          return refusal(Refusal.Reason.ALREADY_ADMITTED, allFrom);
+        }
+        note(allFrom);
+      }
+    }
+    return null;
+  }
+
+  private void note(int unit) {
+    if (chosen++ < Refund.MAX_UNITS) {
+      units.add(unit);
+    }
+  }
+
+  private CheckoutAnswer refusal(Refusal.Reason reason, int unit) {
+    return new CheckoutAnswer.NotRefunded(reason, unit, remainingCents);
+  }
+
+  private RefundRow row(long cents) {
+    RefundRow last = tickets.lastRefund();
+    return new RefundRow(
+        last == null ? 1 : last.number() + 1,
+        cancel.quantity() > Refund.MAX_UNITS ? null : units.stream().sorted().toList(),
+        terms.units() != null,
+        terms.ifUnused(),
+        cents,
+        remainingCents - cents,
+        terms.payBack(),
+        terms.once(),
+        cancel.by(),
+        unusedFrom,
+        allFrom);
+  }
+
+  private CheckoutAnswer append(@Nullable RefundRow row) {
+    Cancellation made =
+        new Cancellation(
+            cancel.order(),
+            cancel.quantity(),
+            cancel.restock(),
+            cancel.reason(),
+            tickets.remaining() - cancel.quantity());
+    writer.append(new OrderCancelled(cancel.key(), bought, made, row));
+    return row == null || cancel.terms() == null
+        ? new CheckoutAnswer.Cancelled(made, false)
+        : new CheckoutAnswer.Refunded(made, bought, row, writer.wallMs(), false);
+  }
+}

@@ -1,0 +1,45 @@
+package toystore.protocol.api;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+
+/**
+ * A cancellation with all its fields, as {@code view=all} shows it.
+ *
+ * @param number counts the cancellations of the order, from 1
+ * @param quantity 0 if only money was given back
+ * @param remaining the units that the order has left
+ * @param units the cancelled tickets; null if there are more than {@link #MAX_UNITS}
+ * @param amount the money that the buyer gets back
+ * @param payBack false if the money is settled in another way, so that the shop pays nothing
+ * @param once a label that no other cancellation of the order has
+ * @param time by the leader's wall clock, as an RFC 3339 time in UTC
+ * @param by the name of the token or certificate, if it is known
+ * @param checkout only in the feed: the id of the checkout that has placed the order, if one has
+ */
+public record Refund(
+    long orderNumber,
+    int number,
+    int quantity,
+    boolean restock,
+    @Nullable String reason,
+    int remaining,
+    @Added @Nullable List<Integer> units,
+    boolean ifUnused,
+    BigDecimal amount,
+    boolean payBack,
+    @Added @Nullable String once,
+    String time,
+    @Added @Nullable String by,
+    String name,
+    Price unitPrice,
+    @Added @Nullable String checkout,
+    @Added @Nullable String customer) {
+  /** The most tickets that a cancellation can name. */
+  public static final int MAX_UNITS = 1_000;
+
+  /** The longest value of {@code once}, in characters. */
+  public static final int MAX_ONCE = 64;
+}

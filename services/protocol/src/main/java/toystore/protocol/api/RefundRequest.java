@@ -1,0 +1,63 @@
+package toystore.protocol.api;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+
+/**
+ * A request to cancel tickets of an order, or to give money back. Begin with {@link #ofQuantity},
+ * {@link #ofUnits} or {@link #ofAmount}.
+ *
+ * @param restock whether the units can be bought again
+ * @param units which tickets; without it, the store takes unused ones first
+ * @param ifUnused whether the store refuses if one of these tickets was ever admitted
+ * @param amount what the buyer gets back; without it, the price, or what is left of the total
+ * @param payBack false if the money is settled in another way, so that the shop pays nothing
+ * @param once a label that the store accepts only once for each order, from whichever client
+ */
+public record RefundRequest(
+    int quantity,
+    boolean restock,
+    @Added @Nullable String reason,
+    @Added @Nullable List<Integer> units,
+    boolean ifUnused,
+    @Added @Nullable BigDecimal amount,
+    boolean payBack,
+    @Added @Nullable String once) {
+  /** Cancels this many tickets. */
+  public static RefundRequest ofQuantity(int quantity, boolean restock) {
+    return new RefundRequest(quantity, restock, null, null, false, null, true, null);
+  }
+
+  /** Cancels the tickets with these numbers. */
+  public static RefundRequest ofUnits(List<Integer> units, boolean restock) {
+    return new RefundRequest(
+        units.size(), restock, null, List.copyOf(units), false, null, true, null);
+  }
+
+  /** Gives money back, and cancels no ticket. */
+  public static RefundRequest ofAmount(BigDecimal amount) {
+    return ofQuantity(0, false).withAmount(amount);
+  }
+
+  public RefundRequest withAmount(@Nullable BigDecimal newAmount) {
+    return new RefundRequest(quantity, restock, reason, units, ifUnused, newAmount, payBack, once);
+  }
+
+  public RefundRequest withReason(@Nullable String newReason) {
+    return new RefundRequest(quantity, restock, newReason, units, ifUnused, amount, payBack, once);
+  }
+
+  public RefundRequest onlyIfUnused() {
+    return new RefundRequest(quantity, restock, reason, units, true, amount, payBack, once);
+  }
+
+  public RefundRequest withoutPayingBack() {
+    return new RefundRequest(quantity, restock, reason, units, ifUnused, amount, false, once);
+  }
+
+  public RefundRequest onlyOnce(@Nullable String label) {
+    return new RefundRequest(quantity, restock, reason, units, ifUnused, amount, payBack, label);
+  }
+}

@@ -1,0 +1,62 @@
+package toystore.protocol.api;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.codec.Added;
+import toystore.protocol.codec.Coded;
+
+/**
+ * One unit of an order.
+ *
+ * @param code what the holder shows at the door
+ * @param unit the number of the unit in its order, from 1
+ * @param name the product
+ * @param admissions those that are not undone, oldest first
+ * @param places only in the answer to an admission or its undo: the units that the ticket took of
+ *     that pool, or 1
+ */
+public record Ticket(
+    String code,
+    long orderNumber,
+    int unit,
+    String name,
+    State state,
+    List<Admission> admissions,
+    @Added @Nullable Integer places) {
+  public static final int MAX_PAGE = 1_000;
+
+  /** After this many admissions, undos and replacements, a ticket only allows an undo. */
+  public static final int MAX_CHANGES = 2_000;
+
+  public Ticket {
+    admissions = List.copyOf(admissions);
+  }
+
+  /**
+   * The ticket has got its holder in.
+   *
+   * @param at the pool, or the ticket's product if it took no units of a pool
+   * @param time by the leader's wall clock, as an RFC 3339 time in UTC
+   * @param by the name of the token or certificate, if the request had one
+   */
+  public record Admission(String at, String time, @Added @Nullable String by) {}
+
+  /** A ticket stays valid when it is admitted. */
+  public enum State implements Coded {
+    VALID,
+    CANCELLED;
+
+    @Override
+    public int code() {
+      return this == VALID ? 0 : 1;
+    }
+
+    @JsonValue
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+}
