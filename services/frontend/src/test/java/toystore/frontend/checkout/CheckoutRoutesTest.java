@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.frontend.FrontendFixtures;
 import toystore.node.admission.LongBodies;
 import toystore.node.http.NodeRoutes;
@@ -29,6 +31,7 @@ import toystore.protocol.api.Refusal;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.PurchaseRequest;
 
@@ -179,5 +182,62 @@ class CheckoutRoutesTest {
       assertThat(metrics.counter("toystore.checkout.refusals", "reason", reason.toString()).count())
           .isEqualTo(1);
     }
+  }
+
+  @Test
+  @DisplayName(
+      "A cancellation has terms only if it has a new field, and money alone returns no units")
+  void cancellationHasTerms() throws Exception {
+    String path = "/orders/7/cancellations";
+    String all =
+        "{\"quantity\":2,\"restock\":true,\"units\":[3,1],\"if_unused\":true,\"amount\":1.5,\"pay_back\":false,\"once\":\"x\"}";
+
+    assertThat(
+            (CheckoutRequest.Cancel)
+                sent(path, "{\"quantity\":1,\"restock\":true,\"amount\":null}"))
+        .returns(null, CheckoutRequest.Cancel::terms);
+    assertThat((CheckoutRequest.Cancel) sent(path, all))
+        .returns(
+            new RefundTerms(List.of(1, 3), true, 150L, false, "x"), CheckoutRequest.Cancel::terms);
+    assertThat(
+            (CheckoutRequest.Cancel) sent(path, "{\"quantity\":0,\"restock\":true,\"amount\":2}"))
+        .returns(false, CheckoutRequest.Cancel::restock);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "quantity":0                        | quantity must be a whole number from 1
+          "quantity":0,"amount":0             | amount must be above 0
+          "quantity":1,"amount":-1            | amount must be from 0
+          "quantity":1,"amount":0.001         | two decimal places
+          "quantity":1,"amount":1e999999999   | amount must be from 0
+          "quantity":1,"amount":"1"           | amount must be a number
+          "quantity":1,"units":1              | units must be a list
+          "quantity":1,"units":[0]            | from 1
+          "quantity":1,"units":[1.5]          | from 1
+          "quantity":2,"units":[1,1]          | ticket 1 twice
+          "quantity":2,"units":[1]            | as many tickets as quantity
+          "quantity":1,"once":""              | once must have 1 to 64
+          "quantity":1,"pay_back":"no"        | pay_back must be true or false
+          """)
+  @DisplayName("A wrong field of a cancellation gets status 400, and the leader hears nothing")
+  void wrongCancellation(String fields, String message) throws Exception {
+    int before = received.size();
+
+    assertThat(server.post("/orders/7/cancellations", "{\"restock\":true," + fields + "}").body())
+        .contains("\"code\":400", message);
+    assertThat(received).hasSize(before);
+  }
+
+  @Test
+  @DisplayName("An amount that is too high gets what the order has left")
+  void tooMuchHasTheRest() throws Exception {
+    answer = new CheckoutAnswer.NotRefunded(Refusal.Reason.TOO_MUCH, 0, 1_050);
+
+    assertThat(server.post("/orders/7/cancellations", "{\"quantity\":0,\"amount\":11}").body())
+        .contains("\"reason\":\"too_much\"", "\"remaining_amount\":10.50");
   }
 }

@@ -34,6 +34,7 @@ import toystore.protocol.checkout.ByteBudget;
 import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutPaths;
 import toystore.protocol.checkout.CheckoutRequest;
+import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.message.NodeReply;
 
 class CheckoutSenderTest {
@@ -280,5 +281,23 @@ class CheckoutSenderTest {
     assertThat(buying).isNotDone();
     slow.complete(answer(FINAL).get());
     assertThat(buying.get()).isEqualTo(FINAL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {404, 501})
+  @DisplayName("During an upgrade, a cancellation loses its client's name, and new fields get 503")
+  void refundsNeedTheUpgrade(int status) throws InterruptedException {
+    var plain = new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, null, "office");
+    var withTerms =
+        new CheckoutRequest.Cancel(Uuids.fresh(), 1, 1, false, null, RefundTerms.DEFAULT, null);
+
+    replies.add(error(status, "order-2 runs an older version", null));
+    assertThat(sender.decide(plain)).isEqualTo(FINAL);
+    replies.add(error(status, "order-2 runs an older version", null));
+    assertThatThrownBy(() -> sender.decide(withTerms))
+        .hasMessageContainingAll("needs all replicas upgraded", "older version");
+
+    assertThat(received)
+        .containsExactly(List.of(plain), List.of(plain.anonymous()), List.of(withTerms));
   }
 }

@@ -31,19 +31,20 @@ class TokenPollerTest {
               seen.add("tag '" + poll.tag() + "', upgraded " + (tokens.featureLevel() > 0));
               return switch (seen.size()) {
                 case 1 -> error(500, "internal error", null);
-                case 3 -> error(404, "no handler", null);
+                case 3, 4 -> error(404, "no handler", null);
                 default -> message(new TokenMessages.Answer(true, "t", List.of()));
               };
             });
 
     try (var _ = new TokenPoller("frontend", tokens, leader)) {
-      await().until(() -> seen.size() >= 5);
+      await().until(() -> seen.size() >= 6);
     }
 
     assertThat(seen)
         .startsWith(
             "tag '', upgraded false",
             "tag '', upgraded false",
+            "tag 't', upgraded true",
             "tag 't', upgraded true",
             "tag '', upgraded false",
             "tag 't', upgraded true");

@@ -40,8 +40,8 @@ public record TicketRules(JournalBook journal, JournalWriter writer) {
     return new Changed(tickets.ticket(step.unit()), false);
   }
 
-  private static Refusal.@Nullable Reason objection(
-      TicketStep.@Nullable Scan scan, TicketState ticket) {
+  /** Why a ticket refuses a scan, or else a replacement. Null if it does not. */
+  static Refusal.@Nullable Reason objection(TicketStep.@Nullable Scan scan, TicketState ticket) {
     if (scan != null && scan.replacements() != ticket.replacements().size()) {
       return Refusal.Reason.REPLACED;
     }

@@ -15,7 +15,7 @@ import toystore.order.ticket.TicketIndex;
 import toystore.protocol.journal.JournalRecord;
 
 /** A journal in a list, for the rules alone. */
-final class MemoryJournal implements CheckoutBook, JournalBook, JournalWriter.Orders {
+public final class MemoryJournal implements CheckoutBook, JournalBook, JournalWriter.Orders {
   final Set<UUID> voidHolds = new HashSet<>();
   final Set<UUID> orderIds = new HashSet<>();
   final Set<UUID> outdatedIds = new HashSet<>();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
 import toystore.config.RecoveryFiles;
 import toystore.order.checkout.CheckoutBook;
 import toystore.order.checkout.CheckoutFeature;
@@ -20,6 +21,10 @@ import toystore.order.log.OrderLog;
 import toystore.order.log.OrderLogCommand;
 import toystore.order.log.TestBackup;
 import toystore.order.log.recovery.OrderRecovery;
+import toystore.order.ticket.OrderTickets;
+import toystore.order.ticket.TicketFeature;
+import toystore.order.ticket.TicketService;
+import toystore.order.ticket.TicketState;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.api.Uuids;
@@ -29,11 +34,13 @@ import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutRow;
 import toystore.protocol.checkout.QueueEntry;
 import toystore.protocol.checkout.QueueRound;
+import toystore.protocol.checkout.RefundTerms;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
+import toystore.protocol.ticket.TicketRequest;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
 
@@ -58,7 +65,11 @@ final class RandomHistory implements AutoCloseable {
     RELEASE(10),
     EXTEND(1),
     CANCEL(1),
-    PURCHASE(1),
+    REFUND(2),
+    SCAN(5),
+    REPLACE(1),
+    UPGRADE(3),
+    PURCHASE(2),
     PAUSE(8),
     OPEN(4),
     PACE(2),
@@ -150,9 +161,14 @@ final class RandomHistory implements AutoCloseable {
         long order = random.nextInt(orders.size() + 1);
         decide(new CheckoutRequest.Cancel(Uuids.fresh(), order, 1, false, null));
       }
+      case UPGRADE -> {
+        submit(new OrderLogCommand.RaiseLevel(nowMs(), 1, FeatureLevel.TICKETS));
+        var _ = new TicketService(state(), log.proposer()).tryToBegin();
+      }
+      case REFUND, SCAN, REPLACE -> changeTicket(step);
       case PURCHASE -> {
         var entry =
-            new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 1, 1, 1, nowMs());
+            new OrderLogCommand.Entry(Uuids.fresh(), Uuids.fresh(), "Tux", 3, 1, 1, nowMs());
         submit(new OrderLogCommand.Place(nowMs(), 1L, List.of(entry)));
       }
       case PAUSE -> catalog.hall.opensAtMs = 5L;
@@ -197,6 +213,35 @@ final class RandomHistory implements AutoCloseable {
         leader = new PlayedLeader(log, catalog);
       }
     }
+  }
+
+  private void changeTicket(Step step) throws Exception {
+    TicketFeature tickets = state().feature(TicketFeature.class);
+    if (orders.isEmpty() || !tickets.hasSecret()) {
+      return;
+    }
+    LoggedOrder order = orders.get(random.nextInt(orders.size()));
+    int unit = 1 + random.nextInt(order.quantity());
+    if (step == Step.REFUND) {
+      List<Integer> units = random.nextBoolean() ? List.of(unit) : null;
+      var terms = new RefundTerms(units, random.nextBoolean(), 1L, true, "l" + random.nextInt(3));
+      decide(new CheckoutRequest.Cancel(Uuids.fresh(), order.number(), 1, false, null, terms, "t"));
+      return;
+    }
+    TicketState ticket =
+        new OrderTickets(state().journal(), order.number(), order.quantity()).ticket(unit);
+    String at = order.name().equals("Tux") ? "Tux" : "Hall";
+    TicketRequest request =
+        step == Step.REPLACE
+            ? new TicketRequest.Replace(Uuids.fresh(), order.number(), unit, null)
+            : new TicketRequest.Scan(
+                Uuids.fresh(),
+                tickets.codes().current(order, unit, ticket),
+                at,
+                random.nextInt(3) == 0,
+                "t");
+    var _ =
+        new TicketService(state(), log.proposer()).decide(List.of(request), Deadline.in(TIMEOUT));
   }
 
   /** Advances the time of the log, which is then ahead of the wall clock, and ends reservations. */

@@ -23,7 +23,12 @@ import toystore.order.feed.FeedReader;
 import toystore.order.feed.FeedView;
 import toystore.order.log.InstantLog;
 import toystore.order.log.OrderLog;
+import toystore.order.ticket.OrderTickets;
+import toystore.order.ticket.TicketFeature;
+import toystore.order.ticket.TicketIndex;
+import toystore.order.ticket.TicketState;
 import toystore.order.token.TokenFeature;
+import toystore.protocol.message.LoggedOrder;
 
 /**
  * Compares a follower that restarts, crashes and catches up with a leader that does not.
@@ -105,7 +110,20 @@ class ReplicaAgreementTest {
           List.of(units.applyAsLong("Hall"), units.applyAsLong(CustomerUnits.placeIn("Hall"))));
     }
     facts.put(
-        "feed", new FeedReader(log, new FeedGaps(log.journal()), FeedView.FULL, null).next(1_000));
+        "feed", new FeedReader(log, new FeedGaps(log.journal()), FeedView.ALL, null).next(1_000));
+    TicketFeature tickets = log.feature(TicketFeature.class);
+    facts.put("has a secret", tickets.hasSecret());
+    for (LoggedOrder order : log.lookup().after(log.archived() - 1, 1_000)) {
+      TicketState first =
+          new OrderTickets(log.journal(), order.number(), order.quantity()).ticket(1);
+      facts.put("ticket of " + order.number(), first);
+      if (tickets.hasSecret()) {
+        facts.put("code of " + order.number(), tickets.codes().current(order, 1, first).text());
+      }
+    }
+    for (String at : List.of("Tux", "Hall")) {
+      facts.put("admitted at " + at, new TicketIndex(log.journal()).admitted(at));
+    }
     return facts;
   }
 }

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -37,9 +38,11 @@ import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.Uuids;
 import toystore.protocol.checkout.BoughtOrder;
 import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.checkout.RefundRow;
 import toystore.protocol.checkout.RequestKey;
 import toystore.protocol.checkout.RevenuePage;
 import toystore.protocol.journal.CheckoutEntry;
+import toystore.protocol.journal.ExtensionNoted;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.OrderCancelled;
 import toystore.protocol.message.LoggedOrder;
@@ -376,5 +379,36 @@ class RevenueScanTest {
       count(sums, line.period() + "+" + what, line.sold());
       count(sums, line.period() + "-" + what, line.cancelled());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 33", "1, 0", "1, 100", "3, 450", "1000, 7"})
+  @DisplayName("A refund counts its units and its amount, from memory, from rows and from a block")
+  void refundCountsItsAmount(int units, long cents) {
+    LoggedOrder order = buy(1, "Tux", InputLimits.MAX_QUANTITY, 100);
+    List<Integer> named = IntStream.range(900_000, 900_000 + units).boxed().toList();
+    var row = new RefundRow(1, named, true, false, cents, 0, true, "€".repeat(64), "ann", 1, 1);
+    var made = new Cancellation(0, units, false, "🎫".repeat(InputLimits.MAX_REASON), 0);
+    var uses = Collections.nCopies(PoolUse.MAX_POOLS, new PoolUse("🎫".repeat(64), 1));
+    append(1, new OrderCancelled(key(), new BoughtOrder(order.sale(), "ann", uses), made, row));
+    List<Long> expected = List.of((long) units, cents);
+
+    assertThat(refunded()).isEqualTo(expected);
+    log.restart();
+    assertThat(refunded()).isEqualTo(expected);
+    // Filling a block takes a moment, and only its negative number of units is special.
+    for (int i = 0; units == 0 && i < TableSums.BLOCK_ROWS; i++) {
+      append(1, new ExtensionNoted(key()));
+    }
+    log.restart();
+    assertThat(refunded()).isEqualTo(expected);
+  }
+
+  /** The units and the cents, as the front end of every release adds them up. */
+  private List<Long> refunded() {
+    List<RevenuePage.Line> lines = page(ALL, null).lines();
+    return List.of(
+        lines.stream().mapToLong(RevenuePage.Line::cancelled).sum(),
+        lines.stream().mapToLong(line -> line.cancelled() * line.unitPriceCents()).sum());
   }
 }

@@ -30,6 +30,7 @@ import toystore.protocol.checkout.CheckoutAnswer;
 import toystore.protocol.checkout.CheckoutRequest;
 import toystore.protocol.checkout.CheckoutStep;
 import toystore.protocol.checkout.KeyIds;
+import toystore.protocol.message.FeatureLevel;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.PurchaseRequest;
 import toystore.protocol.token.StoredToken;
@@ -268,5 +269,24 @@ class TakeoverTest {
     assertThat(commit(new OrderLogCommand.Sell(NOW, NOW, List.of(step), List.of())).getFirst())
         .isInstanceOf(CheckoutAnswer.Undecided.class);
     assertThat(log.head().orders()).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("No older replica and no older front end gets a token with the role door")
+  void olderNodesNeverSeeTheDoor() throws Exception {
+    takeOver("a1");
+    StoredToken door = new StoredToken("north", "door", "2026-12-24", "n1", null);
+    TokenChange create = new TokenChange(UUID.randomUUID(), null, 0, List.of(door));
+    assertThatThrownBy(() -> service.change(create)).hasMessageContaining("all replicas upgraded");
+    commit(new OrderLogCommand.RaiseLevel(NOW, NOW, FeatureLevel.TICKETS));
+    service.change(create);
+
+    var older = service.answer(new TokenMessages.Poll("one", "", null, List.of()), false);
+    var newer = service.answer(new TokenMessages.Poll("two", older.tag(), null, List.of()), true);
+
+    assertThat(older.tokens()).containsExactly(token("a1"));
+    assertThat(newer.tokens()).containsExactly(token("a1"), door);
+    service.answer(new TokenMessages.Poll("one", older.tag(), null, List.of()), false);
+    assertThat(service.behind()).containsExactly("two");
   }
 }
