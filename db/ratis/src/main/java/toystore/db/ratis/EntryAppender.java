@@ -142,6 +142,7 @@ final class EntryAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
+    repeatUnansweredEntry();
     boolean useless = heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0;
     AppendEntriesRequestProto request =
         useless ? null : super.newAppendEntriesRequest(callId, heartbeat);
@@ -153,6 +154,21 @@ final class EntryAppender extends GrpcLogAppender {
       RatisStateMachine.entriesUsed(getServer(), request.getEntriesList());
     }
     return request;
+  }
+
+  /**
+   * Only the answer to an entry tells Ratis that a follower has it. If that answer is lost, Ratis
+   * waits for the next entry. A new leader accepts none until its first one is committed, so it
+   * would send heartbeats for ever, and never lead.
+   */
+  private void repeatUnansweredEntry() {
+    FollowerInfo follower = getFollower();
+    long last = follower.getNextIndex() - 1;
+    if (!hasPendingDataRequests()
+        && !hasAppendEntries()
+        && last > Math.max(follower.getMatchIndex(), getRaftLog().getLastCommittedIndex())) {
+      follower.setNextIndex(last);
+    }
   }
 
   /**

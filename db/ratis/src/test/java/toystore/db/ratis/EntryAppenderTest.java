@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -35,6 +36,7 @@ class EntryAppenderTest {
   private static final String SEND = GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST;
 
   private static final String RECEIVE = "RaftServerImpl.appendEntries";
+  private static final String WRITTEN = RECEIVE + ".logComplete";
 
   /** How much longer a slow follower needs for each request. */
   private static final Duration DELAY = Duration.ofMillis(30);
@@ -53,6 +55,7 @@ class EntryAppenderTest {
   void removeActions() {
     CodeInjectionForTesting.remove(SEND);
     CodeInjectionForTesting.remove(RECEIVE);
+    CodeInjectionForTesting.remove(WRITTEN);
   }
 
   @Test
@@ -136,6 +139,41 @@ class EntryAppenderTest {
       }
 
       assertThat(heartbeats).hasValueLessThan(3 * REQUESTS);
+    }
+  }
+
+  @Test
+  @DisplayName("An entry commits without a further one, although the answer to it was lost")
+  void lostAnswerIsHarmless() {
+    try (TestGroup group = TestGroup.of(new RatisLogEngine(), directory, 3).steady().startAll()) {
+      group.awaitLeader(3);
+      group.stop(1);
+      group.submit(1);
+      AtomicReference<Thread> receiver = new AtomicReference<>();
+      AtomicBoolean lost = new AtomicBoolean();
+      beforeRequestTo(
+          group,
+          2,
+          RECEIVE,
+          request -> {
+            if (request.getEntriesCount() > 0) {
+              receiver.compareAndSet(null, Thread.currentThread());
+            }
+          });
+      CodeInjectionForTesting.put(
+          WRITTEN,
+          (_, _, _) -> {
+            if (Thread.currentThread().equals(receiver.get()) && !lost.getAndSet(true)) {
+              // The leader has forgotten the request when its connection breaks.
+              await().pollDelay(RatisProperties.REQUEST_TIMEOUT.multipliedBy(2)).until(() -> true);
+              throw new IllegalStateException("planted by the test");
+            }
+            return true;
+          });
+
+      var _ = group.submitOnce(2);
+
+      assertThat(lost).isTrue();
     }
   }
 

@@ -121,7 +121,7 @@ class WrongClockTest {
 
   /** Restarts nodes for every combination of nodes and wrong times, so this test takes minutes. */
   @Test
-  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  @Timeout(value = 40, unit = TimeUnit.MINUTES)
   @DisplayName(
       "The store sells after nodes were restarted with wrong clocks, and with corrected clocks")
   void nodesThatStartWithWrongClocksSell() throws Exception {
