@@ -218,3 +218,5 @@ jvm:
   catalog: ''
   order: ''
   frontend: ''
+  # Whether the nodes of a host share one process, with the options and the heaps of all.
+  one-process: false

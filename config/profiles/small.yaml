@@ -28,6 +28,11 @@ order: -Xms44m -Xmx160m -Xmn24m -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
 # with old garbage under load. After a rush, the heap shrinks in one step.
 frontend: -Xms44m -Xmx544m -XX:NewRatio=3 -XX:SurvivorRatio=4 -XX:-ShrinkHeapInSteps
 
+# With jvm.one-process, these options replace those of the roles. The heap can grow to the sum of theirs.
+shared: >-
+  -Xms72m -XX:NewSize=32m -XX:NewRatio=3 -XX:SurvivorRatio=3 -XX:TargetSurvivorRatio=90
+  -XX:-ShrinkHeapInSteps
+
 # These options were tried without gain:
 # - Huge pages: a store with certificates and keys sells 0.94 times as much.
 # - Earlier first and later second compilation: that store sells 0.91 times as much.

@@ -4,3 +4,4 @@ common: -XX:+UseG1GC
 catalog: -Xmx512m
 order: -Xmx512m
 frontend: -Xmx1g
+shared: ''

@@ -151,6 +151,7 @@ class DeployedStore(Store):
     workloads = ("purchase", "browse", "checkout", "checkout-one", "refusal")
     scheme = "https"
     engine = ""
+    layout = "--hosts=127.0.0.1,127.0.0.2,127.0.0.3"
 
     @property
     def settings(self) -> pathlib.Path:
@@ -160,13 +161,15 @@ class DeployedStore(Store):
         """Returns the file with a key and its certificate."""
         return self.settings.with_name("certificates") / f"{owner}.pem"
 
+    def create_settings(self) -> None:
+        self.settings.parent.mkdir()
+        self.toyctl("config", "init", self.settings, self.layout, "--restock=never", f"--engine={self.engine}")
+        self.toyctl("--config", self.settings, "certs", "init")
+
     def start(self) -> None:
         self.base = free_port_range(300)
+        self.create_settings()
         settings = self.settings
-        settings.parent.mkdir()
-        self.toyctl("config", "init", settings, "--hosts=127.0.0.1,127.0.0.2,127.0.0.3", "--restock=never",
-                    f"--engine={self.engine}")
-        self.toyctl("--config", settings, "certs", "init")
         token = json.loads(self.toyctl("--config", settings, "-o", "json", "token", "create", "shop", "--role=sell"))
         self.headers = (f"Authorization: Bearer {token['secret']}",)
         self.up("--config", str(settings), "--catalog", str(self.catalog), "--wait-timeout=300")

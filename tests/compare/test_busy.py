@@ -1,10 +1,11 @@
-"""Tests the arithmetic and the arguments of busy.py."""
+"""Tests the arithmetic and the arguments of busy.py, and the table of one_server.py."""
 
 import contextlib
 import io
 import unittest
 
 import busy
+import one_server
 
 
 class BusyTest(unittest.TestCase):
@@ -13,6 +14,14 @@ class BusyTest(unittest.TestCase):
         self.assertEqual(busy.longest_pause([45, 40], 10, 50), 30)
         self.assertEqual(busy.longest_pause([11, 12], 10, 50), 38)
         self.assertEqual(busy.longest_pause([11, 55], 10, 50), 44)
+
+    def test_one_server_has_the_worst_of_each_figure_and_ratios_within_a_run(self):
+        runs = [{"one-server": {"memory, MB": own, "first 10 s": own},
+                 "store": {"memory, MB": other, "first 10 s": other}}
+                for own, other in ((100, 400), (300, 600), (200, 200))]
+        self.assertEqual(one_server.table(runs).splitlines()[2:], [
+            "| memory, MB | 200 (300) | 400 (600) | 0.5 (1) |",
+            "| first 10 s | 200 (100) | 400 (200) | 0.5 (0.25) |"])
 
     def test_table_has_medians_worst_runs_and_ratios_within_a_run(self):
         store = [{"writes": writes, "errors": errors, "up on ratis, failed": errors > 0}

@@ -44,7 +44,7 @@ public final class CatalogMain {
   private static void assemble(Node node) throws IOException {
     node.limitHeap(HeapGrowthLimit::startForReplica);
     StoreConfig config = node.config();
-    SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT));
+    SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT));
     Path backup = node.backup();
     OtherCatalogs missedState =
         backup == null

@@ -48,6 +48,7 @@ import toystore.frontend.ticket.TicketRoutes;
 import toystore.frontend.ticket.TicketSender;
 import toystore.frontend.token.TokenPoller;
 import toystore.node.Node;
+import toystore.node.SharedProcess;
 import toystore.node.Understudy;
 import toystore.node.access.TokenRegistry;
 import toystore.node.admission.ConnectionLimit;
@@ -83,8 +84,8 @@ public final class FrontendMain {
   private static void assemble(Node node) throws GeneralSecurityException {
     StoreConfig config = node.config();
     Entrance entrance = entrance(config);
-    node.limitHeap(() -> HeapGrowthLimit.startWith(entrance));
-    SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT_TIMEOUT));
+    node.limitHeap(() -> HeapGrowthLimit.startWith(entrance, SharedProcess.isActive()));
+    SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT_TIMEOUT));
     LeaderMetrics leaderMetrics = new LeaderMetrics(node::config, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, leaderMetrics);
     leaderMetrics.show(orders, node.metrics());

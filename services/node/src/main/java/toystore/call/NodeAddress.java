@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.tls.EncryptedSockets;
 
@@ -14,8 +15,10 @@ import toystore.tls.EncryptedSockets;
  * The address of a node's listener.
  *
  * @param encrypted whether connections to the listener use TLS
+ * @param context has the certificate of the caller; null stands for the default of the JVM
  */
-public record NodeAddress(HostLookup host, int port, boolean encrypted) {
+public record NodeAddress(
+    HostLookup host, int port, boolean encrypted, @Nullable SSLContext context) {
   private static final String HTTP = "http://";
   private static final String HTTPS = "https://";
 
@@ -36,7 +39,12 @@ public record NodeAddress(HostLookup host, int port, boolean encrypted) {
     return new NodeAddress(
         new HostLookup(authority.substring(0, colon)),
         Integer.parseInt(authority, colon + 1, authority.length(), 10),
-        encrypted);
+        encrypted,
+        null);
+  }
+
+  NodeAddress with(@Nullable SSLContext own) {
+    return new NodeAddress(host, port, encrypted, own);
   }
 
   /** The index in a URL at which its path begins, or the length of the URL without a path. */
@@ -67,8 +75,8 @@ public record NodeAddress(HostLookup host, int port, boolean encrypted) {
   }
 
   /**
-   * Encrypts a new connection if this address requires it. The certificate of this process comes
-   * from the default context of the JVM. The certificate of the node must be valid for its host.
+   * Encrypts a new connection if this address requires it. The certificate of the node must be
+   * valid for its host.
    *
    * @param timeoutMs how long to wait for each message of the node, in milliseconds
    * @return the encrypted connection, or {@code connection} itself
@@ -79,7 +87,11 @@ public record NodeAddress(HostLookup host, int port, boolean encrypted) {
     }
     try {
       return EncryptedSockets.toHost(
-          SSLContext.getDefault(), connection, host.name(), port, Math.max(1, timeoutMs));
+          context == null ? SSLContext.getDefault() : context,
+          connection,
+          host.name(),
+          port,
+          Math.max(1, timeoutMs));
     } catch (NoSuchAlgorithmException e) {
       throw new IOException("this process has no certificates", e);
     }

@@ -3,6 +3,8 @@ package toystore.call;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import toystore.config.ConfigException;
@@ -11,15 +13,23 @@ import toystore.protocol.api.FailureText;
 import toystore.tls.CertificateFiles;
 import toystore.tls.ProcessCertificate;
 
-/** Gives this process its certificate. */
+/** Gives toyctl, or each node of this process, its certificate. */
 public final class OwnCertificate {
-  private static volatile @Nullable ProcessCertificate current;
+  private record Own(ProcessCertificate certificate, SSLContext context) {}
+
+  private static final Map<String, Own> BY_NAME = new ConcurrentHashMap<>();
 
   private OwnCertificate() {}
 
-  /** The certificate that {@link #use} has read. */
-  public static ProcessCertificate get() {
-    return requireNonNull(current, "this process has no certificate");
+  /** The certificate that was read for this name. */
+  public static ProcessCertificate get(String name) {
+    return requireNonNull(BY_NAME.get(name), "this node has no certificate").certificate();
+  }
+
+  /** The context that presents the certificate of this name, or null if none was read. */
+  public static @Nullable SSLContext context(String name) {
+    Own own = BY_NAME.get(name);
+    return own == null ? null : own.context();
   }
 
   /**
@@ -32,6 +42,15 @@ public final class OwnCertificate {
    * @throws ConfigException if the certificate is missing or invalid
    */
   public static @Nullable ProcessCertificate use(StoreConfig config, String name) {
+    ProcessCertificate certificate = read(config, name);
+    if (certificate != null) {
+      SSLContext.setDefault(requireNonNull(context(name)));
+    }
+    return certificate;
+  }
+
+  /** Like {@link #use}, but leaves the default of the JVM to another node of this process. */
+  public static @Nullable ProcessCertificate read(StoreConfig config, String name) {
     if (!config.security().encrypted()) {
       return null;
     }
@@ -61,8 +80,7 @@ public final class OwnCertificate {
               + config.cluster()
               + "'");
     }
-    SSLContext.setDefault(certificate.context(peer -> true));
-    current = certificate;
+    BY_NAME.put(name, new Own(certificate, certificate.context(peer -> true)));
     return certificate;
   }
 }

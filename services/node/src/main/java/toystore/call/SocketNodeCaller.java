@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.db.log.patience.Patience;
@@ -49,8 +50,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
     final ConnectionPool forMessages;
     final ConnectionPool forHttp;
 
-    Callee(String base) {
-      NodeAddress address = NodeAddress.of(base);
+    Callee(String base, @Nullable SSLContext context) {
+      NodeAddress address = NodeAddress.of(base).with(context);
       this.authority = base.substring(base.lastIndexOf('/') + 1);
       this.forMessages = new ConnectionPool(address, true);
       this.forHttp = new ConnectionPool(address, false);
@@ -68,6 +69,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   }
 
   private final Duration connectTimeout;
+  private final @Nullable SSLContext context;
   private final Patience patience = Patience.ofThisMachine();
   private final Map<String, Callee> callees = new ConcurrentHashMap<>();
   private final Set<PersistentConnection> busy = ConcurrentHashMap.newKeySet();
@@ -81,7 +83,13 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
    *     the host of the other node is down
    */
   public SocketNodeCaller(Duration connectTimeout) {
+    this(connectTimeout, null);
+  }
+
+  /** Creates a caller that presents the certificate in this context, or the default one if null. */
+  public SocketNodeCaller(Duration connectTimeout, @Nullable SSLContext context) {
     this.connectTimeout = connectTimeout;
+    this.context = context;
     guard =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("call-guard").factory());
@@ -145,7 +153,8 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
       throws IOException {
     Deadline deadline = Deadline.in(timeout);
     int pathStart = NodeAddress.endOfAuthority(url);
-    Callee callee = callees.computeIfAbsent(url.substring(0, pathStart), Callee::new);
+    Callee callee =
+        callees.computeIfAbsent(url.substring(0, pathStart), base -> new Callee(base, context));
     String path = url.substring(pathStart);
     byte[] request =
         body == null

@@ -5,18 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The options of the Java virtual machines (JVMs) in which nodes run. A profile file contains the
  * options for one kind of machine. The settings {@code jvm.*} add further options.
  */
 public final class JvmProfile {
+  /** The system property with the front end's part of a shared heap, in bytes. */
+  public static final String FRONT_END_HEAP = "toyctl.front-end-heap";
+
   private static final String SMALL = "small";
   private static final String STANDARD = "standard";
 
@@ -34,7 +37,7 @@ public final class JvmProfile {
   private final JvmSettings added;
 
   /** The keys of a profile file. */
-  record Options(String common, String catalog, String order, String frontend) {}
+  record Options(String common, String catalog, String order, String frontend, String shared) {}
 
   private JvmProfile(String name, Options options, JvmSettings added) {
     this.name = name;
@@ -101,11 +104,27 @@ public final class JvmProfile {
    * settings follow options in the profile, and options for one role follow options for all roles.
    */
   public List<String> options(Role role) {
+    return split(List.of(options.common(), ofRole(role), added.common(), addedTo(role)));
+  }
+
+  /**
+   * The JVM options for a process that has a node for each element of the list. Its heap is as
+   * large as the heaps of these nodes together.
+   */
+  public List<String> sharedOptions(List<Role> roles) {
+    List<String> texts =
+        new ArrayList<>(List.of(options.common(), options.shared(), added.common()));
+    roles.stream().distinct().sorted().map(this::addedTo).forEach(texts::add);
+    texts.add("-Xmx" + roles.stream().mapToLong(this::maxHeapBytes).sum());
+    if (roles.contains(Role.FRONTEND)) {
+      texts.add("-D" + FRONT_END_HEAP + "=" + maxHeapBytes(Role.FRONTEND));
+    }
+    return split(texts);
+  }
+
+  private static List<String> split(List<String> texts) {
     List<String> all =
-        Stream.of(options.common(), ofRole(role), added.common(), addedTo(role))
-            .flatMap(BLANKS::splitAsStream)
-            .filter(option -> !option.isEmpty())
-            .toList();
+        texts.stream().flatMap(BLANKS::splitAsStream).filter(option -> !option.isEmpty()).toList();
     // A JVM refuses to start with two garbage collectors, so only the last one remains.
     List<String> collectors = all.stream().filter(COLLECTOR).toList();
     return all.stream()

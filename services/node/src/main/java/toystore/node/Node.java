@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.call.OwnCertificate;
+import toystore.call.SocketNodeCaller;
 import toystore.config.ConfigException;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
@@ -24,7 +25,6 @@ import toystore.config.RememberedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology;
-import toystore.config.logs.OutputRotation;
 import toystore.node.access.ListenerEncryption;
 import toystore.node.failure.StartRefusedException;
 import toystore.node.heap.HeapGrowthLimit;
@@ -47,6 +47,7 @@ public final class Node {
   /** The maximum time for reporting why the node halts. */
   private static final Duration MAX_REPORT_TIME = Duration.ofSeconds(2);
 
+  private static final Duration EARLIER_FAILURE_TIME = MAX_REPORT_TIME.multipliedBy(2);
   private static final Duration LISTENER_CHECK_INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofMinutes(1);
@@ -63,6 +64,7 @@ public final class Node {
   private final PrometheusMeterRegistry metrics;
   private final long startedNanos = System.nanoTime();
   private final ShutdownSequence shutdown = new ShutdownSequence();
+  private final NodeOutput output = NodeOutput.current();
   private final Assembly assembly;
   private @Nullable Understudy understudy;
 
@@ -92,7 +94,7 @@ public final class Node {
     this.metrics = ProcessMetrics.registry();
     this.nodeList =
         new NodeListMonitor(arguments.data(), lastChange, arguments.config(), config, this::adopt);
-    this.poller = new NodeChangesPoller(self.host(), this::config, nodeList);
+    this.poller = new NodeChangesPoller(self.host(), this::config, nodeList, this::newCaller);
   }
 
   /**
@@ -104,9 +106,11 @@ public final class Node {
     Node node = null;
     try {
       node = create(NodeArguments.parse(args), role, assembly);
-      Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(node::stop));
+      SharedProcess.stopAtExit(node);
       node.assemble();
-      ProcessMetrics.bindTo(node.metrics);
+      if (SharedProcess.isFirst(node.name())) {
+        ProcessMetrics.bindTo(node.metrics);
+      }
       ProcessMetrics.bindCertificate(node.metrics, node.certificate);
       LOG.log(
           Level.INFO,
@@ -127,7 +131,8 @@ public final class Node {
    * Prints why the start failed, and halts the process. The parts of the node are not closed,
    * because some of them may be incomplete.
    */
-  private static void abortStart(@Nullable Node node, int code, Throwable e) {
+  static void abortStart(@Nullable Node node, int code, Throwable e) {
+    ProcessExit.yieldToEarlierFailure(EARLIER_FAILURE_TIME);
     ProcessExit.print(ProcessExit.describe(e));
     if (node == null || node.shutdown.begin()) {
       Runtime.getRuntime().halt(code);
@@ -153,10 +158,13 @@ public final class Node {
     InetAddress address = ListenerAddresses.resolve(self.host());
     ListenerAddresses.requireReachable(config, self, address);
     ListenerEncryption.require(config, self, address);
-    OutputRotation.start(config.logs());
+    NodeOutput.current().limit(config.logs());
     config.warnings().forEach(warning -> LOG.log(Level.WARNING, warning));
     Path directory = arguments.data().resolve(self.name());
-    ProcessCertificate certificate = OwnCertificate.use(config, self.name());
+    ProcessCertificate certificate =
+        SharedProcess.isFirst(self.name())
+            ? OwnCertificate.use(config, self.name())
+            : OwnCertificate.read(config, self.name());
     if (certificate != null) {
       certificate.watch(CERTIFICATE_CHECK_INTERVAL);
     }
@@ -220,15 +228,26 @@ public final class Node {
   private void adopt(StoreConfig changed) {
     if (changed.topology().changes().lost().contains(name())) {
       // An orderly stop would still sell to the clients that wait.
+      output.adopt();
       ProcessExit.print(NodeChanges.LEFT_BEHIND);
       Runtime.getRuntime().halt(ProcessExit.USAGE);
     }
     config = changed;
     nodeListeners.forEach(Runnable::run);
     if (changed.topology().changes().removes(name())) {
-      ProcessExit.print(name() + " was removed from the store");
       // The stop waits for requests, and this thread may be serving one.
-      Thread.ofPlatform().name("removed").start(() -> System.exit(0));
+      Thread.ofPlatform().name("removed").start(this::leave);
+    }
+  }
+
+  private void leave() {
+    String reason = name() + " was removed from the store";
+    if (SharedProcess.isActive()) {
+      LOG.log(Level.INFO, reason);
+      SharedProcess.remove(this);
+    } else {
+      ProcessExit.print(reason);
+      System.exit(0);
     }
   }
 
@@ -261,9 +280,14 @@ public final class Node {
     return self.name();
   }
 
-  /** Keeps the heap of the process small. A copy for a rehearsal leaves that to the real node. */
+  /** Creates a caller that presents the certificate of this node. */
+  public SocketNodeCaller newCaller(Duration connectTimeout) {
+    return new SocketNodeCaller(connectTimeout, OwnCertificate.context(name()));
+  }
+
+  /** Keeps the heap small, if this is the first node of the process and no copy for a rehearsal. */
   public void limitHeap(Supplier<HeapGrowthLimit> limit) {
-    if (endCopy == null) {
+    if (endCopy == null && SharedProcess.isFirst(name())) {
       onStop("heap limit", limit.get());
     }
   }
@@ -359,6 +383,7 @@ public final class Node {
 
   void stop() {
     if (shutdown.begin()) {
+      output.adopt();
       LOG.log(Level.INFO, "{0} stops", self.name());
       shutdown.closeAll();
     }
@@ -380,6 +405,8 @@ public final class Node {
       endCopy.run();
       return;
     }
+    ProcessExit.yieldToEarlierFailure(EARLIER_FAILURE_TIME);
+    output.adopt();
     // The node must also halt if its disk hangs, and the log of this node may be on the same disk.
     ProcessExit.runWithin(
         MAX_REPORT_TIME,

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import toystore.call.NodeCaller;
 import toystore.call.SocketNodeCaller;
@@ -35,15 +36,21 @@ final class NodeChangesPoller implements AutoCloseable {
   private final String host;
   private final Supplier<StoreConfig> settings;
   private final NodeListMonitor list;
+  private final Function<Duration, SocketNodeCaller> callers;
   private final Thread thread;
   private final Set<String> silent = ConcurrentHashMap.newKeySet();
   private final Map<String, String> refusals = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
-  NodeChangesPoller(String host, Supplier<StoreConfig> settings, NodeListMonitor list) {
+  NodeChangesPoller(
+      String host,
+      Supplier<StoreConfig> settings,
+      NodeListMonitor list,
+      Function<Duration, SocketNodeCaller> callers) {
     this.host = host;
     this.settings = settings;
     this.list = list;
+    this.callers = callers;
     this.thread = Thread.ofVirtual().name("node-changes").unstarted(this::run);
   }
 
@@ -72,7 +79,7 @@ final class NodeChangesPoller implements AutoCloseable {
         firstRound.complete(null);
         Thread.sleep(INTERVAL);
       }
-      try (SocketNodeCaller caller = new SocketNodeCaller(TIMEOUT)) {
+      try (SocketNodeCaller caller = callers.apply(TIMEOUT)) {
         askAll(caller, sources());
         firstRound.complete(null);
         while (true) {

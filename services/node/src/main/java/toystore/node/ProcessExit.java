@@ -9,7 +9,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
 import toystore.protocol.api.FailureText;
 
 /**
@@ -24,22 +27,34 @@ final class ProcessExit {
 
   private static final String PREFIX = "toystore: ";
 
-  /**
-   * The environment variable that contains the path of a file to which the reason is also written.
-   */
-  private static final String END_FILE = "TOYCTL_END_FILE";
+  private static final AtomicBoolean ENDING = new AtomicBoolean();
 
   private static final System.Logger LOG = System.getLogger(ProcessExit.class.getName());
 
   private ProcessExit() {}
 
-  /** Prints to standard error why the process ends. */
+  /** Prints to the log of the current node why the process ends. */
   static void print(String reason) {
-    System.err.println(PREFIX + reason);
-    System.err.flush();
-    String file = System.getenv(END_FILE);
+    NodeOutput output = NodeOutput.current();
+    output.write(PREFIX + reason + "\n");
+    Path file = output.endFile();
     if (file != null) {
-      repeat(Path.of(file), PREFIX + reason);
+      repeat(file, PREFIX + reason);
+    }
+  }
+
+  /**
+   * In a shared process, one failure can cause another in a further node. Only the first caller
+   * returns at once, and ends the process with its reason. A later one returns after the limit, in
+   * case the report of the first one hangs.
+   */
+  static void yieldToEarlierFailure(Duration limit) {
+    if (SharedProcess.isActive() && ENDING.getAndSet(true)) {
+      Deadline deadline = Deadline.in(limit);
+      while (!deadline.passed()) {
+        var _ = Thread.interrupted();
+        LockSupport.parkNanos(deadline.left().toNanos());
+      }
     }
   }
 

@@ -1,6 +1,5 @@
 package toystore.node;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.logging.ErrorManager;
@@ -9,8 +8,8 @@ import java.util.logging.LogRecord;
 import toystore.config.logs.RepeatedWarnings;
 
 /**
- * Writes the log of a node to standard error. {@code config/logging.properties} names this class.
- * The handlers of the JDK would delay each start, because they load the data of the locale.
+ * Writes the log of a node to its {@link NodeOutput}. {@code config/logging.properties} names this
+ * class. The handlers of the JDK would delay each start, because they load the data of the locale.
  */
 public final class StandardErrorHandler extends Handler {
   private final LogEntryFormatter formatter = new LogEntryFormatter();
@@ -36,9 +35,7 @@ public final class StandardErrorHandler extends Handler {
         String count = " (" + leftOut.getAsLong() + " similar warnings before it were left out)";
         text = text.replaceFirst("\n", count + "\n");
       }
-      // toyctl reads logs as UTF-8, whatever the locale of the node is.
-      System.err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
-      flush();
+      NodeOutput.current().write(text);
     } catch (RuntimeException e) {
       // The code that logs must continue, for example if the text of an exception cannot be read.
       reportError(null, e, ErrorManager.FORMAT_FAILURE);

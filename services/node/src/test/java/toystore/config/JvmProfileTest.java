@@ -3,6 +3,7 @@ package toystore.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.DisplayName;
@@ -48,6 +49,21 @@ class JvmProfileTest {
         .containsSubsequence("-Xmx160m", "-Xmx100m", "-Da=b")
         .doesNotContain("-Xmx544m");
     assertThat(profile.options(Role.FRONTEND)).contains("-Xmx544m").doesNotContain("-Da=b");
+  }
+
+  @Test
+  @DisplayName("A shared process has the heaps and the added options of all its nodes")
+  void sharedProcessHasAllHeaps() {
+    JvmProfile profile =
+        JvmProfile.of(
+            settings(Map.of("TOYSTORE_JVM_FRONTEND", "-Xmx3g", "TOYSTORE_JVM_ORDER", "-Da=b")), 2);
+
+    assertThat(profile.sharedOptions(List.of(Role.FRONTEND, Role.ORDER, Role.ORDER)))
+        .containsOnlyOnce("-Da=b")
+        .doesNotContain("-Xmn24m")
+        .endsWith(
+            "-Xmx" + ((3_072L + 2 * 160) << 20),
+            "-D" + JvmProfile.FRONT_END_HEAP + "=" + (3L << 30));
   }
 
   @Test

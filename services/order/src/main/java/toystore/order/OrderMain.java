@@ -100,7 +100,7 @@ public final class OrderMain {
   private static void assemble(Node node) {
     node.limitHeap(HeapGrowthLimit::startForReplica);
     StoreConfig config = node.config();
-    SocketNodeCaller caller = node.onStop("caller", new SocketNodeCaller(CONNECT));
+    SocketNodeCaller caller = node.onStop("caller", node.newCaller(CONNECT));
     PeerReader peers = new PeerReader(caller, node::config);
     Path backup = node.backup();
     MissedStateFetcher.Source<OrderPage.Key, OrderPage> missedOrders =

@@ -19,7 +19,7 @@ import toystore.toyctl.cluster.ExitCode;
           + " Runs a small store under load for a minute or two.",
       "Run this command once before a store sells: the first start of a clone makes only the short"
           + " training, and an unpacked archive has no caches. With --config, it also creates the"
-          + " caches for the engine in this file. Running nodes use the new caches after their next start."
+          + " caches for the engine in this file, and for jvm.one-process. Running nodes use the new caches after their next start."
     })
 final class TrainCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -48,6 +48,9 @@ final class TrainCommand implements Callable<Integer> {
           context.configFile() == null ? Engine.BUILTIN : context.settings().replication().engine();
       if (engine != Engine.BUILTIN) {
         AotCacheTraining.runLong(context.distribution(), engine);
+      }
+      if (context.configFile() != null && context.settings().jvm().oneProcess()) {
+        AotCacheTraining.runShared(context.distribution(), engine);
       }
     }
     context.output().say("created the start-up caches");

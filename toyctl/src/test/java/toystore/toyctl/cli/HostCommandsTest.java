@@ -94,6 +94,7 @@ class HostCommandsTest {
     assertThat(config.catalog().restockTo()).isZero();
     assertThat(config.replication().engine()).isEqualTo(Engine.BUILTIN);
     assertThat(config.cache().lease().toMillis()).isEqualTo(1_000);
+    assertThat(config.jvm().oneProcess()).isTrue();
     assertThat(SettingsChecks.conflicts(config)).isEmpty();
   }
 

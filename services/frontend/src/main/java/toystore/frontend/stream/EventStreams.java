@@ -31,6 +31,7 @@ import toystore.frontend.stream.OpenStream.Silence;
 import toystore.frontend.stream.StreamRequest.Topic;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.admission.Bulkhead;
+import toystore.node.admission.HeapShare;
 import toystore.node.http.ApiResponses;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.Restore;
@@ -126,7 +127,7 @@ public final class EventStreams implements AutoCloseable {
         new Limits(
             maxStreams,
             1 << 20,
-            Runtime.getRuntime().maxMemory() / HEAP_PART,
+            HeapShare.ofClients() / HEAP_PART,
             MAX_MEMORY_WAIT,
             Duration.ofSeconds(10)),
         UnaryOperator.identity());

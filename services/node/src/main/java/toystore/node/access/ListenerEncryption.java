@@ -1,10 +1,10 @@
 package toystore.node.access;
 
+import static java.util.Objects.requireNonNull;
+
 import io.helidon.common.tls.Tls;
 import io.helidon.common.tls.TlsClientAuth;
 import java.net.InetAddress;
-import java.security.NoSuchAlgorithmException;
-import javax.net.ssl.SSLContext;
 import toystore.call.OwnCertificate;
 import toystore.config.ConfigException;
 import toystore.config.StoreConfig;
@@ -39,27 +39,21 @@ public final class ListenerEncryption {
    * @param openToClients whether also clients without a certificate may connect; they then need an
    *     access token for most requests
    */
-  public static Tls of(StoreConfig config, boolean openToClients) {
+  public static Tls of(StoreConfig config, Topology.Node node, boolean openToClients) {
     if (!config.security().encrypted()) {
       return Tls.builder().enabled(false).build();
     }
     return Tls.builder()
         .sslContext(
             openToClients
-                ? new PublicTls(OwnCertificate.get(), PublicTls.nativeProvider(), System::nanoTime)
+                ? new PublicTls(
+                        OwnCertificate.get(node.name()),
+                        PublicTls.nativeProvider(),
+                        System::nanoTime)
                     .context()
-                : context())
+                : requireNonNull(OwnCertificate.context(node.name())))
         .addEnabledProtocol(ProcessCertificate.PROTOCOL)
         .clientAuth(openToClients ? TlsClientAuth.OPTIONAL : TlsClientAuth.REQUIRED)
         .build();
-  }
-
-  /** The context with the certificate of this process. */
-  private static SSLContext context() {
-    try {
-      return SSLContext.getDefault();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this process has no certificate", e);
-    }
   }
 }

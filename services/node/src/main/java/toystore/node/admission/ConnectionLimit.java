@@ -36,7 +36,7 @@ public final class ConnectionLimit {
    */
   public static int ofThisProcess(boolean encrypted) {
     long byHeap =
-        (Runtime.getRuntime().maxMemory() - HEAP_WITHOUT_CONNECTIONS)
+        (HeapShare.ofClients() - HEAP_WITHOUT_CONNECTIONS)
             / (encrypted ? HEAP_PER_ENCRYPTED_CONNECTION : HEAP_PER_CONNECTION);
     long byFiles =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system

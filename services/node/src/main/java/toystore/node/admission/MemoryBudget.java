@@ -18,8 +18,17 @@ public final class MemoryBudget {
   /** Longer data leaves a quarter of the budget to the rest. */
   private static final int MEDIUM_BYTES = 64 << 10;
 
-  /** For messages and request bodies. */
+  private static final int HEAP_PART = 16;
+
+  /** For request bodies. */
   public static final MemoryBudget RECEIVING = new MemoryBudget();
+
+  /**
+   * For messages of nodes. It is {@link #RECEIVING}, unless replicas share the heap with a front
+   * end, whose slow clients must not keep messages from them.
+   */
+  public static final MemoryBudget MESSAGES =
+      ofMessages(Runtime.getRuntime().maxMemory() - HeapShare.ofClients());
 
   /** For answers to clients. */
   public static final MemoryBudget SENDING = new MemoryBudget();
@@ -28,11 +37,15 @@ public final class MemoryBudget {
   private long used;
 
   public MemoryBudget() {
-    this(Runtime.getRuntime().maxMemory() / 16);
+    this(HeapShare.ofClients() / HEAP_PART);
   }
 
   MemoryBudget(long maxBytes) {
     this.maxBytes = maxBytes;
+  }
+
+  private static MemoryBudget ofMessages(long heapOfReplicas) {
+    return heapOfReplicas > 0 ? new MemoryBudget(heapOfReplicas / HEAP_PART) : RECEIVING;
   }
 
   /**

@@ -60,11 +60,13 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * collector than the serial one, the check does nothing.
    *
    * <p>During a rush at this entrance, the heap is large instead ({@link RushHeap}).
+   *
+   * @param withReplicas whether replicas share the process; see {@link #startForReplica}
    */
-  public static HeapGrowthLimit startWith(Entrance entrance) {
+  public static HeapGrowthLimit startWith(Entrance entrance, boolean withReplicas) {
     boolean serial = OLD_GENERATION.isPresent();
     RushHeap rush = new RushHeap(() -> serial && entrance.isBusy(), RushHeap::grow, System::gc);
-    HeapGrowthLimit limit = start(() -> 0, rush::check);
+    HeapGrowthLimit limit = start(withReplicas ? collections() : () -> 0, rush::check);
     entrance.whenRushBegins(() -> limit.timer.execute(rush::check));
     return limit;
   }
@@ -74,10 +76,12 @@ public final class HeapGrowthLimit implements AutoCloseable {
    * saturated cores, a full collection can stop a replica for as long as an election timeout.
    */
   public static HeapGrowthLimit startForReplica() {
+    return start(collections(), () -> false);
+  }
+
+  private static LongSupplier collections() {
     List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-    return start(
-        () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum(),
-        () -> false);
+    return () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum();
   }
 
   private static HeapGrowthLimit start(LongSupplier collections, BooleanSupplier rush) {

@@ -139,7 +139,7 @@ public final class NodeServer implements AutoCloseable {
                     .name(OBSERVE)
                     .address(address)
                     .port(config.observePort(node))
-                    .tls(ListenerEncryption.of(config, false))
+                    .tls(ListenerEncryption.of(config, node, false))
                     .maxTcpConnections(
                         ConnectionLimit.OF_OBSERVE_LISTENER + LimitedConnections.MARGIN)
                     .idleConnectionTimeout(maxIdle)
@@ -207,7 +207,7 @@ public final class NodeServer implements AutoCloseable {
         .protocolsDiscoverServices(false)
         .address(address)
         .port(config.httpPort(node))
-        .tls(ListenerEncryption.of(config, openToClients))
+        .tls(ListenerEncryption.of(config, node, openToClients))
         .connectionOptions(openToClients ? PacedAccepts.of(options) : options)
         .maxPayloadSize(MAX_BODY_BYTES)
         .shutdownGracePeriod(GRACE)
@@ -232,7 +232,7 @@ public final class NodeServer implements AutoCloseable {
    * parts. The registry becomes the global registry of the process, because Helidon uses the global
    * registry in some places, for example for the mappers of parameters.
    */
-  private static ServiceRegistry emptyRegistry() {
+  private static synchronized ServiceRegistry emptyRegistry() {
     // Without this system property, Helidon would read the manifests of all jars to log their
     // features.
     System.setProperty("io.helidon.metadata.mode", MetadataDiscovery.Mode.NONE.name());

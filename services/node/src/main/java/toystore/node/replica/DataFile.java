@@ -20,6 +20,7 @@ import toystore.db.storage.OpeningRecord;
 import toystore.db.storage.Quarantine;
 import toystore.db.storage.StorageException;
 import toystore.db.storage.WriteBehind;
+import toystore.node.SharedProcess;
 
 /**
  * The H2 file of a node, and the state that is loaded from the file. The node can find damage when
@@ -127,7 +128,11 @@ final class DataFile<S extends ReplicatedState> {
                 + ": the last process that opened this file ended because a damaged length in the"
                 + " file needed more memory than the heap had");
       }
-      openingRecord.begin();
+      // In a shared process, the file of another node could cause the heap dump. The supervisor
+      // separates the nodes after such an end, and the damaged one then finds out by itself.
+      if (!SharedProcess.isActive()) {
+        openingRecord.begin();
+      }
       opening = true;
     } catch (IOException e) {
       throw new StorageException("cannot write the opening record of " + path(), e);

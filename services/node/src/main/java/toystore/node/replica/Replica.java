@@ -136,7 +136,7 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     }
 
     Path raft = node.directory().resolve(LOG_DIRECTORY);
-    try (SocketNodeCaller caller = new SocketNodeCaller(CONNECT_TIMEOUT)) {
+    try (SocketNodeCaller caller = node.newCaller(CONNECT_TIMEOUT)) {
       LogGroup members =
           task == null
               ? group.log()

@@ -141,13 +141,13 @@ final class IncomingConnection implements ServerConnection, InterruptableTask<Vo
   }
 
   private void answerLong(DataReader in, int length) throws IOException {
-    if (!MemoryBudget.RECEIVING.tryReserve(length)) {
+    if (!MemoryBudget.MESSAGES.tryReserve(length)) {
       throw new CloseConnectionException("no memory for a message of " + length + " bytes");
     }
     try {
       answer(in.readBytes(length));
     } finally {
-      MemoryBudget.RECEIVING.release(length);
+      MemoryBudget.MESSAGES.release(length);
     }
   }
 

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import toystore.client.StoreAccess;
@@ -61,9 +63,26 @@ final class DeployedStore {
             "--hosts=" + String.join(",", hosts.address(1), hosts.address(2), hosts.address(3)),
             "--engine=" + engine)
         .succeeded();
-    shell(1, "echo 'port-base: %d' >>'%s'".formatted(hosts.portBase(), settings));
+    addSetting("port-base: " + hosts.portBase());
     on(1, program, "certs", "init").succeeded();
     shell(1, "cp '%s' '%s'".formatted(hosts.directory().resolve("certificates/ca.pem"), temp));
+  }
+
+  /** Adds a line to the settings of the first host, from which the others get theirs. */
+  void addSetting(String line) throws IOException, InterruptedException {
+    shell(1, "echo '%s' >>'%s'".formatted(line, settings));
+  }
+
+  /** The processes of these nodes. */
+  Set<Long> pids(int host, List<String> nodes) {
+    return on(host, "status", "-o", "json")
+        .succeeded()
+        .json()
+        .get("nodes")
+        .valueStream()
+        .filter(node -> nodes.contains(node.get("node").asText()))
+        .map(node -> node.get("pid").asLong())
+        .collect(Collectors.toSet());
   }
 
   private void shell(int host, String script) throws IOException, InterruptedException {

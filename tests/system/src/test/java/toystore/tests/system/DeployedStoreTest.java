@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +86,13 @@ class DeployedStoreTest {
   @DisplayName("Clients with two addresses see no error in 30 silent losses of the leaders' host")
   void survivesSilentLosses(String engine) throws Exception {
     OwnNetwork.run(SilentLosses.class, engine, temp);
+  }
+
+  @Test
+  @Tag("long")
+  @DisplayName("Hosts with one process each sell while the leaders' host is killed, and restarted")
+  void sellsWithOneProcessForEachHost() throws Exception {
+    OwnNetwork.run(SharedProcesses.class, "ratis", temp);
   }
 
   /** Reads the product, so that it is cached, and buys it. Two units go through a checkout. */
@@ -266,6 +275,43 @@ class DeployedStoreTest {
         }
         assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
         store.verify(3, buyers.finish().size() + 2);
+      }
+    }
+  }
+
+  static final class SharedProcesses implements OwnNetwork.Scenario {
+    private static final List<String> THIRD = List.of("catalog-3", "order-3", "frontend-3");
+
+    private static String[] onThird(String... command) {
+      return Stream.concat(Stream.of(command), THIRD.stream()).toArray(String[]::new);
+    }
+
+    @Override
+    public void run(DeployedStore store) throws Exception {
+      Path present = store.hosts.program();
+      store.configure(present);
+      store.addSetting("jvm: {one-process: true}");
+      String secret = store.createToken(1, present, "shop");
+      store.start(present);
+      store.awaitLeadersOnThirdHost();
+      try (ToyStore client = store.client(secret, 3, 1);
+          Buyers buyers = new Buyers(shop(client, true), TUX, 4, PAUSE)) {
+        store.finishStep(buyers, "first purchases");
+        Set<Long> killed = store.pids(3, THIRD);
+        assertThat(killed).hasSize(1);
+        store.on(3, onThird("stop", "--kill")).succeeded();
+        store.finishStep(buyers, "kill of the leaders' host");
+
+        // These two processes become one again in the restart.
+        store.on(3, "start", "order-3").succeeded();
+        store.on(3, onThird("start", "--wait-timeout=300")).succeeded();
+        store.awaitLeadersOnThirdHost();
+        assertThat(store.pids(3, THIRD)).hasSize(2).doesNotContainAnyElementsOf(killed);
+        store.on(3, onThird("restart", "--rolling", "--wait-timeout=300")).succeeded();
+        store.finishStep(buyers, "return and rolling restart of that host");
+        store.awaitLeadersOnThirdHost();
+        assertThat(store.pids(3, THIRD)).hasSize(1);
+        store.verify(3, buyers.finish().size());
       }
     }
   }

@@ -72,6 +72,7 @@ class OneServerTest {
           .doesNotContain("keep the user", "disk of the store");
       visitorsHaveOnlyTheirTokens(servers);
       nodeUsesItsRenewedCertificate(servers);
+      nodesShareAProcess(servers);
       buy(servers, "one", 0);
 
       var _ =
@@ -79,6 +80,7 @@ class OneServerTest {
               "one",
               "kill -9 $(python3 -c \"import json; print(json.load(open('data/run/order-1.json'))['pid'])\")");
       buy(servers, "one", 1);
+      nodesShareAProcess(servers);
 
       var _ = servers.run("one", "systemctl start toystore-backup");
       buy(servers, "one", 2);
@@ -93,6 +95,14 @@ class OneServerTest {
           .endsWith(" 000");
       newServerTakesOver(servers);
     }
+  }
+
+  private static void nodesShareAProcess(RentedServers servers) {
+    assertThat(servers.run("one", "bin/toyctl stop order-1 2>&1 || true"))
+        .contains("shares its process with catalog, frontend");
+    assertThat(servers.run("one", "bin/toyctl logs order-1"))
+        .contains("order-1 started")
+        .doesNotContain("catalog started");
   }
 
   private static void visitorsHaveOnlyTheirTokens(RentedServers servers) {

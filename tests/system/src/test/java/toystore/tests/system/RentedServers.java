@@ -99,7 +99,9 @@ final class RentedServers implements AutoCloseable {
         host,
         commands
             .replaceAll("(?m)^apt-get .*", "")
-            .replace("bin/toyctl train", Files.exists(caches) ? "cp -a '" + caches + "' aot" : "")
+            .replace(
+                "bin/toyctl --config store.yaml train",
+                Files.exists(caches) ? "cp -a '" + caches + "' aot" : "")
             .replace(SITE, LOCAL_CADDY + SITE)
             .replace(" up ", " up --wait-timeout 300 ")
             .replace("bin/toyctl ", "bin/toyctl --timeout 60 "));

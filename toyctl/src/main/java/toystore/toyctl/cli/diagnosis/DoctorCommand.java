@@ -51,7 +51,7 @@ public final class DoctorCommand implements Callable<Integer> {
             inspection.report().wrongClocks().lines().toList(),
             inspection.report().comparedClocks()));
     findings.add(settings(SettingsChecks.differences(config, inspection.running())));
-    findings.add(caches(config.replication().engine()));
+    findings.add(caches(config));
     findings.addAll(inspection.certificates());
     if (config.security().encrypted() && inspection.certificates().isEmpty()) {
       findings.add(
@@ -66,16 +66,23 @@ public final class DoctorCommand implements Callable<Integer> {
         : ExitCode.OK;
   }
 
-  private Finding caches(Engine engine) {
-    AotCaches caches = context.distribution().aotCaches(engine);
+  private Finding caches(StoreConfig config) {
+    Engine engine = config.replication().engine();
+    boolean shared = config.jvm().oneProcess();
+    AotCaches caches =
+        shared
+            ? context.distribution().sharedAotCaches(engine)
+            : context.distribution().aotCaches(engine);
     if (caches.haveProfiles()) {
       return new Finding(CACHES, Finding.Result.OK, "trained under load");
     }
     String lack =
         caches.areCurrent()
             ? "they were made without load, so nodes reach their full speed later"
-            : "none fit the engine " + EngineChange.name(engine) + ", so nodes start slowly";
-    String train = engine == Engine.BUILTIN ? "train" : "--config FILE train";
+            : "none fit "
+                + (shared ? "jvm.one-process" : "the engine " + EngineChange.name(engine))
+                + ", so nodes start slowly";
+    String train = engine == Engine.BUILTIN && !shared ? "train" : "--config FILE train";
     return new Finding(
         CACHES,
         Finding.Result.WARNING,

@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,6 +46,7 @@ public final class TopCommand implements Callable<Integer> {
 
   /**
    * The load of one node. A value is null if the node does not run on this host, or has no orders.
+   * A shared process counts only for one of its nodes.
    *
    * @param cpuPercent 100 for one busy core
    */
@@ -77,12 +80,15 @@ public final class TopCommand implements Callable<Integer> {
   }
 
   private List<Load> measure(StatusReport report, Map<String, Sample> samples) {
-    return report.nodes().stream().map(view -> load(view, samples)).toList();
+    Set<ProcessHandle> shown = new HashSet<>();
+    return report.nodes().stream().map(view -> load(view, samples, shown)).toList();
   }
 
-  private Load load(StatusReport.NodeView view, Map<String, Sample> samples) {
+  private Load load(
+      StatusReport.NodeView view, Map<String, Sample> samples, Set<ProcessHandle> shown) {
     // The pid of a node of another host can belong to any process of this one.
-    ProcessHandle process = new RunFiles(context.dataDirectory()).process(view.node()).orElse(null);
+    ProcessHandle process =
+        new RunFiles(context.dataDirectory()).process(view.node()).filter(shown::add).orElse(null);
     Sample now =
         new Sample(
             System.nanoTime(),

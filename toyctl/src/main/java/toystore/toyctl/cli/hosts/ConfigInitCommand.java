@@ -49,7 +49,7 @@ public final class ConfigInitCommand implements Callable<Integer> {
   @Option(
       names = "--one-server",
       description =
-          "The smallest store for real sales: one order replica, one catalog and one front end,"
+          "The smallest store for real sales: one order replica, one catalog and one front end in one process,"
               + " with certificates and tokens. It listens on 127.0.0.1, unless --hosts names one"
               + " other address.")
   private boolean oneServer;
@@ -211,20 +211,24 @@ public final class ConfigInitCommand implements Callable<Integer> {
               # After the loss of a host, purchases wait for an election and for one lease.
               lease: 300ms
             """;
+    String jvm =
+        oneServer
+            ? "jvm:\n  # frontend: -Xmx3g\n  one-process: true"
+            : "# jvm:\n#   frontend: -Xmx3g";
     return """
     %s
     nodes:
     %s
     # Each connection of a buyer counts as 240 kB of the heap of a front end. The default heap has room
     # for 2,000 to 4,000 connections, and the following one for 12,000.
-    # jvm:
-    #   frontend: -Xmx3g
+    %s
 
     security:
       # The directory has the same path on all hosts.
       certificates: '%s'
     """
-        .formatted(lease, nodes, path.resolveSibling("certificates").toString().replace("'", "''"));
+        .formatted(
+            lease, nodes, jvm, path.resolveSibling("certificates").toString().replace("'", "''"));
   }
 
   private static String node(String role, int id, String suffix, String host, int portOffset) {

@@ -66,11 +66,15 @@ public final class HealCommand implements Callable<Integer> {
       if (!renamed.isEmpty()) {
         context.output().warn("damaged files were kept as " + String.join(", ", renamed));
       }
+      // The other nodes of a shared process have ended with the damaged one.
+      boolean shared = config.jvm().oneProcess();
       if (config.nodes(wanted.role()).size() == 1) {
         context
             .output()
             .warn("no other replica has the data of " + node + ", so its last changes may be lost");
-        context.output().hint("toyctl verify");
+        context.output().hint(shared ? "toyctl up && toyctl verify" : "toyctl verify");
+      } else if (shared) {
+        context.output().hint("toyctl up");
       }
       context.output().outcome(new StartCommand.Nodes(List.of(healed)), healed::text);
     } catch (InterruptedException e) {

@@ -89,8 +89,9 @@ public final class RestartCommand implements Callable<Integer> {
   private List<ReadyNode> restart(Cluster cluster, List<Node> wanted)
       throws IOException, InterruptedException {
     List<ReadyNode> ready = new ArrayList<>();
-    for (Node node : wanted) {
-      ready.add(cluster.restart(node, context.timeout(), wait.limit(), context.output()::progress));
+    for (List<Node> unit : cluster.restartUnits(wanted)) {
+      ready.addAll(
+          cluster.restart(unit, context.timeout(), wait.limit(), context.output()::progress));
     }
     return ready;
   }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
@@ -70,7 +71,10 @@ public final class AotCacheTraining {
       """;
 
   private final Distribution distribution;
+
+  /** Whether this training makes the caches that every store uses. */
   private final boolean builtin;
+
   private final @Nullable TrainingLoad load;
   private final StoreConfig config;
   private final Path settings;
@@ -84,49 +88,64 @@ public final class AotCacheTraining {
   private AotCacheTraining(
       Distribution distribution,
       Engine engine,
+      boolean shared,
       @Nullable TrainingLoad load,
       Path directory,
       ApiHttpClient http)
       throws IOException {
     this.distribution = distribution;
-    this.builtin = engine == Engine.BUILTIN;
+    this.builtin = engine == Engine.BUILTIN && !shared;
     this.load = load;
     this.settings =
         Files.writeString(
             directory.resolve("training.yaml"),
             SETTINGS
-                + (load == null ? "" : MORE_REPLICAS)
-                + engineSettings(engine, directory.resolve("certificates")),
+                + (load == null || (shared && engine == Engine.BUILTIN) ? "" : MORE_REPLICAS)
+                + engineSettings(engine, shared, directory.resolve("certificates")),
             UTF_8);
     this.config = NodePorts.withFreePorts(StoreConfig.loadOnly(settings));
     this.data = directory.resolve("data");
     this.products = directory.resolve("products.csv");
-    this.caches = distribution.aotCaches(engine);
+    this.caches = shared ? distribution.sharedAotCaches(engine) : distribution.aotCaches(engine);
     this.http = http;
     this.nodes = new NodeClient(http, config);
   }
 
   /**
    * Ratis is the default engine for several hosts. Such a store has certificates and three catalog
-   * replicas, so the caches of Ratis need the classes for both, also that of the front end.
+   * replicas, so the caches of Ratis need the classes for both, also that of the front end. A
+   * shared process with the built-in engine is usually a store on one server, which has
+   * certificates too.
    */
-  private static String engineSettings(Engine engine, Path certificates) {
+  private static String engineSettings(Engine engine, boolean shared, Path certificates) {
     String choice = "replication: {engine: " + EngineChange.name(engine) + "}\n";
-    if (engine == Engine.BUILTIN) {
+    if (engine == Engine.BUILTIN && !shared) {
       return choice;
     }
     String directory = certificates.toAbsolutePath().toString().replace("'", "''");
-    return choice + "catalog: {replicas: 3}\nsecurity: {certificates: '" + directory + "'}\n";
+    return choice
+        + "jvm: {one-process: %b}\ncatalog: {replicas: %d}\nsecurity: {certificates: '%s'}\n"
+            .formatted(shared, engine == Engine.BUILTIN ? 1 : 3, directory);
   }
 
   /** Creates the caches of toyctl and of the nodes with the built-in engine, without profiles. */
   public static void runShort(Distribution distribution) throws IOException, InterruptedException {
-    run(distribution, Engine.BUILTIN, null);
+    run(distribution, Engine.BUILTIN, false, null);
   }
 
   /** Creates the caches of the nodes with this engine, and for the built-in one that of toyctl. */
   public static void runLong(Distribution distribution, Engine engine)
       throws IOException, InterruptedException {
+    run(distribution, engine, false, load());
+  }
+
+  /** Creates the cache of a shared process with this engine. The other caches must be current. */
+  public static void runShared(Distribution distribution, Engine engine)
+      throws IOException, InterruptedException {
+    run(distribution, engine, true, load());
+  }
+
+  private static TrainingLoad load() {
     Laboratory laboratory =
         Laboratory.find()
             .orElseThrow(
@@ -136,14 +155,15 @@ public final class AotCacheTraining {
                         "training",
                         "this distribution lacks the laboratory, which makes the load",
                         "toyctl build"));
-    run(distribution, engine, laboratory.trainingLoad());
+    return laboratory.trainingLoad();
   }
 
-  private static void run(Distribution distribution, Engine engine, @Nullable TrainingLoad load)
+  private static void run(
+      Distribution distribution, Engine engine, boolean shared, @Nullable TrainingLoad load)
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("toystore-training");
     try (ApiHttpClient http = new ApiHttpClient()) {
-      new AotCacheTraining(distribution, engine, load, directory, http).createCaches();
+      new AotCacheTraining(distribution, engine, shared, load, directory, http).createCaches();
     } finally {
       DurableFiles.deleteTree(directory);
     }
@@ -156,8 +176,12 @@ public final class AotCacheTraining {
     }
     String stamp = caches.stamp();
     List<String> names = new ArrayList<>();
-    for (Role role : Role.values()) {
-      names.add(NodeLauncher.roleName(role));
+    if (config.jvm().oneProcess()) {
+      names.add(AotCaches.SHARED);
+    } else {
+      for (Role role : Role.values()) {
+        names.add(NodeLauncher.roleName(role));
+      }
     }
     if (builtin) {
       names.add(AotCaches.TOYCTL);
@@ -193,6 +217,8 @@ public final class AotCacheTraining {
       if (load == null) {
         List<NodeProcess> started = training.launch(config.nodes(), products, deadline);
         var _ = training.awaitReady(config.nodes(), started, deadline);
+      } else if (config.jvm().oneProcess()) {
+        runSharedUnder(load, training);
       } else {
         runUnder(load, training);
       }
@@ -246,6 +272,18 @@ public final class AotCacheTraining {
       // The commands then start a node.
       var _ = plain.stop(List.of("order-1"), false, deadline);
     }
+  }
+
+  /** The process that writes the cache has the front end and the leaders. */
+  private void runSharedUnder(TrainingLoad load, Cluster training)
+      throws IOException, InterruptedException {
+    List<Node> trained =
+        Stream.of(Role.values()).map(role -> config.nodes(role).getFirst()).toList();
+    List<NodeProcess> started = new ArrayList<>(training.launch(trained, products, deadline));
+    started.addAll(cluster(caches.none()).launch(config.nodes(), products, deadline));
+    var _ = training.awaitReady(config.nodes(), started, deadline);
+    load.run(config.url(config.nodes(Role.FRONTEND).getFirst()), REQUEST_TIMEOUT, () -> {});
+    checkOrders(config.nodes(Role.ORDER).getFirst());
   }
 
   private List<String> names() {

@@ -170,6 +170,7 @@ public final class ReplicaChange {
    */
   public List<String> remove(Node removed, Deadline deadline)
       throws IOException, InterruptedException {
+    cluster.requireOwnProcess(removed);
     leaveGroup(removed, deadline);
     if (NodePorts.isLocal(removed)) {
       cluster.stop(List.of(removed.name()), false, deadline).requireGone(false);

@@ -21,7 +21,8 @@ import toystore.toyctl.cluster.process.ReadyNode;
 /**
  * Restarts the nodes of a store while clients use it. In each group, the leader comes last, and
  * another member leads before it stops. Each node must have caught up before the next one stops. If
- * a node does not come back, the others continue to run.
+ * a node does not come back, the others continue to run. Nodes that share a process restart first,
+ * and together.
  */
 public final class RollingRestart {
   /** Nodes are not ready for a moment whenever a leader changes, also in a planned transfer. */
@@ -64,22 +65,35 @@ public final class RollingRestart {
    */
   public List<ReadyNode> run(List<Node> nodes, Duration stopTime, Duration startTime)
       throws IOException, InterruptedException {
+    List<List<Node>> units = cluster.restartUnits(nodes);
     requireReady(nodes);
     List<ReadyNode> done = new ArrayList<>();
     List<Node> left = new ArrayList<>(nodes);
+    for (List<Node> unit : units) {
+      if (unit.size() > 1) {
+        done.addAll(restartOneOf(left, unit, stopTime, startTime));
+      }
+    }
     for (Role role : ORDER) {
       while (left.stream().anyMatch(node -> node.role() == role)) {
         Node next = next(left.stream().filter(node -> node.role() == role).toList(), startTime);
-        left.remove(next);
-        try {
-          done.add(restart(next, stopTime, startTime));
-        } catch (ToyctlException e) {
-          throw stopped(next, left, e);
-        }
-        progress.accept(done.getLast().text());
+        done.addAll(restartOneOf(left, List.of(next), stopTime, startTime));
       }
     }
     return List.copyOf(done);
+  }
+
+  private List<ReadyNode> restartOneOf(
+      List<Node> left, List<Node> unit, Duration stopTime, Duration startTime)
+      throws IOException, InterruptedException {
+    left.removeAll(unit);
+    try {
+      List<ReadyNode> ready = restart(unit, stopTime, startTime);
+      ready.forEach(node -> progress.accept(node.text()));
+      return ready;
+    } catch (ToyctlException e) {
+      throw stopped(unit, left, e);
+    }
   }
 
   /**
@@ -98,22 +112,30 @@ public final class RollingRestart {
         .orElseThrow();
   }
 
-  private ReadyNode restart(Node node, Duration stopTime, Duration startTime)
+  private List<ReadyNode> restart(List<Node> unit, Duration stopTime, Duration startTime)
       throws IOException, InterruptedException {
-    List<Node> others =
-        config.nodes(node.role()).stream().filter(other -> !other.equals(node)).toList();
-    requireReady(others);
-    boolean inGroup = node.role() != Role.FRONTEND && !others.isEmpty();
-    if (inGroup) {
+    requireReady(unit.stream().flatMap(node -> others(node, unit).stream()).distinct().toList());
+    List<Node> inGroups =
+        unit.stream()
+            .filter(node -> node.role() != Role.FRONTEND && !others(node, unit).isEmpty())
+            .toList();
+    for (Node node : inGroups) {
       leadership.moveAwayFrom(node, Deadline.in(TRANSFER_TIMEOUT));
     }
-    ReadyNode ready = cluster.restart(node, stopTime, startTime, progress);
-    if (inGroup && others.stream().allMatch(other -> other.id() < node.id())) {
-      // This node takes over leadership soon. If the next node stopped at that moment, clients
-      // would wait for both changes.
-      leadership.waitWhileOtherLeads(node, Deadline.in(TAKEOVER_TIME));
+    List<ReadyNode> ready = cluster.restart(unit, stopTime, startTime, progress);
+    for (Node node : inGroups) {
+      if (config.nodes(node.role()).stream().allMatch(other -> other.id() <= node.id())) {
+        // This node takes over leadership soon. If the next node stopped at that moment, clients
+        // would wait for both changes.
+        leadership.waitWhileOtherLeads(node, Deadline.in(TAKEOVER_TIME));
+      }
     }
     return ready;
+  }
+
+  /** The nodes of the same role that continue to run. */
+  private List<Node> others(Node node, List<Node> unit) {
+    return config.nodes(node.role()).stream().filter(other -> !unit.contains(other)).toList();
   }
 
   /** If one node is down already, its group might not work without another one. */
@@ -134,10 +156,11 @@ public final class RollingRestart {
     }
   }
 
-  private static ToyctlException stopped(Node node, List<Node> left, ToyctlException cause) {
+  private static ToyctlException stopped(List<Node> unit, List<Node> left, ToyctlException cause) {
     return new ToyctlException(
         cause.exitCode(),
-        "the rolling restart has stopped at " + node.name(),
+        "the rolling restart has stopped at "
+            + unit.stream().map(Node::name).collect(Collectors.joining(", ")),
         cause.what()
             + ": "
             + cause.why()

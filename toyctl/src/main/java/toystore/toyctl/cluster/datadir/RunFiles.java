@@ -187,6 +187,32 @@ public final class RunFiles {
   }
 
   /**
+   * Why the process in a run file has ended, or null if no reason was logged. In a shared process,
+   * only the node that has ended it logs one.
+   */
+  public @Nullable String exitReason(RunFile ended) {
+    String own = loggedReason(ended);
+    if (own != null) {
+      return own;
+    }
+    try {
+      for (String node : nodes()) {
+        Optional<String> reason = read(node).filter(ended::sameProcess).map(this::loggedReason);
+        if (reason.isPresent()) {
+          return node + " has ended the shared process: " + reason.get();
+        }
+      }
+    } catch (IOException | ToyctlException _) {
+      // The damaged run file of another node must not keep this one from its restart.
+    }
+    return null;
+  }
+
+  private @Nullable String loggedReason(RunFile run) {
+    return ExitReason.of(NodeLog.path(data, run.node()), run.logStart());
+  }
+
+  /**
    * The names of all nodes with a run file, including nodes that the settings no longer contain.
    */
   public List<String> nodes() throws IOException {

@@ -46,7 +46,11 @@ public final class HostChecks {
   public List<Finding> run() throws InterruptedException {
     List<Node> local = NodePorts.local(config.nodes());
     Finding memory =
-        MemoryCheck.of(JvmProfile.ofThisMachine(config.jvm()), local, MemoryCheck.availableBytes());
+        MemoryCheck.of(
+            JvmProfile.ofThisMachine(config.jvm()),
+            local,
+            config.jvm().oneProcess(),
+            MemoryCheck.availableBytes());
     return List.of(
         java(), ports(local), diskSpace(), syncLatency(), openFiles(), memory, timeZones());
   }

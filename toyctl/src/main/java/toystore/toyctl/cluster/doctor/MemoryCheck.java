@@ -9,7 +9,7 @@ import toystore.toyctl.cluster.doctor.Finding.Result;
 
 /** Checks that the nodes of this host fit into its memory, also when their heaps are full. */
 final class MemoryCheck {
-  /** An allowance for the classes, the compiled code, the stacks and the buffers of one node. */
+  /** An allowance for the classes, the compiled code, the stacks and the buffers of one process. */
   private static final long BESIDE_HEAP_MB = 100;
 
   private MemoryCheck() {}
@@ -22,9 +22,10 @@ final class MemoryCheck {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
   }
 
-  static Finding of(JvmProfile profile, List<Node> nodes, long availableBytes) {
+  static Finding of(JvmProfile profile, List<Node> nodes, boolean oneProcess, long availableBytes) {
     long heaps = nodes.stream().mapToLong(node -> profile.maxHeapBytes(node.role()) >> 20).sum();
-    long needed = heaps + nodes.size() * BESIDE_HEAP_MB;
+    long processes = oneProcess ? nodes.stream().map(Node::host).distinct().count() : nodes.size();
+    long needed = heaps + processes * BESIDE_HEAP_MB;
     long available = availableBytes >> 20;
     String facts =
         "this host or its container has "

@@ -27,6 +27,9 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
   /** The name of the AOT cache for {@code toyctl}. */
   public static final String TOYCTL = "toyctl";
 
+  /** The name of the AOT cache for a process with several nodes. */
+  public static final String SHARED = "shared";
+
   private static final String WITHOUT_PROFILES = "without-profiles";
   private static final String NEW = ".new";
   private static final int STAMP_SECONDS = 30;

@@ -24,7 +24,6 @@ import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.datadir.ClusterFile;
-import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -41,6 +40,7 @@ public final class Cluster {
   private final NodeClient client;
   private final Consumer<String> notices;
   private final NodeStopper stopper;
+  private final ProcessSharing sharing;
   private final Supplier<NodeLauncher> launcher;
   private final SupervisorProcess supervisor;
 
@@ -66,6 +66,7 @@ public final class Cluster {
     this.client = client;
     this.notices = notices;
     this.stopper = new NodeStopper(runs);
+    this.sharing = new ProcessSharing(config, runs);
     this.launcher = launcher;
     this.supervisor = new SupervisorProcess(runs, launcher);
   }
@@ -95,10 +96,12 @@ public final class Cluster {
       NodeLauncher processes = launcher.get();
       processes.rememberSettings(config.nodes().getFirst());
       ClusterFile.claim(data, config);
-      for (Node node : missing) {
-        NodeProcess process = processes.launch(node, catalog, heal);
-        started.add(process);
-        runs.write(runFile(process));
+      for (List<Node> together : sharing.forStart(missing, processes.canShare())) {
+        List<NodeProcess> launched = processes.launch(together, catalog, heal);
+        started.addAll(launched);
+        for (NodeProcess process : launched) {
+          runs.write(runFile(process));
+        }
       }
       return started;
     } catch (InterruptedException | RuntimeException e) {
@@ -146,7 +149,7 @@ public final class Cluster {
 
   private @Nullable String exitReason(String node) {
     RunFile run = runs.read(node).orElse(null);
-    return run == null ? null : ExitReason.of(NodeLog.path(data, node), run.logStart());
+    return run == null ? null : runs.exitReason(run);
   }
 
   private static ToyctlException running(Node node) {
@@ -171,13 +174,17 @@ public final class Cluster {
           || ended.process().isPresent()) {
         return false;
       }
-      NodePorts.requireFree(config, List.of(node));
-      NodeProcess process = launcher.get().launch(node, catalog, false);
+      List<Node> together = sharing.afterCrash(node);
+      NodePorts.requireFree(config, together);
+      List<NodeProcess> launched = launcher.get().launch(together, catalog, false);
       try {
-        runs.write(runFile(process).withRestarts(ended.restarts() + 1));
+        for (NodeProcess process : launched) {
+          int restarts = runs.read(process.node().name()).orElse(ended).restarts();
+          runs.write(runFile(process).withRestarts(restarts + 1));
+        }
       } catch (IOException e) {
         // Without a run file, no command would find the process.
-        stopper.end(List.of(process));
+        stopper.end(launched);
         throw e;
       }
       return true;
@@ -262,28 +269,48 @@ public final class Cluster {
    * Stops the nodes at the same time, and waits until their processes have ended.
    *
    * @param kill whether to send SIGKILL instead of SIGTERM
+   * @throws ToyctlException if this would stop other nodes too
    */
   public StopResult stop(List<String> nodes, boolean kill, Deadline deadline)
       throws IOException, InterruptedException {
+    sharing.requireWhole(nodes, kill ? "stop --kill" : "stop");
     return stopper.stop(nodes, kill, deadline);
   }
 
+  /** Throws an exception if this node cannot stop without other nodes. */
+  public void requireOwnProcess(Node node) {
+    sharing.requireWhole(List.of(node.name()), "stop");
+  }
+
   /**
-   * Stops a node and starts it again. A node that does not stop in time is killed, which loses no
-   * acknowledged change. Otherwise it would end later, and stay stopped.
+   * Divides nodes into the lists for {@link #restart(List, Duration, Duration, Consumer)}.
    *
-   * @param progress receives a sentence if the node is killed
+   * @throws ToyctlException if their restart would stop other nodes too
    */
-  public ReadyNode restart(
-      Node node, Duration stopTime, Duration startTime, Consumer<String> progress)
+  public List<List<Node>> restartUnits(List<Node> nodes) {
+    return sharing.forRestart(nodes);
+  }
+
+  /**
+   * Stops nodes together and starts them again. A node that does not stop in time is killed, which
+   * loses no acknowledged change. Otherwise it would end later, and stay stopped.
+   *
+   * @param progress receives a sentence before several nodes stop, and if one is killed
+   */
+  public List<ReadyNode> restart(
+      List<Node> nodes, Duration stopTime, Duration startTime, Consumer<String> progress)
       throws IOException, InterruptedException {
-    List<String> late = stop(List.of(node.name()), false, Deadline.in(stopTime)).stillRunning();
+    List<String> names = nodes.stream().map(Node::name).toList();
+    if (names.size() > 1) {
+      progress.accept("restarting " + String.join(", ", names) + " together (jvm.one-process)");
+    }
+    List<String> late = stop(names, false, Deadline.in(stopTime)).stillRunning();
     Deadline deadline = Deadline.in(startTime);
     if (!late.isEmpty()) {
-      progress.accept(node.name() + " did not stop in time and is killed");
+      late.forEach(name -> progress.accept(name + " did not stop in time and is killed"));
       stop(late, true, deadline).requireGone(true);
     }
-    return start(List.of(node), deadline).getFirst();
+    return start(nodes, deadline);
   }
 
   /**
@@ -296,6 +323,8 @@ public final class Cluster {
         config.nodes(Role.FRONTEND).stream()
             .map(Node::name)
             .filter(name -> runs.read(name).isPresent())
+            // A shared process stops its front ends first by itself.
+            .filter(name -> sharing.inProcessOf(name).size() == 1)
             .toList();
     StopResult first = stop(frontEnds, false, deadline);
     List<String> others = runs.nodes().stream().filter(name -> !frontEnds.contains(name)).toList();

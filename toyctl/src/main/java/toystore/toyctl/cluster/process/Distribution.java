@@ -38,6 +38,9 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
   /** The name of the main class of toyctl, which this module must not import. */
   static final String TOYCTL_MAIN = "toystore.toyctl.cli.ToyctlMain";
 
+  /** The name of the main class of a process with several nodes. */
+  static final String SHARED_MAIN = "toystore.node.SharedProcess";
+
   /** The names of the main classes of the services. toyctl must not import these classes. */
   private static final Map<Role, String> MAINS =
       Map.of(
@@ -138,6 +141,17 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
         : service;
   }
 
+  /**
+   * The class path of a shared process. It begins with the front end's, whose AOT cache so fits.
+   */
+  String sharedClassPath(ReplicationSettings.Engine engine) {
+    return String.join(
+        File.pathSeparator,
+        classPath(Role.FRONTEND, engine),
+        classPath(Role.CATALOG, ReplicationSettings.Engine.BUILTIN),
+        classPath(Role.ORDER, engine));
+  }
+
   private Path serviceJar(Role role) {
     String pattern = "toystore-" + NodeLauncher.roleName(role) + "-*.jar";
     try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib(), pattern)) {
@@ -202,6 +216,15 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
               List.of("lib", "ratis"),
               common.use());
     };
+  }
+
+  /**
+   * The AOT cache of a shared process, which only {@code toyctl train} for such a store creates.
+   */
+  public AotCaches sharedAotCaches(ReplicationSettings.Engine engine) {
+    AotCaches roles = aotCaches(engine);
+    return new AotCaches(
+        roles.directory().resolve(AotCaches.SHARED), roles.script(), roles.jars(), roles.use());
   }
 
   /**

@@ -3,6 +3,8 @@ package toystore.toyctl.cluster.process;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -75,40 +77,57 @@ public final class NodeLauncher {
   }
 
   /**
-   * Starts a node and returns before the node is ready.
+   * Starts nodes in one process, and returns before they are ready.
    *
    * @param catalog the file with the products of a new catalog, or null for the shipped file
    * @param heal whether to heal the node, so that it rejoins its group and copies lost data
    */
-  NodeProcess launch(Node node, @Nullable Path catalog, boolean heal) throws IOException {
-    return launch(node, catalog, heal ? List.of("--heal", "yes") : List.of());
+  List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, boolean heal)
+      throws IOException {
+    return launch(nodes, catalog, heal ? List.of("--heal", "yes") : List.of());
+  }
+
+  /** Whether nodes can share a process, which has one settings file and one environment. */
+  boolean canShare() {
+    return overrides instanceof NodeOverrides.SameForAll;
   }
 
   /** Starts a process that moves the log of a stopped node to another engine and then ends. */
   public NodeProcess launchMove(Node node, Engine target) throws IOException {
-    return launch(node, null, List.of("--convert-to", EngineChange.name(target)));
+    return launchTask(node, "--convert-to", EngineChange.name(target));
   }
 
   /** Starts a process that creates the files of a node from a backup and then ends. */
   public NodeProcess launchRestore(Node node, Path backup) throws IOException {
-    return launch(node, null, List.of("--restore", backup.toAbsolutePath().toString()));
+    return launchTask(node, "--restore", backup.toAbsolutePath().toString());
   }
 
   /** Starts a process that does the part of a stopped replica in a recovery and then ends. */
   public NodeProcess launchRecovery(Node node, RecoveryFiles.Task task) throws IOException {
-    return launch(node, null, List.of("--recover", task.name()));
+    return launchTask(node, "--recover", task.name());
   }
 
-  private NodeProcess launch(Node node, @Nullable Path catalog, List<String> arguments)
+  private NodeProcess launchTask(Node node, String option, String value) throws IOException {
+    return launch(List.of(node), null, List.of(option, value)).getFirst();
+  }
+
+  private List<NodeProcess> launch(List<Node> nodes, @Nullable Path catalog, List<String> arguments)
       throws IOException {
-    Path log = NodeLog.path(data, node.name()).toAbsolutePath();
-    List<String> command = command(node, catalog);
+    // The first node limits the heap, and only a front end knows when a rush begins.
+    List<Node> ordered =
+        nodes.stream().sorted(Comparator.comparing(one -> one.role() != Role.FRONTEND)).toList();
+    Node node = ordered.getFirst();
+    Path log = log(node);
+    List<String> command = commands.nodes(ordered, catalog);
     command.addAll(arguments);
     Files.createDirectories(NodeLog.directory(data));
-    RotatedLog output = new RotatedLog(log);
-    output.rotateBeforeStart(logs);
-    long logStart = output.end();
-    NodeLog.reserve(log);
+    Map<Node, Long> logStarts = new LinkedHashMap<>();
+    for (Node one : nodes) {
+      RotatedLog output = new RotatedLog(log(one));
+      output.rotateBeforeStart(logs);
+      logStarts.put(one, output.end());
+      NodeLog.reserve(log(one));
+    }
     Process process =
         DetachedProcess.start(
             command,
@@ -121,7 +140,15 @@ public final class NodeLauncher {
               environment.put(END_FILE, NodeLog.reservePath(log).toString());
               environment.put(OutputRotation.LOG_FILE, log.toString());
             });
-    return new NodeProcess(node, process, log, logStart);
+    return logStarts.entrySet().stream()
+        .map(
+            start ->
+                new NodeProcess(start.getKey(), process, log(start.getKey()), start.getValue()))
+        .toList();
+  }
+
+  private Path log(Node node) {
+    return NodeLog.path(data, node.name()).toAbsolutePath();
   }
 
   /** Lets later starts without a settings file use the file of this node. */
@@ -153,7 +180,7 @@ public final class NodeLauncher {
    * @param catalog the file with the products of a new catalog, or null for the shipped file
    */
   public List<String> command(Node node, @Nullable Path catalog) {
-    return commands.node(node, catalog);
+    return commands.nodes(List.of(node), catalog);
   }
 
   /** The name of a role in AOT cache files and in reports: "catalog", "order" or "frontend". */

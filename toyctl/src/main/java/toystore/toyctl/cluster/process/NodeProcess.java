@@ -1,6 +1,7 @@
 package toystore.toyctl.cluster.process;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
@@ -19,6 +20,16 @@ public record NodeProcess(Node node, Process process, Path log, long logStart) {
   public String reason() {
     String reason = ExitReason.of(log, logStart);
     return reason == null ? "the process ended with exit code " + process.exitValue() : reason;
+  }
+
+  /** The node that has ended this process, which can be another one that shares it. */
+  NodeProcess endedBy(Collection<NodeProcess> started) {
+    return started.stream()
+        .filter(
+            other ->
+                other.process.equals(process) && ExitReason.of(other.log, other.logStart) != null)
+        .findFirst()
+        .orElse(this);
   }
 
   /**

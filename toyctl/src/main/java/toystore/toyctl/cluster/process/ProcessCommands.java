@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import toystore.config.JvmProfile;
@@ -48,33 +49,49 @@ final class ProcessCommands {
   }
 
   /**
-   * The command line of a node.
+   * The command line of a process with these nodes.
    *
    * @param catalog the file with the products of a new catalog, or null for the shipped file
    */
-  List<String> node(Node node, @Nullable Path catalog) {
+  List<String> nodes(List<Node> nodes, @Nullable Path catalog) {
+    Node node = nodes.getFirst();
     List<String> command = new ArrayList<>();
     command.add(Distribution.javaExecutable());
-    addJvmOptions(command, node);
+    addJvmOptions(command, nodes);
     command.addAll(settingsProperties());
-    command.addAll(List.of("-cp", classPath(node), mainClass(node)));
-    command.addAll(List.of("--node", node.name(), "--data", data.toAbsolutePath().toString()));
+    if (nodes.size() == 1) {
+      command.addAll(List.of("-cp", classPath(node), mainClass(node), "--node", node.name()));
+    } else {
+      command.addAll(List.of("-cp", distribution.sharedClassPath(config.replication().engine())));
+      command.add(Distribution.SHARED_MAIN);
+      command.add(
+          nodes.stream()
+              .map(one -> one.name() + "=" + mainClass(one))
+              .collect(Collectors.joining(",")));
+    }
+    command.addAll(List.of("--data", data.toAbsolutePath().toString()));
     Path configFile = overrides.settings(node);
     if (configFile != null) {
       command.addAll(List.of("--config", configFile.toAbsolutePath().toString()));
     }
     Path products = catalog == null ? distribution.shippedCatalog() : catalog;
-    if (node.role() == Role.CATALOG && (catalog != null || Files.isRegularFile(products))) {
+    if (nodes.stream().anyMatch(one -> one.role() == Role.CATALOG)
+        && (catalog != null || Files.isRegularFile(products))) {
       command.addAll(List.of("--catalog", products.toAbsolutePath().toString()));
     }
     return command;
   }
 
-  private void addJvmOptions(List<String> command, Node node) {
-    command.addAll(profile.options(node.role()));
+  private void addJvmOptions(List<String> command, List<Node> nodes) {
+    Node node = nodes.getFirst();
+    boolean shared = nodes.size() > 1;
+    command.addAll(
+        shared
+            ? profile.sharedOptions(nodes.stream().map(Node::role).toList())
+            : profile.options(node.role()));
     // An AOT cache is valid only for the class path of the distribution.
     if (overrides.classes(node).isEmpty()) {
-      command.addAll(cacheOptions(node.role()));
+      command.addAll(shared ? sharedCacheOptions() : cacheOptions(node.role()));
     }
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
@@ -94,6 +111,16 @@ final class ProcessCommands {
             ? List.of()
             : replicaCaches.options(roleName(role));
     return options.isEmpty() ? caches.options(roleName(role)) : options;
+  }
+
+  /** Until a training has made its own cache, a shared process uses that of the front end. */
+  private List<String> sharedCacheOptions() {
+    AotCaches own =
+        caches.use() == AotCaches.Use.START_FROM
+            ? distribution.sharedAotCaches(config.replication().engine()).ifCurrent()
+            : caches;
+    List<String> options = own.options(AotCaches.SHARED);
+    return options.isEmpty() ? cacheOptions(Role.FRONTEND) : options;
   }
 
   private String classPath(Node node) {

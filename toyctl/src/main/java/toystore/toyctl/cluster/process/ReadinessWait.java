@@ -2,6 +2,7 @@ package toystore.toyctl.cluster.process;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +63,7 @@ final class ReadinessWait {
     Map<Node, ProbeResult> last;
     try {
       last =
-          ParallelTasks.forEach(
-              nodes, node -> await(node, processes.get(node), othersMayBeDown, deadline));
+          ParallelTasks.forEach(nodes, node -> await(node, processes, othersMayBeDown, deadline));
     } catch (RuntimeException e) {
       stopper.undo(started, e);
       throw e;
@@ -101,8 +101,9 @@ final class ReadinessWait {
    * @return the result of the last status request
    */
   private ProbeResult await(
-      Node node, @Nullable NodeProcess process, boolean othersMayBeDown, Deadline deadline)
+      Node node, Map<Node, NodeProcess> started, boolean othersMayBeDown, Deadline deadline)
       throws InterruptedException {
+    NodeProcess process = started.get(node);
     ProbeResult last = new ProbeResult.Refused();
     while (true) {
       if (!(last instanceof ProbeResult.Refused)
@@ -114,7 +115,7 @@ final class ReadinessWait {
       if (isReady(last, process) || deadline.passed()) {
         return last;
       }
-      requireAlive(node, process);
+      requireAlive(node, process, started.values());
       if (othersMayBeDown && last instanceof ProbeResult.Answered answer) {
         monitor.check(node, answer.status());
       }
@@ -129,12 +130,13 @@ final class ReadinessWait {
         && (process == null || answer.status().pid() == process.process().pid());
   }
 
-  private void requireAlive(Node node, @Nullable NodeProcess process) {
-    if (process != null) {
-      if (!process.process().isAlive()) {
+  private void requireAlive(Node node, @Nullable NodeProcess own, Collection<NodeProcess> started) {
+    if (own != null) {
+      if (!own.process().isAlive()) {
+        NodeProcess process = own.endedBy(started);
         throw new ToyctlException(
             process.exitCode(),
-            node.name() + " did not start",
+            process.node().name() + " did not start",
             process.reason() + " (log: " + process.log() + ")",
             process.exitCode() == ExitCode.IN_USE
                 ? "toyctl status"

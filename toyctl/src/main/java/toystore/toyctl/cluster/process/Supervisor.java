@@ -17,9 +17,7 @@ import toystore.config.ConfigException;
 import toystore.config.logs.LogFileSettings;
 import toystore.protocol.api.FailureText;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.datadir.ExitReason;
 import toystore.toyctl.cluster.datadir.MonitoringData;
-import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -196,7 +194,7 @@ public final class Supervisor {
   }
 
   private void planRestart(RunFile run, NodeHistory history, long now) throws IOException {
-    String reason = ExitReason.of(NodeLog.path(data, run.node()), run.logStart());
+    String reason = runs.exitReason(run);
     Duration delay = history.policy.ended(Duration.ofNanos(now - history.seenNanos));
     history.restartPlanned = true;
     history.restartNanos = now + delay.toNanos();

@@ -20,8 +20,6 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.message.RehearsalState;
 import toystore.toyctl.cluster.ParallelTasks;
-import toystore.toyctl.cluster.datadir.ExitReason;
-import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
 import toystore.toyctl.cluster.doctor.CertificateChecks;
@@ -132,10 +130,7 @@ public final class StatusReader {
       ProbeResult refused = new ProbeResult.Silent("toyctl has no valid certificate", true);
       answer = new NodeAnswer(node, refused, answer.answerMs(), null);
     }
-    String exitReason =
-        run == null || alive
-            ? null
-            : ExitReason.of(NodeLog.path(data, node.name()), run.logStart());
+    String exitReason = run == null || alive ? null : runs.exitReason(run);
     return new NodeObservation(node, NodePorts.isLocal(node), run, alive, answer, exitReason);
   }
 }

@@ -12,9 +12,14 @@ import toystore.config.StoreConfig;
 
 class MemoryCheckTest {
   private static Finding check(String profile, String added, long limitMb) {
+    return check(profile, added, false, limitMb);
+  }
+
+  private static Finding check(String profile, String added, boolean oneProcess, long limitMb) {
     return MemoryCheck.of(
-        JvmProfile.ofThisMachine(new JvmSettings(profile, added, "", "", "")),
+        JvmProfile.ofThisMachine(new JvmSettings(profile, added, "", "", "", oneProcess)),
         StoreConfig.load(null).nodes(),
+        oneProcess,
         limitMb << 20);
   }
 
@@ -38,5 +43,12 @@ class MemoryCheckTest {
     assertThat(check("standard", "", 2048).details())
         .contains("has 2048 MB", "3072 MB of heaps", "jvm.profile: small", "-Xmx");
     assertThat(check("small", "", 512).details()).contains("-Xmx").doesNotContain("jvm.profile");
+  }
+
+  @Test
+  @DisplayName("Nodes in one process need all their heaps, but the memory beside them only once")
+  void sharedProcessCountsOnce() {
+    assertThat(check("small", "", true, 1444).result()).isEqualTo(Finding.Result.OK);
+    assertThat(check("small", "", true, 1443).result()).isEqualTo(Finding.Result.WARNING);
   }
 }

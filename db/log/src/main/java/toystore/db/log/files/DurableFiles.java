@@ -75,8 +75,8 @@ public final class DurableFiles {
     }
   }
 
-  /** Replaces a file that several processes can replace at the same time. */
-  public static void replaceShared(Path file, byte[] content) throws IOException {
+  /** Replaces a file that several processes or threads can replace at the same time. */
+  public static synchronized void replaceShared(Path file, byte[] content) throws IOException {
     replace(
         file,
         content,

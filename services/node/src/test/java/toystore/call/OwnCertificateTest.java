@@ -1,0 +1,59 @@
+package toystore.call;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import toystore.config.StoreConfig;
+import toystore.tls.CertificateAuthority;
+import toystore.tls.CertificateFiles;
+import toystore.tls.PeerRole;
+
+@Tag("slow")
+class OwnCertificateTest {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  @TempDir private Path directory = Path.of("");
+
+  @Test
+  @Timeout(300)
+  @DisplayName("Two nodes of one process each present their own certificate")
+  void eachNodePresentsItsOwn() throws Exception {
+    CertificateAuthority authority =
+        new CertificateAuthority(new CertificateFiles(directory), "toy-store");
+    authority.create();
+    authority.issue(PeerRole.ORDER, "order-1", List.of("127.0.0.1"), Duration.ofDays(90));
+    authority.issue(PeerRole.CATALOG, "catalog", List.of("127.0.0.1"), Duration.ofDays(90));
+    String settings = "security: {certificates: '" + directory + "'}";
+    StoreConfig config =
+        StoreConfig.loadOnly(Files.writeString(directory.resolve("store.yaml"), settings));
+    assertThat(OwnCertificate.read(config, "order-1")).isNotNull();
+    assertThat(OwnCertificate.read(config, "catalog")).isNotNull();
+
+    try (ServerSocket server =
+            requireNonNull(OwnCertificate.context("catalog"))
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        SocketNodeCaller caller = new SocketNodeCaller(MINUTE, OwnCertificate.context("order-1"))) {
+      var _ = caller.call("https://127.0.0.1:" + server.getLocalPort() + "/status", null, MINUTE);
+      try (SSLSocket accepted = (SSLSocket) server.accept()) {
+        accepted.setNeedClientAuth(true);
+        accepted.startHandshake();
+
+        assertThat(accepted.getSession().getPeerPrincipal().getName()).contains("order-1");
+        assertThat(accepted.getSession().getLocalPrincipal().getName()).contains("catalog");
+      }
+    }
+  }
+}
