@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -89,7 +90,7 @@ class SharedProcessTest {
       public String getMessage() {
         REPORTING.countDown();
         while (SECOND.join().getState() != Thread.State.TIMED_WAITING) {
-          Thread.yield();
+          LockSupport.parkNanos(1_000_000);
         }
         return "the disk is full";
       }
