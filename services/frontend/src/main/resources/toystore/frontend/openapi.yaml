@@ -4,7 +4,7 @@ openapi: "3.1.0"
 info:
   title: toy store
   version: "1.2.0"
-  summary: The products, checkouts and orders of a replicated store.
+  summary: The products, checkouts, orders and tickets of a replicated store.
   description: |
     Every front end of a store serves this API, and all front ends give the same answers.
 
@@ -33,11 +33,16 @@ tags:
     description: |
       A checkout reserves the units of several products, all or none, at fixed prices. The shop then
       confirms or releases it, or it expires. These operations refuse unknown fields and parameters.
+  - name: tickets
+    description: |
+      Each unit of an order is a ticket, whose code gets its holder in once at each place. The page
+      `/door` scans codes with these operations. They refuse unknown fields and parameters.
   - name: feed
     description: |
       One event for each change of a checkout or an order, in the same sequence everywhere. Only the
       full view has the field `time`, draws, and the events of checkouts that never had their turn.
-      The id of an event is valid in both views.
+      The view `all` is the full view with tickets, refunds, and each kind of event that a later
+      version adds, so its readers must skip unknown types. The id of an event is valid in all views.
   - name: reports
   - name: nodes
     description: The state of the nodes, for people and programs that observe the store.
@@ -545,10 +550,12 @@ paths:
     post:
       operationId: cancelOrder
       tags: [orders]
-      summary: Takes back some units of an order.
+      summary: Takes back some units of an order, or gives money back.
       description: |
-        The order itself does not change. The reason of a refusal is `too_many`. Needs the role
-        `sell`.
+        The order itself does not change. A request with `units`, `if_unused`, `amount`, `pay_back`
+        or `once` is answered in the view `all`. The reason of a refusal is the first of
+        `already_refunded`, `too_many`, `cancelled`, `already_admitted` and `too_much` that applies.
+        Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/IdempotencyKey"}
       requestBody:
@@ -560,9 +567,32 @@ paths:
               additionalProperties: false
               required: [quantity, restock]
               properties:
-                quantity: {$ref: "#/components/schemas/Quantity"}
-                restock: {description: Whether the units can be bought again., type: boolean}
+                quantity:
+                  anyOf:
+                    - {$ref: "#/components/schemas/Quantity"}
+                    - {description: Only with an `amount` above 0., const: 0}
+                restock:
+                  description: |
+                    Whether the units can be bought again. With the quantity 0, the store ignores
+                    it, and also accepts a request without it.
+                  type: boolean
                 reason: {$ref: "#/components/schemas/Note"}
+                units:
+                  description: |
+                    As many tickets as `quantity`. Without it, the store first takes those that were
+                    never admitted, and among them the highest numbers.
+                  $ref: "#/components/schemas/Units"
+                if_unused:
+                  description: Refuses if one of the tickets was ever admitted, even if that was undone.
+                  type: boolean
+                  default: false
+                amount:
+                  description: Without it, the price of the units, or what is left of the order's total if that is less.
+                  $ref: "#/components/schemas/Amount"
+                pay_back:
+                  default: true
+                  $ref: "#/components/schemas/PayBack"
+                once: {$ref: "#/components/schemas/Once"}
       responses:
         "200":
           description: The cancellation is stored, and every front end shows the restocked units.
@@ -592,6 +622,10 @@ paths:
       description: |
         Cancellations remain when their order is archived. Needs the role `sell`.
       parameters:
+        - name: view
+          in: query
+          description: Selects all fields, and also lists the cancellations of 0 units.
+          schema: {enum: [all]}
         - name: after
           in: query
           description: The position from the header `Link`. Without it, the first page.
@@ -897,6 +931,197 @@ paths:
         "503": {$ref: "#/components/responses/Unavailable"}
         default: {$ref: "#/components/responses/Error"}
 
+  /checkouts/{id}/tickets:
+    parameters:
+      - {$ref: "#/components/parameters/CheckoutId"}
+    get:
+      operationId: listCheckoutTickets
+      tags: [tickets]
+      summary: Returns one page of the tickets of a checkout, in the order of its lines and units.
+      description: The list is empty unless the checkout is confirmed. Needs the role `buy`.
+      parameters:
+        - {$ref: "#/components/parameters/AfterTicket"}
+        - {$ref: "#/components/parameters/TicketLimit"}
+      responses:
+        "200": {$ref: "#/components/responses/Tickets"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /orders/{number}/tickets:
+    parameters:
+      - {$ref: "#/components/parameters/OrderNumber"}
+    get:
+      operationId: listOrderTickets
+      tags: [tickets]
+      summary: Returns one page of the tickets of an order.
+      description: Needs the role `sell`.
+      parameters:
+        - {$ref: "#/components/parameters/AfterTicket"}
+        - {$ref: "#/components/parameters/TicketLimit"}
+      responses:
+        "200": {$ref: "#/components/responses/Tickets"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /orders/{number}/tickets/{unit}/replace:
+    parameters:
+      - {$ref: "#/components/parameters/OrderNumber"}
+      - name: unit
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Unit"}
+        example: 1
+    post:
+      operationId: replaceTicket
+      tags: [tickets]
+      summary: Gives a ticket a new code.
+      description: |
+        The old code no longer gets in, and the admissions stay. The reason of a refusal is
+        `cancelled` or `too_many`. Needs the role `sell`.
+      parameters:
+        - {$ref: "#/components/parameters/IdempotencyKey"}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        "200": {$ref: "#/components/responses/ChangedTicket"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/NotJson"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /tickets/{code}:
+    parameters:
+      - name: code
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/TypedCode"}
+    get:
+      operationId: getTicket
+      tags: [tickets]
+      summary: Returns a ticket without using it.
+      description: The reason of a refusal is `replaced`. Needs the role `door`.
+      responses:
+        "200":
+          description: The ticket. Nobody has seen a newer state before this request began.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data: {$ref: "#/components/schemas/Ticket"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /admissions:
+    post:
+      operationId: admit
+      tags: [tickets]
+      summary: Admits the holder of a code at a place, or undoes that.
+      description: |
+        Of any number of requests with different keys, exactly one admits a ticket at a place. The
+        reason of a refusal is the first of `replaced`, `cancelled`, `wrong_place`,
+        `already_admitted` and `too_many` that applies. That of an undo is `replaced` or
+        `not_admitted`. Needs the role `door`.
+      parameters:
+        - {$ref: "#/components/parameters/IdempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [code, at]
+              properties:
+                code: {$ref: "#/components/schemas/TypedCode"}
+                at: {$ref: "#/components/schemas/Place"}
+                undo:
+                  description: Takes the admission back, so that the ticket can be admitted there again.
+                  type: boolean
+                  default: false
+      responses:
+        "200": {$ref: "#/components/responses/ChangedTicket"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Refused"}
+        "410": {$ref: "#/components/responses/Archived"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "415": {$ref: "#/components/responses/NotJson"}
+        "422": {$ref: "#/components/responses/KeyReused"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+    get:
+      operationId: countAdmissions
+      tags: [tickets]
+      summary: Returns how many are admitted at a place now.
+      description: An unknown name has no admissions. Needs the role `door`.
+      parameters:
+        - name: at
+          in: query
+          required: true
+          schema: {$ref: "#/components/schemas/Place"}
+      responses:
+        "200":
+          description: The count. It can lag by 2 seconds.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data: {$ref: "#/components/schemas/AdmissionCount"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
+  /refund-options:
+    get:
+      operationId: getRefundOptions
+      tags: [orders]
+      summary: Returns which refunds a box office should offer.
+      description: The store accepts all fields of a cancellation in either case. Needs the role `sell`.
+      responses:
+        "200":
+          description: The options.
+          headers:
+            Cache-Control: {$ref: "#/components/headers/NoStore"}
+            X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data: {$ref: "#/components/schemas/RefundOptions"}
+        "400": {$ref: "#/components/responses/Invalid"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+        default: {$ref: "#/components/responses/Error"}
+
   /events:
     get:
       operationId: listEvents
@@ -906,7 +1131,7 @@ paths:
         The feed has no gaps and no repeats. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/AfterEvent"}
-        - {$ref: "#/components/parameters/View"}
+        - {$ref: "#/components/parameters/FeedView"}
         - name: limit
           in: query
           description: The largest number of events in the page.
@@ -938,9 +1163,9 @@ paths:
       tags: [reports]
       summary: Returns the sold and the cancelled units with their money.
       description: |
-        Units and money count on the day on which they happened, at the price that was paid. So a
-        cancellation counts on its own day, also if its order is before `from` or archived. The
-        report shows one moment, and has everything that was acknowledged before the request.
+        Units and money count on the day on which they happened. So a cancellation counts with its
+        amount on its own day, also if its order is before `from` or archived. The report shows one
+        moment, and has everything that was acknowledged before the request.
 
         The first request for a range and a zone counts all orders, and a repetition at the same front
         end only the new ones. After status 503, a repetition continues the work. A report with more
@@ -961,8 +1186,8 @@ paths:
       responses:
         "200":
           description: |
-            All rows in which something was sold or cancelled, in the order of the day and then of the
-            code points of the name. There are no pages.
+            All rows in which something was sold, cancelled or refunded, in the order of the day and
+            then of the code points of the name. There are no pages.
           headers:
             Cache-Control: {$ref: "#/components/headers/NoStore"}
             ETag:
@@ -1000,7 +1225,7 @@ paths:
         - {$ref: "#/components/parameters/IfNoneMatch"}
       responses:
         "200":
-          description: The days on which something was sold or cancelled, oldest first.
+          description: The days on which something was sold, cancelled or refunded, oldest first.
           headers:
             Cache-Control: {$ref: "#/components/headers/NoStore"}
             ETag:
@@ -1201,7 +1426,7 @@ paths:
                     required: [role]
                     properties:
                       name: {description: "The name of its token or certificate, if it has one.", type: string}
-                      role: {enum: [read, buy, sell, operate]}
+                      role: {enum: [read, buy, door, sell, operate]}
         "400": {$ref: "#/components/responses/Invalid"}
         default: {$ref: "#/components/responses/Error"}
 
@@ -1266,7 +1491,7 @@ paths:
         and the name of the event. Needs the role `sell`.
       parameters:
         - {$ref: "#/components/parameters/AfterEvent"}
-        - {$ref: "#/components/parameters/View"}
+        - {$ref: "#/components/parameters/FeedView"}
         - name: Last-Event-ID
           in: header
           description: Takes precedence over `after`. Browsers send it when they reconnect.
@@ -1334,6 +1559,9 @@ components:
         Each of the roles `read`, `buy`, `sell` and `operate` includes those before it. `buy` places
         orders, creates checkouts, and uses each checkout whose id it knows. `sell` cancels orders,
         lists checkouts, reads the feed and sees who placed an order. `operate` changes products.
+
+        The role `door` only admits tickets, reads them by their codes, and reads products, pools and
+        `/access`. `sell` and `operate` include it.
       type: http
       scheme: bearer
 
@@ -1378,6 +1606,24 @@ components:
       in: query
       description: Selects the full view, which has further fields.
       schema: {enum: [full]}
+    FeedView:
+      name: view
+      in: query
+      description: |
+        `full` adds the times, the queues and their draws. `all` also adds tickets, refunds, and
+        each kind of event that a later version adds; skip the types that you do not know.
+      schema: {enum: [full, all]}
+    AfterTicket:
+      name: after
+      in: query
+      description: The last ticket before the page, as `ORDER-UNIT`. Without it, the first page.
+      schema: {type: string, pattern: "^[0-9]+-[0-9]+$"}
+      example: 41-2
+    TicketLimit:
+      name: limit
+      in: query
+      description: The largest number of tickets in the page.
+      schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
     Search:
       name: search
       in: query
@@ -1445,6 +1691,35 @@ components:
             required: [data]
             properties:
               data: {$ref: "#/components/schemas/Checkout"}
+    Tickets:
+      description: |
+        A page of tickets. Only a page without `Link` is the last one. Nobody has seen a newer state
+        before this request began.
+      headers:
+        Cache-Control: {$ref: "#/components/headers/NoStore"}
+        Link: {$ref: "#/components/headers/NextPage"}
+        X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [data]
+            properties:
+              data:
+                type: array
+                items: {$ref: "#/components/schemas/Ticket"}
+    ChangedTicket:
+      description: The ticket after the request.
+      headers:
+        Idempotent-Replayed: {$ref: "#/components/headers/Replayed"}
+        X-Request-Id: {$ref: "#/components/headers/RepeatedRequestId"}
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [data]
+            properties:
+              data: {$ref: "#/components/schemas/Ticket"}
     NotModified:
       description: The resource still has the tag in `If-None-Match`.
       headers:
@@ -1468,7 +1743,7 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
     NotFound:
-      description: There is no such product, pool, order, checkout or path.
+      description: There is no such product, pool, order, checkout, ticket or path.
       headers:
         Vary: {$ref: "#/components/headers/VaryByAccept"}
         X-Request-Id: {$ref: "#/components/headers/RequestId"}
@@ -1858,7 +2133,7 @@ components:
         cancelled: &cancelledUnits {description: "The cancelled units, restocked or not.", type: integer, minimum: 0}
         revenue: &revenue {description: The price of the sold units., type: number, minimum: 0, multipleOf: 0.01}
         refunded: &refunded
-          description: The price that was paid for the cancelled units.
+          description: The amounts of the cancellations, whether the shop pays them back or not.
           type: number
           minimum: 0
           multipleOf: 0.01
@@ -1927,12 +2202,17 @@ components:
                 description: Present if the checkout is confirmed.
                 $ref: "#/components/schemas/OrderNumber"
     Cancellation:
-      description: Only the full view of the feed has the optional fields, which describe the order.
+      description: |
+        The full view of the feed adds `name`, `unit_price`, `checkout` and `customer`, which describe
+        the order. The view `all` has every field that has a value, but `checkout` only in the feed.
       type: object
       required: [order_number, quantity, restock, reason, remaining]
       properties:
         order_number: {$ref: "#/components/schemas/OrderNumber"}
-        quantity: {$ref: "#/components/schemas/Quantity"}
+        quantity:
+          anyOf:
+            - {$ref: "#/components/schemas/Quantity"}
+            - {description: "Only money was given back. Only in the view `all`.", const: 0}
         restock: {type: boolean}
         reason: {type: [string, "null"]}
         remaining: {$ref: "#/components/schemas/Remaining"}
@@ -1940,8 +2220,83 @@ components:
         unit_price: {$ref: "#/components/schemas/Price"}
         checkout: {$ref: "#/components/schemas/CheckoutId"}
         customer: {$ref: "#/components/schemas/Customer"}
+        number: {description: Counts the cancellations of the order., type: integer, minimum: 1}
+        units:
+          description: The cancelled tickets. Absent if there are more than 1,000.
+          $ref: "#/components/schemas/Units"
+        if_unused: {type: boolean}
+        amount: {$ref: "#/components/schemas/Amount"}
+        pay_back: {$ref: "#/components/schemas/PayBack"}
+        once: {$ref: "#/components/schemas/Once"}
+        time: {$ref: "#/components/schemas/LeaderTime"}
+        by: {$ref: "#/components/schemas/By"}
+    Amount: {description: Money that the buyer gets back., type: number, minimum: 0, multipleOf: 0.01}
+    PayBack:
+      description: False if the money is settled in another way, such as cash, so that the shop pays nothing.
+      type: boolean
+    Once:
+      description: A label that only one cancellation of an order can have, whichever client sends it.
+      type: string
+      minLength: 1
+      maxLength: 64
+    RefundOptions:
+      type: object
+      required: [amounts]
+      properties:
+        amounts:
+          description: |
+            Whether to offer `amount` and `pay_back`, which a shop written for release 1.1.0 ignores.
+            False in a store that ran that release or an earlier one, unless `office.amounts` is set.
+          type: boolean
+    Unit: {description: The number of a ticket in its order., type: integer, minimum: 1, maximum: 1000000}
+    Units: {type: array, maxItems: 1000, uniqueItems: true, items: {$ref: "#/components/schemas/Unit"}}
+    TypedCode:
+      description: |
+        The code of a ticket. Letter case, hyphens, spaces, and `O`, `I` or `L` for a digit do not
+        matter. A text that is no code gets status 404.
+      type: string
+    Place:
+      description: A pool from which a ticket took units, or its product if it took none.
+      $ref: "#/components/schemas/Name"
+    Places:
+      description: The units that the ticket took of the pool, or 1 at its product.
+      type: integer
+      minimum: 1
+    LeaderTime: {description: "By the wall clock of the leader, in UTC.", type: string, format: date-time}
+    By: {description: "The name of the client's token or certificate, if it had one.", type: string}
+    Ticket:
+      description: One unit of an order. Only the answer to an admission or an undo has `places`.
+      type: object
+      required: [code, order_number, unit, name, state, admissions]
+      properties:
+        code:
+          description: Whoever knows it can get in. The answer to a code never shows another one.
+          type: string
+          pattern: "^[0-9A-HJKMNP-TV-Z]{16,26}$"
+        order_number: {$ref: "#/components/schemas/OrderNumber"}
+        unit: {$ref: "#/components/schemas/Unit"}
+        name: {$ref: "#/components/schemas/Name"}
+        state: {description: A ticket stays `valid` when it is admitted., enum: [valid, cancelled]}
+        admissions:
+          description: Those that are not undone, oldest first.
+          type: array
+          items:
+            type: object
+            required: [at, time]
+            properties:
+              at: {$ref: "#/components/schemas/Place"}
+              time: {$ref: "#/components/schemas/LeaderTime"}
+              by: {$ref: "#/components/schemas/By"}
+        places: {$ref: "#/components/schemas/Places"}
+    AdmissionCount:
+      type: object
+      required: [at, tickets, places]
+      properties:
+        at: {$ref: "#/components/schemas/Place"}
+        tickets: {type: integer, minimum: 0}
+        places: {description: The units that these tickets took of the pool., type: integer, minimum: 0}
     EventTime:
-      description: By the wall clock of the leader, in UTC. Only in the full view.
+      description: By the wall clock of the leader, in UTC. Only in the views `full` and `all`.
       type: string
       format: date-time
     FeedEventId: {description: An opaque text for `after` and `Last-Event-ID`., type: string}
@@ -1951,6 +2306,8 @@ components:
         - {$ref: "#/components/schemas/OrderPlaced"}
         - {$ref: "#/components/schemas/OrderCancelled"}
         - {$ref: "#/components/schemas/PoolDrawn"}
+        - {$ref: "#/components/schemas/OrderRefunded"}
+        - {$ref: "#/components/schemas/TicketChanged"}
     CheckoutChanged:
       description: The data are the checkout after the change.
       type: object
@@ -1983,7 +2340,7 @@ components:
     PoolDrawn:
       description: |
         A draw has ordered the checkouts that came before the opening by the SHA-256 of the text
-        `SEED:ID`, ascending. Only in the full view.
+        `SEED:ID`, ascending. Only in the views `full` and `all`.
       type: object
       required: [id, time, type, data]
       properties:
@@ -1997,6 +2354,32 @@ components:
             name: {$ref: "#/components/schemas/Name"}
             seed: {type: string, pattern: "^[0-9a-f]{64}$"}
             entries: {description: The checkouts in the draw., type: integer, minimum: 0}
+    OrderRefunded:
+      description: A cancellation of 0 units has given money back. Only in the view `all`.
+      type: object
+      required: [id, time, type, data]
+      properties:
+        id: {$ref: "#/components/schemas/FeedEventId"}
+        time: {$ref: "#/components/schemas/EventTime"}
+        type: {const: order.refunded}
+        data: {$ref: "#/components/schemas/Cancellation"}
+    TicketChanged:
+      description: Only in the view `all`. No event has a code, and a replacement has no `at` and no `places`.
+      type: object
+      required: [id, time, type, data]
+      properties:
+        id: {$ref: "#/components/schemas/FeedEventId"}
+        time: {$ref: "#/components/schemas/EventTime"}
+        type: {enum: [ticket.admitted, ticket.undone, ticket.replaced]}
+        data:
+          type: object
+          required: [order_number, unit]
+          properties:
+            order_number: {$ref: "#/components/schemas/OrderNumber"}
+            unit: {$ref: "#/components/schemas/Unit"}
+            at: {$ref: "#/components/schemas/Place"}
+            places: {$ref: "#/components/schemas/Places"}
+            by: {$ref: "#/components/schemas/By"}
 
     StreamEvent:
       description: |
@@ -2151,6 +2534,20 @@ components:
             id: {type: string}
             event: {const: pool.drawn}
             data: {$ref: "#/components/schemas/PoolDrawn"}
+        - description: A refund of an amount in `/streams/events`.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {const: order.refunded}
+            data: {$ref: "#/components/schemas/OrderRefunded"}
+        - description: A change of a ticket in `/streams/events`.
+          type: object
+          required: [event, data]
+          properties:
+            id: {type: string}
+            event: {enum: [ticket.admitted, ticket.undone, ticket.replaced]}
+            data: {$ref: "#/components/schemas/TicketChanged"}
         - description: Sent by `/streams` after a second without an event.
           type: object
           required: [event, data]
@@ -2179,8 +2576,8 @@ components:
         - `limit_exceeded`: the customer would pass the limits of the `lines`.
         - `price_changed`: the `total` differs from `expected_total`.
         - `confirmed`, `released`, `expired`: the checkout has ended in this way.
-        - `too_many`: the order has only `remaining` units left to cancel, or the checkout has no
-          extension left.
+        - `too_many`: the order has only `remaining` units left to cancel, the checkout has no
+          extension left, or the `ticket` has had 2,000 admissions, undos and replacements.
         - `below_zero`: `adjust` would take more units than can be bought.
         - `version_changed`: the product no longer has the version in `if_version`.
         - `not_open`: the sale opens at `opens_at`.
@@ -2190,9 +2587,18 @@ components:
         - `queue_full`: the store has no room for another waiting checkout.
         - `waiting`: the checkout has not had its turn yet.
         - `in_use`: a product on sale uses the pool that would be retired.
+        - `replaced`: the `ticket` has a newer code.
+        - `cancelled`: the `ticket`, or one of the `units` of a cancellation, is cancelled.
+        - `wrong_place`: the `ticket` is not valid at this place.
+        - `already_admitted`: the `ticket` is admitted at this place, or a cancellation with
+          `if_unused` would take a ticket that was admitted.
+        - `not_admitted`: the `ticket` has no admission at this place that could be undone.
+        - `too_much`: the order has only `remaining_amount` left to refund.
+        - `already_refunded`: the order has a cancellation with this label in `once`.
       enum: [out_of_stock, limit_exceeded, price_changed, confirmed, released, expired, too_many,
         below_zero, version_changed, not_open, closed, others_waiting, already_waiting, queue_full,
-        waiting, in_use]
+        waiting, in_use, replaced, cancelled, wrong_place, already_admitted, not_admitted, too_much,
+        already_refunded]
     Cause:
       description: With the reason `expired`, why a late payment could not take the units again.
       enum: [out_of_stock, limit_exceeded, price_changed, not_open, closed, others_waiting, retired]
@@ -2229,6 +2635,8 @@ components:
             remaining: {$ref: "#/components/schemas/Remaining"}
             opens_at: {$ref: "#/components/schemas/SaleTime"}
             cause: {$ref: "#/components/schemas/Cause"}
+            ticket: {$ref: "#/components/schemas/Ticket"}
+            remaining_amount: {$ref: "#/components/schemas/Amount"}
             first_day: {$ref: "#/components/schemas/Day"}
             last_day: {$ref: "#/components/schemas/Day"}
             requested:
@@ -2260,6 +2668,8 @@ components:
         remaining: {$ref: "#/components/schemas/Remaining"}
         opens_at: {$ref: "#/components/schemas/SaleTime"}
         cause: {$ref: "#/components/schemas/Cause"}
+        ticket: {$ref: "#/components/schemas/Ticket"}
+        remaining_amount: {$ref: "#/components/schemas/Amount"}
         first_day: {$ref: "#/components/schemas/Day"}
         last_day: {$ref: "#/components/schemas/Day"}
         requested:

@@ -37,12 +37,16 @@ final class HttpSurface {
   private static final Set<String> WIDENED =
       Set.of(
           "/orders get responses 200 headers Link schema",
+          "/orders/{number}/cancellations post requestBody content application/json schema properties quantity",
           "/products/{name} get responses 200 headers ETag schema",
           "/product-changes get responses 200 content application/json schema properties data items properties quantity",
           "/streams get parameters[topics] schema",
+          "schemas Cancellation properties quantity",
           "schemas NodeStatus properties peers items properties lag",
           "schemas ProductChange properties quantity",
           "schemas ShortLines items properties wanted");
+
+  private static final String PARAMETERS = "#/components/parameters/";
 
   /**
    * The target of each request to the front end. A request with a body has the method POST. ID
@@ -144,6 +148,13 @@ final class HttpSurface {
     Set<String> facts = new TreeSet<>();
     for (String part : List.of("paths", "components")) {
       document.get(part).forEachEntry((name, value) -> describe(name, value, facts));
+    }
+    // The feed has a parameter of its own, because the other routes refuse view=all.
+    if (facts.contains("parameters FeedView name = view")
+        && facts.contains("parameters FeedView schema enum[] = full")) {
+      for (String fact : List.copyOf(facts)) {
+        facts.add(fact.replace(PARAMETERS + "FeedView", PARAMETERS + "View"));
+      }
     }
     return facts;
   }
