@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -22,8 +27,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
+import toystore.protocol.codec.Json;
 import toystore.tests.ports.TestPorts;
 import toystore.tls.AccessToken;
+import toystore.toyctl.cluster.ParallelTasks;
 
 /** Takes tokens through the life of a store with two front ends. */
 @Timeout(600)
@@ -96,7 +103,7 @@ class AccessTokensTest {
 
   @Test
   @Tag("long")
-  @DisplayName("All front ends follow the log's tokens, whatever the files say")
+  @DisplayName("All front ends follow the log's tokens and roles, whatever the files say")
   void frontEndsFollowTheLog() throws Exception {
     Path file = temp.resolve("certificates/tokens");
     String released = "old buy 2026-12-24 " + AccessToken.hash("old secret") + "\n";
@@ -126,6 +133,7 @@ class AccessTokensTest {
 
     run("start catalog");
     keysBelongToNames(early, last);
+    doorsOnlyAdmit(early);
   }
 
   private void keysBelongToNames(String other, String shop) throws Exception {
@@ -150,6 +158,100 @@ class AccessTokensTest {
     String change = requests.keySet().stream().toList().getLast();
     assertThat(post(replaced, SECOND, "/orders", order)).isEqualTo("*" + answers.get(order));
     assertThat(post(replaced, SECOND, "/product-changes", change)).isEqualTo(answers.get(change));
+  }
+
+  private void doorsOnlyAdmit(String operator) throws Exception {
+    String door = run("token create north --role=door");
+    String seller = run("token create office --role=sell");
+    String buyer = run("token create buyer --role=buy");
+    String reader = run("token create reader --role=read");
+    // The front ends learn the tokens in the order of their creation.
+    awaitStatus(reader, 200);
+    Set<String> routes = routes(operator);
+
+    assertThat(permitted(door, routes))
+        .containsExactlyInAnyOrder(
+            "POST /admissions",
+            "GET /admissions",
+            "GET /tickets/{code}",
+            "GET /access",
+            "GET /door",
+            "GET /page/summary.js",
+            "GET /products",
+            "GET /products/{name}",
+            "GET /pools",
+            "GET /pools/{name}");
+    routes.removeIf(route -> !route.matches(".*/(tickets|admissions|door|refund-options).*"));
+    assertThat(permitted(reader, routes)).isEmpty();
+    assertThat(permitted(buyer, routes)).containsExactly("GET /checkouts/{id}/tickets");
+    assertThat(permitted(seller, routes)).isEqualTo(routes);
+    assertThat(permitted(operator, routes)).isEqualTo(routes);
+    assertThat(get(door, "/access")).isEqualTo("{\"data\":{\"name\":\"north\",\"role\":\"door\"}}");
+
+    String order =
+        "/orders/"
+            + data(post(buyer, FIRST, "/orders", "{'name':'Fox','quantity':1}"))
+                .get("order_number");
+    String scan = "{'code':" + data(get(seller, order + "/tickets")).at("/0/code") + ",'at':'Fox'}";
+    Map<String, String> answers =
+        ParallelTasks.forEach(
+            List.of(door, seller),
+            secret -> post(secret, secret.equals(door) ? FIRST : SECOND, "/admissions", scan));
+    // Both have sent the same key, which belongs to each of them.
+    String winner = requireNonNull(answers.get(door)).startsWith("{\"data") ? "north" : "office";
+    assertThat(answers.values())
+        .allMatch(answer -> answer.contains("\"by\":\"" + winner + "\""))
+        .filteredOn(answer -> answer.contains("already_admitted"))
+        .hasSize(1);
+    post(seller, SECOND, order + "/cancellations", "{'quantity':1,'restock':false}");
+    assertThat(data(get(seller, order + "/cancellations?view=all")).findValuesAsText("by"))
+        .containsExactly("office");
+  }
+
+  /** The pages, and each route of the API. */
+  private Set<String> routes(String secret) throws Exception {
+    Set<String> routes =
+        new TreeSet<>(
+            List.of("GET /", "GET /console", "GET /office", "GET /door", "GET /page/summary.js"));
+    for (var path : new YAMLMapper().readTree(get(secret, "/openapi")).get("paths").properties()) {
+      for (String method : List.of("GET", "POST")) {
+        if (path.getValue().has(method.toLowerCase(Locale.ROOT))) {
+          routes.add(method + " " + path.getKey());
+        }
+      }
+    }
+    return routes;
+  }
+
+  /**
+   * The routes that do not answer with status 403. Each POST has a wrong body, and so no effect.
+   */
+  private Set<String> permitted(String secret, Set<String> routes) throws Exception {
+    Set<String> permitted = new TreeSet<>();
+    try (ApiHttpClient http = client(secret)) {
+      for (String route : routes) {
+        String target = url(FIRST, route.replaceFirst("\\w+ ", "").replaceAll("\\{\\w+}", "1"));
+        var answer =
+            route.startsWith("GET")
+                ? http.get(target, PATIENCE)
+                : http.post(target, "[]".getBytes(UTF_8), null, PATIENCE);
+        assertThat(answer.status()).as(route).isIn(200, 400, 403, 404);
+        if (answer.status() != 403) {
+          permitted.add(route);
+        }
+      }
+    }
+    return permitted;
+  }
+
+  private String get(String secret, String path) throws Exception {
+    try (ApiHttpClient http = client(secret)) {
+      return new String(http.get(url(FIRST, path), PATIENCE).body(), UTF_8);
+    }
+  }
+
+  private static JsonNode data(String body) throws IOException {
+    return Json.mapper().readTree(body).required("data");
   }
 
   @Test

@@ -34,7 +34,7 @@ import toystore.tests.http.EventReader;
 class ApiContractTest {
   /** The pages for a browser, which are not a part of the API. */
   private static final Set<String> PAGES =
-      Set.of("GET /", "GET /console", "GET /office", "GET /page/*");
+      Set.of("GET /", "GET /console", "GET /office", "GET /door", "GET /page/*");
 
   private static final Pattern ROUTE =
       Pattern.compile("toystore_http_responses_total\\{method=\"(\\w+)\",route=\"([^\"]+)\"");
@@ -122,8 +122,8 @@ class ApiContractTest {
 
   /**
    * A sale of the product Gnu, in the same form. A status can be followed by the state of the
-   * checkout or the reason of the refusal. $ID, $ORDER and $VERSION come from the latest response
-   * that has such a value.
+   * checkout or the reason of the refusal. $ID, $ORDER, $VERSION and $CODE come from the latest
+   * response that has such a value.
    */
   private static final String SALE =
       """
@@ -289,6 +289,69 @@ class ApiContractTest {
       GET /events 200 | /events?after=$EVENT&view=full
       """;
 
+  /** The tickets of the product Ibis, which uses the pool Pond, in the same form. */
+  private static final String TICKETS =
+      """
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"add-pool","name":"Pond","quantity":9},\
+      {"action":"add","name":"Ibis","price":5,"quantity":9,"uses":[{"name":"Pond","quantity":2}]}]}
+      POST /checkouts 200 confirmed | /checkouts | | \
+      {"lines":[{"name":"Ibis","quantity":3}],"customer":"ida","confirm":true}
+      GET /checkouts/{id}/tickets 200 | /checkouts/$ID/tickets?limit=1
+      GET /checkouts/{id}/tickets 400 | /checkouts/$ID/tickets?after=1
+      GET /checkouts/{id}/tickets 404 | /checkouts/$UNKNOWN/tickets
+      GET /tickets/{code} 200 valid | /tickets/$CODE
+      GET /tickets/{code} 400 | /tickets/$CODE?at=Pond
+      GET /tickets/{code} 404 | /tickets/none
+      POST /admissions 409 wrong_place | /admissions | | {"code":"$CODE","at":"Ibis"}
+      POST /admissions 409 not_admitted | /admissions | | {"code":"$CODE","at":"Pond","undo":true}
+      POST /admissions 200 valid | /admissions | | {"code":"$CODE","at":"Pond"}
+      POST /admissions 200 valid | /admissions | | {"code":"$CODE","at":"Pond","undo":true}
+      POST /admissions 200 valid | /admissions | Idempotency-Key: ibis | {"code":"$CODE","at":"Pond"}
+      POST /admissions 200 valid | /admissions | Idempotency-Key: ibis | {"code":"$CODE","at":"Pond"}
+      POST /admissions 422 | /admissions | Idempotency-Key: ibis | {"code":"$CODE","at":"Ibis"}
+      POST /admissions 409 already_admitted | /admissions | | {"code":"$CODE","at":"Pond"}
+      POST /admissions 400 | /admissions | | {"code":"$CODE"}
+      POST /admissions 404 | /admissions | | {"code":"none","at":"Pond"}
+      POST /admissions 413 | /admissions | | LONG
+      POST /admissions 415 | /admissions | Content-Encoding: gzip | {}
+      GET /admissions 200 | /admissions?at=Pond
+      GET /admissions 400 | /admissions
+      POST /orders/{number}/tickets/{unit}/replace 200 valid | /orders/$ORDER/tickets/1/replace
+      GET /tickets/{code} 409 replaced | /tickets/$CODE
+      POST /admissions 409 replaced | /admissions | | {"code":"$CODE","at":"Pond"}
+      POST /orders/{number}/tickets/{unit}/replace 400 | /orders/$ORDER/tickets/x/replace
+      POST /orders/{number}/tickets/{unit}/replace 404 | /orders/$ORDER/tickets/4/replace
+      POST /orders/{number}/tickets/{unit}/replace 413 | /orders/$ORDER/tickets/1/replace | | LONG
+      POST /orders/{number}/tickets/{unit}/replace 415 | /orders/$ORDER/tickets/1/replace | \
+      Content-Encoding: gzip | {}
+      POST /orders/{number}/cancellations 409 already_admitted | /orders/$ORDER/cancellations | | \
+      {"quantity":3,"restock":true,"if_unused":true}
+      POST /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations | | \
+      {"quantity":1,"restock":true,"units":[2],"if_unused":true,"amount":4.5,"pay_back":false}
+      POST /orders/{number}/cancellations 409 cancelled | /orders/$ORDER/cancellations | | \
+      {"quantity":1,"restock":true,"units":[2]}
+      POST /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations | | \
+      {"quantity":0,"restock":false,"amount":1,"once":"rain"}
+      POST /orders/{number}/cancellations 409 already_refunded | /orders/$ORDER/cancellations | | \
+      {"quantity":0,"amount":1,"once":"rain"}
+      POST /orders/{number}/cancellations 409 too_much | /orders/$ORDER/cancellations | | \
+      {"quantity":0,"amount":9.51}
+      GET /orders/{number}/cancellations 200 | /orders/$ORDER/cancellations?view=all
+      GET /orders/{number}/tickets 200 | /orders/$ORDER/tickets
+      GET /orders/{number}/tickets 200 | /orders/$ORDER/tickets?after=$ORDER-1&limit=1
+      GET /orders/{number}/tickets 400 | /orders/$ORDER/tickets?limit=0
+      GET /orders/{number}/tickets 404 | /orders/987654321/tickets
+      POST /admissions 409 cancelled | /admissions | | {"code":"$CODE","at":"Pond"}
+      POST /orders/{number}/tickets/{unit}/replace 409 cancelled | /orders/$ORDER/tickets/2/replace
+      GET /refund-options 200 | /refund-options
+      GET /refund-options 400 | /refund-options?x=1
+      GET /events 200 | /events?after=$EVENT&view=all
+      GET /reports/sales 200 | /reports/sales?product=Ibis
+      POST /product-changes 200 | /product-changes | | \
+      {"user":"ada","changes":[{"action":"retire","name":"Ibis"},{"action":"retire","name":"Pond"}]}
+      """;
+
   private record Example(
       ApiDocument.Operation operation,
       String status,
@@ -361,7 +424,15 @@ class ApiContractTest {
   }
 
   private static void remember(JsonNode data, Map<String, String> values) {
-    Map.of("$ID", "/id", "$ORDER", "/lines/0/order_number", "$VERSION", "/version")
+    Map.of(
+            "$ID",
+            "/id",
+            "$ORDER",
+            "/lines/0/order_number",
+            "$VERSION",
+            "/version",
+            "$CODE",
+            "/0/code")
         .forEach(
             (name, field) -> {
               if (data.at(field).isValueNode()) {
@@ -407,6 +478,10 @@ class ApiContractTest {
           store,
           "/streams" + beforeSale.substring(1, beforeSale.indexOf('>')) + "&view=full",
           "checkout.waiting pool.drawn order.placed order.cancelled");
+      checkEvents(
+          store,
+          "/streams" + beforeSale.substring(1, beforeSale.indexOf('>')) + "&view=all",
+          "pool.drawn ticket.admitted ticket.undone ticket.replaced order.refunded");
       checkEvents(store, "/streams/orders?after=-1&view=full", "start order");
       checkEvents(store, "/streams", "products orders verdict cluster history changes");
     } finally {
@@ -441,12 +516,14 @@ class ApiContractTest {
     // Other tests need the orders of this store, so ArchiveTest and EarlyStoredDataTest check
     // these responses.
     untested.removeIf(
-        response -> response.matches("(GET .*/(orders|reports).*|POST .*/cancellations) 410"));
+        response ->
+            response.matches(
+                "(GET .*/(orders|reports)|.*/(cancellations|tickets|admissions)).* 410"));
     Stream.of(Refusal.Reason.values()).forEach(reason -> untested.add("409 " + reason));
     // The first is only a cause, and the second needs a million checkouts.
     untested.removeAll(Set.of("409 retired", "409 queue_full"));
 
-    for (String line : (REQUESTS + SALE + POOL_SALE).lines().toList()) {
+    for (String line : (REQUESTS + SALE + POOL_SALE + TICKETS).lines().toList()) {
       Example example =
           Example.parse(VARIABLE.matcher(line).replaceAll(name -> values.get(name.group())));
       ApiDocument.Operation operation = example.operation();
@@ -494,6 +571,8 @@ class ApiContractTest {
           case "price_changed" -> "total";
           case "too_many" -> "remaining";
           case "not_open" -> "opens_at";
+          case "replaced", "wrong_place", "not_admitted" -> "ticket";
+          case "too_much" -> "remaining_amount";
           default -> "request_id";
         };
     assertThat(List.of(error, problem)).allMatch(body -> body.has(field), field);

@@ -10,6 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
 
 /** Archives orders of a running store. Every promise must hold afterwards. */
 @Tag("slow")
@@ -23,6 +25,13 @@ class ArchiveTest {
     try (TestStore store = TestStore.startWithSettings(SETTINGS, "Tux", "Fox")) {
       ToyctlInTest toyctl = store.toyctl();
       assertThat(buyWithKey(store, 2).status()).isEqualTo(200);
+      String checkout;
+      String code;
+      try (ToyStore client = new ToyStore(List.of(store.frontEnd()), Duration.ofMinutes(1))) {
+        Basket basket = Basket.of(new Basket.Line("Fox", 1)).confirmedAtOnce();
+        checkout = client.sales().create(basket, "second").id();
+        code = client.sales().tickets().ofCheckout(checkout).getFirst().code();
+      }
       toyctl.run("backup", "create").succeeded();
 
       try (Buyers buyers = new Buyers(store, List.of("Tux", "Fox"), 2, Duration.ofMillis(10))) {
@@ -40,6 +49,7 @@ class ArchiveTest {
           toyctl.run("archive", "check", "-o", "json").succeeded().json().get("archived").asLong();
       assertKeyIsRecognised(store);
       assertArchivedOrdersAreGone(store);
+      assertArchivedTicketsAreGone(store, checkout, code);
       assertListingsBeginWith(store, archived);
       assertCatalogCanBeRestored(store);
     }
@@ -96,6 +106,28 @@ class ArchiveTest {
     assertThat(cancelled.status()).as("%s", cancelled).isEqualTo(410);
     document.check(new ApiDocument.Operation("POST", "/orders/{number}/cancellations"), cancelled);
     assertThat(store.toyctl().run("order", "why", "1").err()).contains("order 1 is archived");
+  }
+
+  /** The checkout has placed order 1, whose ticket has this code. */
+  private static void assertArchivedTicketsAreGone(TestStore store, String checkout, String code) {
+    ApiDocument document = ApiDocument.read(store);
+    Map.of(
+            new ApiDocument.Operation("GET", "/checkouts/{id}/tickets"),
+            store.get(store.frontEnd() + "/checkouts/" + checkout + "/tickets"),
+            new ApiDocument.Operation("GET", "/orders/{number}/tickets"),
+            store.get(store.frontEnd() + "/orders/1/tickets"),
+            new ApiDocument.Operation("GET", "/tickets/{code}"),
+            store.get(store.frontEnd() + "/tickets/" + code),
+            new ApiDocument.Operation("POST", "/admissions"),
+            store.post("/admissions", "{\"code\":\"" + code + "\",\"at\":\"Fox\"}"),
+            new ApiDocument.Operation("POST", "/orders/{number}/tickets/{unit}/replace"),
+            store.post("/orders/1/tickets/1/replace", "{}"))
+        .forEach(
+            (operation, answer) -> {
+              assertThat(answer.status()).as("%s %s", operation, answer).isEqualTo(410);
+              assertThat(answer.body()).contains("order 1 is archived");
+              document.check(operation, answer);
+            });
   }
 
   private static void assertListingsBeginWith(TestStore store, long first) {

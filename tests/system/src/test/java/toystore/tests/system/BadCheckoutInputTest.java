@@ -2,13 +2,17 @@ package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import toystore.protocol.api.ApiPaths;
+import toystore.protocol.codec.Json;
 
-/** Invalid requests about checkouts, cancellations, the feed, finite stock and pools. */
+/** Invalid requests about checkouts, cancellations, tickets, the feed, finite stock and pools. */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
 class BadCheckoutInputTest {
@@ -38,6 +42,21 @@ class BadCheckoutInputTest {
       quantity | ORDER/cancellations | {"quantity":@,"restock":true} | null 0 -1 1000001
       restock | ORDER/cancellations | {"quantity":1,"restock":@} | null 1 "true"
       reason | ORDER/cancellations | {"quantity":1,"restock":true,"reason":@} | 1 "" "LONGLONGLONGLONG"
+      units | ORDER/cancellations | {"quantity":1,"restock":true,"units":@} | 1 [] [0] [2] [1.0] ["1"] [null] [1,2]
+      twice | ORDER/cancellations | {"quantity":2,"restock":true,"units":[1,1]}
+      if_unused | ORDER/cancellations | {"quantity":1,"restock":true,"if_unused":@} | 1 "true"
+      amount | ORDER/cancellations | {"quantity":1,"restock":true,"amount":@} | -1 0.001 "1" 1e999999999 1e-999999999
+      above 0 | ORDER/cancellations | {"quantity":0,"amount":@} | 0 0.00
+      restock | ORDER/cancellations | {"quantity":1,"amount":1}
+      pay_back | ORDER/cancellations | {"quantity":1,"restock":true,"pay_back":@} | 0 "false"
+      once | ORDER/cancellations | {"quantity":1,"restock":true,"once":@} | 1 "" "LONG" "\\ud800"
+      code | /admissions | {"code":@,"at":"Emu"} | null 1 ["TICKET"]
+      at must | /admissions | {"code":"TICKET","at":@} | null 1 "" "LONG" "\\u0000"
+      undo | /admissions | {"code":"TICKET","at":"Emu","undo":@} | 1 "false"
+      unknown field | /admissions | {"code":"TICKET","at":"Emu","by":"ada"}
+      parameter | /admissions?undo=true | {"code":"TICKET","at":"Emu"}
+      unknown field | ORDER/tickets/1/replace | {"code":"TICKET"}
+      unit | ORDER/tickets/first/replace | {}
       order number | /orders/-1/cancellations | {"quantity":1,"restock":true}
       restock | /product-changes | "action":"set","restock":@ | null false "always"
       limit | /product-changes | "action":"set","limit":@ | -1 1.5 1000000001
@@ -71,6 +90,13 @@ class BadCheckoutInputTest {
       state | /checkouts?customer=a&state=open
       limit | /checkouts?customer=a&limit=1001
       after | ORDER/cancellations?after=x
+      view | ORDER/cancellations?view=full
+      after | ORDER/tickets?after=1
+      after | ORDER/tickets?after=987654321-1
+      limit | ORDER/tickets?limit=1001
+      parameter | CHECKOUT/tickets?view=all
+      at must | /admissions?at=
+      view | /events?view=tickets
       limit | /events?limit=1001
       parameter | /events?type=order.placed
       /checkouts | /orders?reference=a
@@ -85,6 +111,8 @@ class BadCheckoutInputTest {
         "/checkouts/"
             + store.post("/checkouts", "{\"lines\":[" + LINE + "]}").json().at("/data/id").asText();
     try {
+      String code =
+          store.get(store.frontEnd() + order + "/tickets").json().findPath("code").asText();
       List<String> before = state(store);
 
       REQUESTS
@@ -94,13 +122,52 @@ class BadCheckoutInputTest {
           .replace("NINE", "LINE,".repeat(8) + "LINE")
           .replace("LINE", LINE)
           .replace("LONG", "x".repeat(129))
+          .replace("TICKET", code)
           .lines()
           .forEach(line -> assertRejected(store, line));
+      assertOtherTextsAreUnknown(store, code);
 
       assertThat(state(store)).doesNotContain("").isEqualTo(before);
     } finally {
       store.post(checkout + "/release", "{}");
       post(store, "/product-changes", "\"action\":\"retire\"");
+    }
+  }
+
+  /** A scanner sends the text of any bar code, and can misread one. */
+  private static void assertOtherTextsAreUnknown(TestStore store, String code) {
+    List<String> texts =
+        new ArrayList<>(
+            List.of(
+                "-",
+                " ",
+                "4006381333931",
+                "https://shop.example/tickets?code=" + code + "#x",
+                "BEGIN:VCARD\r\nFN:Zoë \"🐧\" \\\r\nEND:VCARD",
+                "\u0000",
+                "%s%n{0}",
+                "Z".repeat(4_000),
+                code + code,
+                code + "0",
+                code.substring(1),
+                code.substring(0, 13) + "4ZZZZZZZZZZZZ"));
+    for (int i = 0; i < code.length(); i++) {
+      texts.add(code.substring(0, i) + (code.charAt(i) == '2' ? '3' : '2') + code.substring(i + 1));
+    }
+    for (String text : texts) {
+      ObjectNode scan = Json.mapper().createObjectNode().put("code", text).put("at", "Emu");
+      for (TestStore.Answer answer :
+          List.of(
+              store.post("/admissions", scan.toString()),
+              store.get(store.frontEnd() + ApiPaths.ticket(text)))) {
+        assertThat(answer.status()).as("%.80s: %s", text, answer.body()).isEqualTo(404);
+        assertThat(answer.json().at("/error/message").asText())
+            .isEqualTo("no ticket has this code");
+      }
+    }
+    for (String literal : List.of("", "\\ud800")) {
+      String scan = "{\"code\":\"" + literal + "\",\"at\":\"Emu\"}";
+      assertThat(store.post("/admissions", scan).status()).as(scan).isEqualTo(404);
     }
   }
 
@@ -110,7 +177,7 @@ class BadCheckoutInputTest {
     return List.of(
         product.body(),
         product.header("ETag"),
-        store.get(store.frontEnd() + "/events?after=now").header("Link"));
+        store.get(store.frontEnd() + "/events?after=now&view=all").header("Link"));
   }
 
   private static void assertRejected(TestStore store, String line) {

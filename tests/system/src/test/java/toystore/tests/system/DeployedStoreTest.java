@@ -2,6 +2,7 @@ package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.tests.system.RandomCheckoutsTest.expect;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import toystore.client.StoreException;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Ticket;
 
 /**
  * Runs the store as operators deploy it: on three hosts, with certificates, tokens and three
@@ -114,6 +116,16 @@ class DeployedStoreTest {
     }
   }
 
+  private static void awaitAcceptance(DeployedStore store, String secret, int host)
+      throws Exception {
+    try (ToyStore client = store.client(secret, host)) {
+      Awaitility.await("host " + host + " accepts the token")
+          .atMost(DeployedStore.SOON)
+          .ignoreExceptionsInstanceOf(StoreException.class)
+          .until(() -> client.product("Tux").isPresent());
+    }
+  }
+
   /** Starts a store of the present version, and returns the secret of a token. */
   private static String setUp(DeployedStore store) throws Exception {
     Path present = store.hosts.program();
@@ -193,17 +205,20 @@ class DeployedStoreTest {
           Buyers buyers = new Buyers(shop(client, true), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
+        TicketUpgrade tickets = pools.tickets();
         for (int host = 1; host <= 3; host++) {
           Basket basket = BASKET.forCustomer("buyer " + host);
           String reserved = client.sales().create(basket, "cart " + host).id();
           if (host < 3) {
             store.on(host, "restart", "--rolling").succeeded();
             pools.assertMixedReplicasWork();
+            tickets.assertMixedReplicasRefuse();
           } else {
             store.on(host, "restart", "--rolling", "order-3", "catalog-3").succeeded();
             pools.assertOldFrontEndObeys();
+            String code = tickets.assertOldFrontEndCopes();
             pools.assertReleasedClientWorks();
-            store.on(host, "restart", "--rolling", "frontend-3").succeeded();
+            upgradeLastFrontEndBesideADoor(store, code);
           }
           store.finishStep(buyers, "upgrade of host " + host);
           assertThat(client.buy("Tux", 3, "before the upgrade").orderNumber()).isEqualTo(first);
@@ -218,7 +233,34 @@ class DeployedStoreTest {
           }
           awaitRefusal(store, leaked, host);
         }
-        store.verify(3, buyers.finish().size() + 4 + pools.orders());
+        store.verify(3, buyers.finish().size() + 4 + pools.orders() + tickets.orders());
+      }
+    }
+
+    /** The old front end would fail on the role door, and then refuse all tokens. */
+    private static void upgradeLastFrontEndBesideADoor(DeployedStore store, String code)
+        throws Exception {
+      String door =
+          store.on(1, "token", "create", "north", "--role=door").succeeded().out().strip();
+      String later = store.createToken(1, store.hosts.program(), "later");
+      awaitAcceptance(store, later, 3);
+      awaitRefusal(store, door, 3);
+      store.on(1, "token", "revoke", "later").succeeded();
+      awaitRefusal(store, later, 3);
+
+      awaitAcceptance(store, door, 1);
+      try (ToyStore first = store.client(door, 1);
+          ToyStore last = store.client(door, 3)) {
+        assertThat(first.sales().tickets().admit(code, TicketUpgrade.PRODUCT, "in").admissions())
+            .map(Ticket.Admission::by)
+            .containsExactly("north");
+        expect("403", () -> first.order(0));
+        expect("403", () -> first.buy("Tux", 1));
+        store.on(3, "restart", "--rolling", "frontend-3").succeeded();
+        awaitAcceptance(store, door, 3);
+        expect(
+            "409 already_admitted",
+            () -> last.sales().tickets().admit(code, TicketUpgrade.PRODUCT, "copy"));
       }
     }
   }

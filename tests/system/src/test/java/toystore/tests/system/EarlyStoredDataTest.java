@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.client.Tickets;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Ticket;
 
 /**
  * Opens the data of the releases without a journal. {@link StoredDataTest} opens that of later
@@ -42,7 +46,7 @@ class EarlyStoredDataTest {
 
   @Test
   @DisplayName("A store starts with the data of cff5f384, passes toyctl verify, and sells")
-  void dataOfTheFirstReleaseOpens() throws IOException {
+  void dataOfTheFirstReleaseOpens() throws IOException, InterruptedException {
     try (TestStore store = TestStore.prepare()) {
       ZipFiles.unpack(ReleaseFiles.DIRECTORY.resolveSibling("stored-1.0.zip"), store.data());
       RecordedStore.adoptPorts(store);
@@ -70,8 +74,19 @@ class EarlyStoredDataTest {
       assertThat(replayed.json().at("/data/order_number").asLong()).isEqualTo(13);
       assertThat(store.buy("Tux", 1)).isEqualTo(FIRST_RELEASE_ORDERS);
       FeedSums.assertReported(path -> store.get(store.frontEnd() + path));
+      assertTicketsWork(store);
       store.verify().succeeded();
       assertThat(RecordedStore.setAside(store)).isEmpty();
+    }
+  }
+
+  /** Order 13 has seven units of Lego. */
+  private static void assertTicketsWork(TestStore store) throws InterruptedException {
+    try (ToyStore client = new ToyStore(List.of(store.frontEnd()), Duration.ofMinutes(1))) {
+      Tickets tickets = client.sales().tickets();
+      List<Ticket> sold = tickets.ofOrder(13);
+      assertThat(sold).hasSize(7);
+      assertThat(tickets.admit(sold.getLast().code(), "Lego", "door").admissions()).hasSize(1);
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 import toystore.protocol.codec.Json;
 
-/** Adds up the full feed, as a shop without the report would. */
+/** Adds up the feed, as a shop without the report would. */
 final class FeedSums {
   private static final ZoneId ZONE = ZoneId.of("Pacific/Chatham");
 
@@ -30,7 +30,7 @@ final class FeedSums {
    */
   static void assertReported(Function<String, TestStore.Answer> get) throws IOException {
     Map<String, BigDecimal> expected = new HashMap<>();
-    String path = "/events?view=full&limit=1000";
+    String path = "/events?view=all&limit=1000";
     for (JsonNode page = data(get, path); !page.isEmpty(); ) {
       page.forEach(event -> add(expected, event));
       page = data(get, path + "&after=" + page.get(page.size() - 1).get("id").asText());
@@ -57,7 +57,10 @@ final class FeedSums {
       LocalDate day = LocalDate.ofInstant(Instant.parse(event.get("time").asText()), ZONE);
       String row = day + " " + data.get("name").asText() + " ";
       BigDecimal units = data.get("quantity").decimalValue();
-      BigDecimal money = units.multiply(data.get("unit_price").decimalValue());
+      BigDecimal money =
+          sold
+              ? units.multiply(data.get("unit_price").decimalValue())
+              : data.get("amount").decimalValue();
       sums.merge(row + (sold ? "sold" : "cancelled"), units, BigDecimal::add);
       sums.merge(row + (sold ? "revenue" : "refunded"), money, BigDecimal::add);
       for (String net : List.of(row + "net", day.toString())) {
@@ -66,7 +69,7 @@ final class FeedSums {
     }
   }
 
-  /** The full feed gets 503 until an upgraded store has raised its feature level. */
+  /** This view of the feed gets 503 until an upgraded store has raised its feature level. */
   private static JsonNode data(Function<String, TestStore.Answer> get, String path)
       throws IOException {
     TestStore.Answer answer =

@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.net.URI;
@@ -50,7 +51,7 @@ final class HttpSurface {
 
   /**
    * The target of each request to the front end. A request with a body has the method POST. ID
-   * stands for the newest checkout.
+   * stands for the newest checkout, and CODE and ORDER for the first ticket of the newest list.
    */
   private static final String REQUESTS =
       """
@@ -78,6 +79,20 @@ final class HttpSurface {
       /checkouts/ID/confirm {}
       /checkouts {"lines":[{"name":"Tux","quantity":1}]}
       /checkouts/ID/confirm {"if_expired":"retry"}
+      /checkouts/ID/tickets
+      /tickets/CODE
+      /admissions {"code":"CODE","at":"Tux"}
+      /admissions {"code":"CODE","at":"Tux"}
+      /admissions?at=Tux
+      /admissions {"code":"CODE","at":"Tux","undo":true}
+      /orders/ORDER/tickets/1/replace {}
+      /tickets/CODE
+      /orders/ORDER/cancellations {"quantity":0,"amount":1,"once":"rain"}
+      /orders/ORDER/cancellations {"quantity":0,"amount":999}
+      /orders/ORDER/cancellations {"quantity":1,"restock":false,"units":[1],"pay_back":false}
+      /orders/ORDER/cancellations?view=all
+      /orders/ORDER/tickets
+      /refund-options
       /orders/0/cancellations {"quantity":1,"restock":true,"reason":"ill"}
       /orders/0/cancellations {"quantity":9,"restock":false}
       /orders/0/cancellations
@@ -99,6 +114,7 @@ final class HttpSurface {
       /product-changes?view=full
       /events
       /events?view=full
+      /events?view=all&limit=1000
       /reports/sales
       /reports/sales?by=product
       /reports/days
@@ -109,6 +125,7 @@ final class HttpSurface {
       /cluster
       /console
       /office
+      /door
       /openapi
       /
       """;
@@ -180,15 +197,25 @@ final class HttpSurface {
   static Set<String> responses(TestStore store) throws IOException, InterruptedException {
     Set<String> facts = new TreeSet<>();
     String checkout = "";
+    JsonNode ticket = MissingNode.getInstance();
     for (String request : REQUESTS.lines().toList()) {
       String[] parts = request.split(" ", 2);
-      String path = parts[0].replace("ID", checkout);
+      String code = ticket.path("code").asText();
+      String path =
+          parts[0]
+              .replace("ID", checkout)
+              .replace("ORDER", ticket.path("order_number").asText())
+              .replace("CODE", code);
       boolean reads = parts.length == 1;
       TestStore.Answer answer =
-          reads ? store.get(store.frontEnd() + path) : store.post(path, parts[1]);
+          reads
+              ? store.get(store.frontEnd() + path)
+              : store.post(path, parts[1].replace("CODE", code));
       addResponse((reads ? "GET " : "POST ") + parts[0], answer, facts);
       if (path.equals("/checkouts")) {
         checkout = answer.json().at("/data/id").asText(checkout);
+      } else if (path.endsWith("/tickets")) {
+        ticket = answer.json().at("/data/0");
       }
     }
     for (JsonNode node : store.status().at("/cluster/nodes")) {
@@ -199,6 +226,11 @@ final class HttpSurface {
     addEvents(store, "/streams/orders?after=-1", Set.of("order"), facts);
     addEvents(store, FEED, Set.of("checkout.reserved", "order.placed", "order.cancelled"), facts);
     addEvents(store, FEED + "?view=full", Set.of("checkout.waiting", "pool.drawn"), facts);
+    addEvents(
+        store,
+        FEED + "?view=all",
+        Set.of("ticket.admitted", "ticket.undone", "ticket.replaced", "order.refunded"),
+        facts);
     addEvents(store, "/streams/products", Set.of("products"), facts);
     addEvents(store, "/streams/cluster", Set.of("cluster"), facts);
     addEvents(

@@ -179,6 +179,35 @@ class MetricsTest {
             () -> assertThat(sum(store, refused, store.frontEnd())).isEqualTo(refusedBefore + 1));
   }
 
+  @Test
+  @DisplayName("Each scan counts under its outcome, and no series has a code")
+  void scansAreMeasured(TestStore store) {
+    String tickets = store.frontEnd() + "/orders/" + store.buy("Tux", 1) + "/tickets";
+    String code = store.get(tickets).json().findPath("code").asText();
+    String scan = "{'code':'" + code + "','at':'Tux'}";
+    String timed = "toystore_door_seconds_count";
+    double timedBefore = sum(store, timed, store.frontEnd());
+
+    assertCounted(store, "wrong_place", scan.replace("Tux", "Fox"), code);
+    assertCounted(store, "admitted", scan, code);
+    assertCounted(store, "repeated", scan, code);
+    assertCounted(store, "already_admitted", scan, "copy of " + code);
+    assertCounted(store, "undone", scan.replace("}", ",'undo':true}"), "undo of " + code);
+    assertCounted(store, "unknown", scan.replace(code, "none"), "none");
+    assertCounted(store, "bad_request", "{}", "none");
+
+    assertThat(sum(store, timed, store.frontEnd())).isEqualTo(timedBefore + 7);
+    assertThat(store.get(store.frontEnd() + "/tickets/" + code).status()).isEqualTo(200);
+    assertThat(nodes(store).values()).noneMatch(url -> scrape(store, url).contains(code));
+  }
+
+  private static void assertCounted(TestStore store, String outcome, String scan, String key) {
+    String series = "toystore_door_scans_total{outcome=\"" + outcome + "\"}";
+    double before = sum(store, series, store.frontEnd());
+    store.post("/admissions", scan.replace('\'', '"'), "Idempotency-Key", key);
+    Awaitility.await(series).until(() -> sum(store, series, store.frontEnd()) == before + 1);
+  }
+
   private static double sum(TestStore store, String series, String... nodeUrls) {
     return Arrays.stream(nodeUrls)
         .flatMap(url -> scrape(store, url).lines())

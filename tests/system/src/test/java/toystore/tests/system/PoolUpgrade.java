@@ -59,29 +59,34 @@ final class PoolUpgrade implements AutoCloseable {
     return orders;
   }
 
+  /** The checks of tickets at the same front ends. */
+  TicketUpgrade tickets() {
+    return new TicketUpgrade(release, upgraded, old);
+  }
+
   /** One request, which keeps its key when it is repeated. */
-  private record Call(String path, @Nullable String body, String key) {
+  record Call(String path, @Nullable String body, String key) {
     Call(String path, @Nullable String body) {
       this(path, body, UUID.randomUUID().toString());
     }
   }
 
-  private static Call get(String path) {
+  static Call get(String path) {
     return new Call(path, null);
   }
 
-  private static Call change(String... changes) {
+  static Call change(String... changes) {
     return new Call("/product-changes", "{'changes':[" + String.join(",", changes) + "]}");
   }
 
-  private static Call buy(String name, int quantity, @Nullable String customer) {
+  static Call buy(String name, int quantity, @Nullable String customer) {
     return new Call(
         "/orders",
         "{'name':'%s','quantity':%d%s}"
             .formatted(name, quantity, customer == null ? "" : ",'customer':'" + customer + "'"));
   }
 
-  private static Call checkout(String name, int quantity, String fields) {
+  static Call checkout(String name, int quantity, String fields) {
     return new Call(
         "/checkouts",
         "{'lines':[{'name':'%s','quantity':%d}]%s}".formatted(name, quantity, fields));
@@ -99,7 +104,7 @@ final class PoolUpgrade implements AutoCloseable {
     return "/checkouts/" + checkout.required("id").asText();
   }
 
-  private final class FrontEnd {
+  final class FrontEnd {
     private final String address;
 
     FrontEnd(String address) {
@@ -129,6 +134,19 @@ final class PoolUpgrade implements AutoCloseable {
 
     String refusal(Call call) throws IOException {
       return expect(409, call).at("/error/message").asText();
+    }
+
+    /** The request must get a 503 that says why. */
+    void assertNotUpgraded(Call call) {
+      // A failover can cause another 503 first.
+      ApiHttpClient.Response response =
+          poll(call)
+              .until(
+                  () -> send(call),
+                  answer ->
+                      answer.status() != 503
+                          || answer.errorMessage().contains("needs all replicas upgraded"));
+      assertThat(response.status()).as("%s: %s", call, response.errorMessage()).isEqualTo(503);
     }
 
     /** Every way to read a product must show this quantity at once. */
@@ -195,15 +213,7 @@ final class PoolUpgrade implements AutoCloseable {
             get("/checkouts?customer=early&view=full"),
             get("/events?view=full"),
             get("/streams/events?view=full"))) {
-      // A failover can cause another 503 first.
-      ApiHttpClient.Response response =
-          poll(call)
-              .until(
-                  () -> upgraded.send(call),
-                  answer ->
-                      answer.status() != 503
-                          || answer.errorMessage().contains("needs all replicas upgraded"));
-      assertThat(response.status()).as("%s: %s", call, response.errorMessage()).isEqualTo(503);
+      upgraded.assertNotUpgraded(call);
     }
     upgraded.expect(404, get("/products/Early"));
     assertThat(upgraded.data(get("/checkouts?customer=early"))).isEmpty();
@@ -329,7 +339,8 @@ final class PoolUpgrade implements AutoCloseable {
   }
 
   /**
-   * Runs {@link ReleasedShop} with the jars of the release, after {@link #assertOldFrontEndObeys}.
+   * Runs programs with the jars of the release, after {@link #assertOldFrontEndObeys} and {@link
+   * TicketUpgrade#assertOldFrontEndCopes}.
    */
   void assertReleasedClientWorks() throws Exception {
     List<URL> path = new ArrayList<>();
@@ -341,14 +352,19 @@ final class PoolUpgrade implements AutoCloseable {
     for (Class<?> type : List.of(ReleasedShop.class, Assertions.class)) {
       path.add(type.getProtectionDomain().getCodeSource().getLocation());
     }
-    try (var release =
+    try (var loader =
         new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      release
-          .loadClass(ReleasedShop.class.getName())
-          .getMethod("run", String.class, Path.class, String.class)
-          .invoke(null, upgraded.address, authority, secret);
+      for (Class<?> program :
+          release == PreviousRelease.LAST
+              ? List.of(ReleasedShop.class, ReleasedBookkeeper.class)
+              : List.of(ReleasedShop.class)) {
+        loader
+            .loadClass(program.getName())
+            .getMethod("run", String.class, Path.class, String.class)
+            .invoke(null, upgraded.address, authority, secret);
+      }
     }
-    orders += 2;
+    orders += release == PreviousRelease.LAST ? 3 : 2;
   }
 
   @Override

@@ -20,7 +20,8 @@ import toystore.tests.ports.TestPorts;
 class PoolUpgradeTest {
   @ParameterizedTest
   @ValueSource(strings = {"catalog,order-1 order-2 order-3", "order-1 order-2 order-3,catalog"})
-  @DisplayName("Pools wait for the last replica, and then bind the old front end and client too")
+  @DisplayName(
+      "Pools and tickets wait for the last replica, and then work beside an old front end and client")
   void poolsWaitForAllReplicas(String sequence, @TempDir Path temp) throws Exception {
     PreviousRelease.WITHOUT_POOLS.build();
     Path certificates = temp.resolve("certificates");
@@ -52,15 +53,19 @@ class PoolUpgradeTest {
             "https://127.0.0.1:" + (base + 12))) {
       previous.run("up", "--catalog=" + products, "--skip-cache", "--wait-timeout=300").succeeded();
       present.run("restart", "frontend").succeeded();
+      TicketUpgrade tickets = pools.tickets();
       for (String group : sequence.split(",", -1)) {
         pools.assertMixedReplicasWork();
+        tickets.assertMixedReplicasRefuse();
         present.run(("restart " + group).split(" ", -1)).succeeded();
       }
       pools.assertOldFrontEndObeys();
+      var _ = tickets.assertOldFrontEndCopes();
       pools.assertReleasedClientWorks();
 
       JsonNode verified = present.run("verify", "-o", "json").succeeded().json();
-      assertThat(verified.at("/replicas/0/orders").asInt()).isEqualTo(pools.orders());
+      assertThat(verified.at("/replicas/0/orders").asInt())
+          .isEqualTo(pools.orders() + tickets.orders());
       assertThat(verified.get("pools")).hasSize(2).allMatch(pool -> pool.get("exact").asBoolean());
     } finally {
       present.run("down");

@@ -3,6 +3,8 @@ package toystore.tests.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import toystore.client.ToyStore;
 import toystore.lab.recorded.RecordedCase;
 
 /** A store whose replicas use Apache Ratis. */
@@ -28,12 +31,16 @@ class RatisStoreTest {
   }
 
   @Test
-  @DisplayName("A purchase reaches all replicas, and the store has the documented metrics")
-  void purchaseIsReplicatedAndMeasured() throws IOException {
+  @DisplayName(
+      "A purchase and its tickets reach all replicas, and the store has the documented metrics")
+  void purchaseIsReplicatedAndMeasured() throws Exception {
     long number = store.buy("Lego", 2);
 
     assertThat(store.get(store.frontEnd() + "/orders/" + number).json().get("data"))
         .hasToString("{\"number\":" + number + ",\"name\":\"Lego\",\"quantity\":2}");
+    try (ToyStore client = new ToyStore(List.of(store.frontEnd()), Duration.ofMinutes(1))) {
+      UsedTickets.of(client.sales(), number).assertKept();
+    }
     store.assertExact();
     MetricsTest.assertDocumented(store);
     MetricsTest.awaitMeasurementsOfTheLog(store);

@@ -20,7 +20,8 @@ import toystore.protocol.api.Product;
 
 /**
  * A program that uses only what the Java client of ad13d045 has. {@link PoolUpgrade} links it with
- * the client of a release, and runs it against a store with pools, sale times and a queue.
+ * the client of a release, and runs it against a store with pools, sale times, a queue, admissions
+ * and amounts.
  */
 public final class ReleasedShop {
   private ReleasedShop() {}
@@ -62,7 +63,8 @@ public final class ReleasedShop {
       }
       assertThat(types)
           .contains("checkout.reserved", "order.cancelled")
-          .doesNotContain("checkout.waiting", "pool.drawn");
+          .doesNotContain("checkout.waiting", "pool.drawn", "order.refunded")
+          .noneMatch(type -> type.startsWith("ticket."));
     }
   }
 

@@ -87,7 +87,7 @@ final class RequestGrammar {
             ? pick("/orders", "/products", "/products/Tux", "/status", "/health", "/log", "/fence")
             : "/" + String.join("/", several(() -> text(PATH, 8) + encoded()));
     return pick("", "http://a:80")
-        + path
+        + pick(path, path, path, "/admissions", "/tickets/" + text(PATH, 30) + encoded())
         + pick("", "?", "?limit=2&after=1", "?" + text(PATH + "/?", 9) + encoded());
   }
 

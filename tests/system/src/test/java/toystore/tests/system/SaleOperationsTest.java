@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static toystore.tests.system.RandomCheckoutsTest.expect;
 import static toystore.tests.system.RandomCheckoutsTest.feed;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.http.HttpClient;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.FollowedOrders;
 import toystore.client.Sales;
 import toystore.client.StoreAccess;
+import toystore.client.Tickets;
 import toystore.client.ToyStore;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.Basket;
@@ -37,6 +39,7 @@ import toystore.protocol.api.Restore;
 import toystore.protocol.api.SaleState;
 import toystore.protocol.api.SalesQuery;
 import toystore.protocol.api.SalesRow;
+import toystore.protocol.api.Ticket;
 import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cluster.ParallelTasks;
@@ -58,7 +61,8 @@ class SaleOperationsTest {
   }
 
   @Test
-  @DisplayName("Checkouts, keys and limits survive an archive, a heal, restores and another engine")
+  @DisplayName(
+      "Checkouts, tickets, keys and limits survive an archive, a heal, restores and another engine")
   void surviveEveryTask() throws Exception {
     try (TestStore store = TestStore.start();
         ToyStore client = new ToyStore(List.of(store.frontEnd()), PATIENCE)) {
@@ -74,6 +78,9 @@ class SaleOperationsTest {
       Awaitility.await().atMost(PATIENCE).until(() -> sales.product("Seat").quantity() == 5);
       String early = sales.events(null, 1).getFirst().id();
       store.buy("Tux", 1);
+      Tickets tickets = sales.tickets();
+      tickets.admit(tickets.ofOrder(1).getFirst().code(), "Tux", "door");
+      Ticket kept = tickets.replace(1, 1, "in the backup");
 
       run(store, "archive create --keep=1");
       assertThat(feed(sales, 9)).map(FeedEvent::type).containsExactly("order.placed");
@@ -88,11 +95,19 @@ class SaleOperationsTest {
       run(store, "buy Seat 4 --customer di");
       run(store, "checkout create Seat 4 --customer ed --confirm");
       run(store, "checkout confirm " + open);
+      String lostReplacement = tickets.replace(1, 1, "after the backup").code();
+      tickets.undo(lostReplacement, "Tux", "exit");
+      List<Ticket> lostOrder = tickets.ofOrder(2);
       run(store, "order cancel 1 1 --restock");
       String lost = sales.endOfFeed();
       store.kill("order-1");
       DurableFiles.deleteTree(store.data().resolve("order-1"));
       run(store, "heal order-1");
+      for (String path : List.of("/orders/1/tickets", "/orders/2/tickets")) {
+        assertThat(awaitData(store, store.orderReplica(1) + path))
+            .as("the codes of the healed replica")
+            .isEqualTo(awaitData(store, store.orderReplica(2) + path));
+      }
       store.kill("catalog");
       DurableFiles.deleteTree(store.data().resolve("catalog"));
       run(store, "backup restore --catalog");
@@ -118,6 +133,10 @@ class SaleOperationsTest {
       assertThat(sales.events(saved, 9)).map(FeedEvent::type).containsExactly("checkout.expired");
       assertThat(run(store, "product get Seat -o wide"))
           .containsPattern("10.00 +7 +0 +3 +never +4");
+      assertThat(tickets.ticket(kept.code())).isEqualTo(kept);
+      expect("409 already_admitted", () -> tickets.admit(kept.code(), "Tux", "copy"));
+      Ticket renewed = tickets.replace(1, 1, "after the backup");
+      expect("404", () -> tickets.ticket(lostReplacement));
 
       String waiting = sales.create(seats("gil", 4).expiringIn(3), "waiting").id();
       store.down();
@@ -125,6 +144,11 @@ class SaleOperationsTest {
       run(store, "up --skip-cache --wait-timeout=180");
       Awaitility.await().atMost(PATIENCE).until(() -> sales.product("Seat").quantity() == 7);
       expect("confirmed", () -> sales.confirm(waiting, true).state());
+      assertThat(tickets.ofOrder(1)).containsExactly(renewed);
+      assertThat(tickets.ofOrder(2)).as("a new order with that number").hasSameSizeAs(lostOrder);
+      for (Ticket ticket : lostOrder) {
+        expect("404", () -> tickets.admit(ticket.code(), "Seat", "lost"));
+      }
       assertRemembers(sales, paid);
       assertSellsTheLargestBasket(store, sales);
       store.assertExact();
@@ -197,6 +221,14 @@ class SaleOperationsTest {
       expect("409 limit_exceeded", () -> sales.create(Concert.tickets(archived, 2), "more"));
       expect("reserved", () -> sales.create(Concert.tickets("late", 1), "again").state());
     }
+  }
+
+  private static JsonNode awaitData(TestStore store, String url) {
+    return Awaitility.await(url)
+        .atMost(PATIENCE)
+        .until(() -> store.get(url), answer -> answer.status() != 503)
+        .json()
+        .required("data");
   }
 
   /** The backup had two orders, and the reader has more. */

@@ -167,6 +167,7 @@ final class StoredDataRecorder {
     checkOut(sale, shop, ticket);
     usePools(sale, shop);
     queue(sale, shop);
+    useTickets(sale, shop);
     cancel(sale, shop, ticket);
   }
 
@@ -320,6 +321,40 @@ final class StoredDataRecorder {
     reserve(shop, sale + "-waiting", basket(seat, "waiting", waits));
   }
 
+  /** Leaves a replaced code, an admission, an undone one, and each kind of refund. */
+  private void useTickets(String sale, String shop) {
+    String door = secret(store, "create", sale + "-door", "--role=door");
+    expect(403, Request.get(door, "/orders"));
+    JsonNode bought = post(shop, "/orders", sale + "-guests", purchase(sale + " Family", 3, "gus"));
+    String order = "/orders/" + bought.get("order_number");
+    List<String> codes =
+        transcript.data(Request.get(shop, order + "/tickets")).findValuesAsText("code");
+    String scan = "{'code':'%s','at':'" + sale + " Hall','undo':%b}";
+    post(door, "/admissions", sale + "-in", scan.formatted(codes.getFirst(), false));
+    post(shop, order + "/tickets/1/replace", sale + "-stolen", "{}");
+    post(door, "/admissions", sale + "-mistake", scan.formatted(codes.getLast(), false));
+    post(door, "/admissions", sale + "-undo", scan.formatted(codes.getLast(), true));
+
+    String refunds = order + "/cancellations";
+    String evening = "{'quantity':0,'amount':2.5,'once':'rain'}";
+    post(shop, refunds, sale + "-evening", evening);
+    // The store passes over the third ticket, which was used.
+    post(shop, refunds, sale + "-unused", "{'quantity':1,'restock':true,'if_unused':true}");
+    post(
+        shop,
+        refunds,
+        sale + "-cash",
+        "{'quantity':1,'restock':false,'units':[3],'amount':20,'pay_back':false}");
+    expect(409, Request.post(shop, refunds, sale + "-again", evening));
+    expect(409, Request.post(shop, refunds, sale + "-too-much", "{'quantity':0,'amount':90}"));
+    for (String code : codes) {
+      expect(409, Request.post(door, "/admissions", sale + "-copy", scan.formatted(code, false)));
+    }
+    expect(200, Request.get(shop, order + "/tickets"));
+    expect(200, Request.get(shop, refunds + "?view=all"));
+    expect(200, Request.get(door, "/admissions?at=" + sale + "%20Hall"));
+  }
+
   private void change(String key, String changes) {
     post(operator, "/product-changes", key, "{'changes':[" + changes + "]}");
   }
@@ -381,6 +416,8 @@ final class StoredDataRecorder {
             "/pools",
             "/events?limit=1000",
             "/events?limit=1000&view=full",
+            "/events?limit=1000&view=all",
+            "/refund-options",
             "/reports/sales",
             "/reports/days?zone=Pacific/Chatham",
             "/restores");

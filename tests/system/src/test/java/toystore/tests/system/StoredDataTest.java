@@ -94,6 +94,8 @@ class StoredDataTest {
         queues.assertNextInLineHasItsTurn();
         queues.assertOpeningDraws(true);
       }
+      assertHasTickets(transcript, requests, WRITTEN);
+      assertHasTickets(transcript, requests, UNWRITTEN);
       assertSells(store, transcript, requests, next);
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
       store.toyctl().run("archive", "create", "--keep=1").succeeded();
@@ -124,6 +126,7 @@ class StoredDataTest {
       for (String sale : salesWithQueues(requests)) {
         new RecordedQueues(transcript, requests, sale).assertOpeningDraws(false);
       }
+      assertHasTickets(transcript, requests, WRITTEN);
       assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
       String operator = requests.getLast().secret();
       FeedSums.assertReported(path -> transcript.send(Request.get(operator, path)));
@@ -192,6 +195,45 @@ class StoredDataTest {
   private static TestStore.Answer confirm(Transcript transcript, Request creation) {
     String path = "/checkouts/" + transcript.data(creation).get("id").asText() + "/confirm";
     return transcript.send(Request.post(creation.secret(), path, null, "{'if_expired':'retry'}"));
+  }
+
+  /** The sale has cancelled first one and then two of an order's four units at 13.75. */
+  private static void assertHasTickets(Transcript transcript, List<Request> requests, String sale) {
+    Request purchase = withKey(requests, sale + "-cancelled");
+    String shop = purchase.secret();
+    String order = "/orders/" + transcript.data(purchase).get("order_number");
+    String refunds = order + "/cancellations";
+    JsonNode tickets = transcript.data(Request.get(shop, order + "/tickets"));
+    assertThat(tickets)
+        .map(ticket -> scan(transcript, shop, ticket, ticket.get("name").asText()))
+        .containsExactly("1", "cancelled", "cancelled", "cancelled");
+
+    transcript.data(Request.post(shop, refunds, "amount", "{'quantity':0,'amount':10}"));
+    JsonNode refused =
+        transcript.send(Request.post(shop, refunds, "more", "{'quantity':0,'amount':4}")).json();
+    assertThat(refused.at("/error/remaining_amount").asDouble()).as("%s", refused).isEqualTo(3.75);
+    assertThat(transcript.data(Request.get(shop, refunds + "?view=all")))
+        .map(
+            made ->
+                made.get("number") + " " + made.get("units") + " " + made.get("amount").asDouble())
+        .containsExactly("1 [4] 13.75", "2 [2,3] 27.5", "3 [] 10.0");
+
+    if (salesWithQueues(requests).contains(sale)) {
+      JsonNode family = transcript.data(withKey(requests, sale + "-family"));
+      assertThat(
+              transcript.data(
+                  Request.get(shop, "/orders/" + family.get("order_number") + "/tickets")))
+          .map(ticket -> scan(transcript, shop, ticket, sale + " Hall"))
+          .containsExactly("4", "cancelled");
+    }
+  }
+
+  /** Returns the places that were admitted, or the reason of the refusal. */
+  private static String scan(Transcript transcript, String secret, JsonNode ticket, String at) {
+    String code = ticket.get("code").asText();
+    String body = "{'code':'%s','at':'%s'}".formatted(code, at);
+    TestStore.Answer answer = transcript.send(Request.post(secret, "/admissions", code, body));
+    return answer.json().at(answer.status() == 200 ? "/data/places" : "/error/reason").asText();
   }
 
   private static void assertSells(

@@ -47,6 +47,11 @@ public final class MetricsReference {
               "`kind` is `released` or `expired`. Every replica reports the waiting checkouts, so"
                   + " take their maximum."),
           new Section(
+              "The door",
+              "toystore_door",
+              "`outcome` is `admitted`, `undone`, `repeated`, `unknown`, `bad_request`,"
+                  + " `unavailable`, or the reason of a refusal."),
+          new Section(
               "Stock",
               "toystore_(doubtful|holds|pool|products|restocks|stock)",
               "The [`state`](../concepts/stock.md) of a product's own units is `on_hand`, `held`,"

@@ -1,0 +1,141 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static toystore.tests.system.PoolUpgrade.buy;
+import static toystore.tests.system.PoolUpgrade.change;
+import static toystore.tests.system.PoolUpgrade.checkout;
+import static toystore.tests.system.PoolUpgrade.get;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import toystore.tests.system.PoolUpgrade.Call;
+import toystore.tests.system.PoolUpgrade.FrontEnd;
+
+/** What clients see of tickets and refunds during a rolling upgrade from a release without them. */
+final class TicketUpgrade {
+  /** A product without a pool, which costs 10. */
+  static final String PRODUCT = "Ferry";
+
+  /** Has the form of a code, so that the front end asks a replica. */
+  private static final String CODE = "0000000000000110";
+
+  private final PreviousRelease release;
+  private final FrontEnd upgraded;
+  private final FrontEnd old;
+
+  /** The paths of the orders of three units, two of which were cancelled before tickets came. */
+  private final List<String> earlier = new ArrayList<>();
+
+  TicketUpgrade(PreviousRelease release, FrontEnd upgraded, FrontEnd old) {
+    this.release = release;
+    this.upgraded = upgraded;
+    this.old = old;
+  }
+
+  /** The number of orders that the checks have placed in the end. */
+  int orders() {
+    return earlier.size() + 1;
+  }
+
+  private static Call cancel(String order, String fields) {
+    return new Call(order + "/cancellations", "{'restock':false," + fields + "}");
+  }
+
+  private static Call scan(String code, boolean undo) {
+    return new Call(
+        "/admissions", "{'code':'%s','at':'%s','undo':%b}".formatted(code, PRODUCT, undo));
+  }
+
+  /** While a replica is old, each new request gets a 503 that says why, and cancellations work. */
+  void assertMixedReplicasRefuse() throws IOException {
+    if (earlier.isEmpty()) {
+      old.data(change("{'action':'add','name':'" + PRODUCT + "','price':10,'quantity':99}"));
+    }
+    JsonNode paid = old.data(checkout(PRODUCT, 3, ",'confirm':true"));
+    String order = "/orders/" + paid.at("/lines/0/order_number");
+    earlier.add(order);
+    for (Call call :
+        List.of(
+            get("/checkouts/" + paid.get("id").asText() + "/tickets"),
+            get(order + "/tickets"),
+            get("/tickets/" + CODE),
+            get("/admissions?at=" + PRODUCT),
+            scan(CODE, false),
+            new Call(order + "/tickets/1/replace", "{}"),
+            cancel(order, "'quantity':1,'units':[1]"),
+            cancel(order, "'quantity':0,'amount':1"),
+            get(order + "/cancellations?view=all"),
+            get("/refund-options"),
+            get("/events?view=all"),
+            get("/streams/events?view=all"))) {
+      upgraded.assertNotUpgraded(call);
+    }
+    assertCancelsOnce(order, upgraded, old, 2);
+    assertCancelsOnce(order, old, upgraded, 1);
+  }
+
+  /** Only an upgraded front end names its client, which must not make it another request. */
+  private static void assertCancelsOnce(String order, FrontEnd first, FrontEnd second, int left)
+      throws IOException {
+    Call plain = cancel(order, "'quantity':1");
+    JsonNode made = first.data(plain);
+    assertThat(made.get("remaining").asInt()).isEqualTo(left);
+    assertThat(second.data(plain)).isEqualTo(made);
+  }
+
+  /**
+   * Once all replicas are upgraded, uses tickets in each way beside the old front end. Returns the
+   * code of a ticket that can be admitted.
+   */
+  String assertOldFrontEndCopes() throws IOException {
+    for (String order : earlier) {
+      assertThat(upgraded.data(get(order + "/tickets")).findValuesAsText("state"))
+          .containsExactly("valid", "cancelled", "cancelled");
+      assertThat(upgraded.data(get(order + "/cancellations?view=all")))
+          .map(made -> made.get("units").toString(), made -> made.get("amount").asInt())
+          .containsExactly(tuple("[3]", 10), tuple("[2]", 10));
+    }
+    assertThat(upgraded.data(get("/refund-options"))).hasToString("{\"amounts\":false}");
+
+    String order = "/orders/" + old.data(buy(PRODUCT, 5, null)).get("order_number");
+    assertReported(0, 0);
+    String code = upgraded.data(new Call(order + "/tickets/5/replace", "{}")).get("code").asText();
+    upgraded.data(scan(code, false));
+    upgraded.data(scan(code, true));
+    upgraded.data(cancel(order, "'quantity':0,'amount':3"));
+    assertReported(0, 3);
+    upgraded.data(cancel(order, "'quantity':2,'units':[1,2],'amount':7,'pay_back':false"));
+    assertCancelsOnce(order, upgraded, old, 2);
+    assertCancelsOnce(order, old, upgraded, 1);
+    assertReported(4, 30);
+
+    assertThat(old.data(get(order + "/cancellations")).findValuesAsText("quantity"))
+        .containsExactly("2", "1", "1");
+    assertThat(upgraded.data(get("/tickets/" + code)).get("state").asText())
+        .as("the old front end's cancellation passes over a used ticket too")
+        .isEqualTo("valid");
+    return code;
+  }
+
+  /** Takes the cancelled units and the refunded money of the last order. */
+  private void assertReported(int cancelled, int refunded) throws IOException {
+    int orders = earlier.size();
+    Expected row =
+        Expected.of(
+            "name", PRODUCT,
+            "sold", 3 * orders + 5,
+            "cancelled", 2 * orders + cancelled,
+            "refunded", 20 * orders + refunded,
+            "net", 10 * orders + 50 - refunded);
+    // The release without pools has no report.
+    for (FrontEnd frontEnd :
+        release == PreviousRelease.LAST ? List.of(upgraded, old) : List.of(upgraded)) {
+      assertThat(frontEnd.data(get("/reports/sales?by=product")))
+          .as("%s", row)
+          .anyMatch(row::matches);
+    }
+  }
+}
