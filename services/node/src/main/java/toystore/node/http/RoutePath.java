@@ -8,11 +8,14 @@ import io.helidon.http.PathMatcher;
 import io.helidon.http.PathMatchers;
 import io.helidon.http.RoutedPath;
 import java.net.URLDecoder;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the path of a route. One segment can be a parameter, as in {@code /products/{name}} and
+ * Matches the path of a route. Segments can be parameters, as in {@code /products/{name}} and
  * {@code /orders/{number}/origin}. The last segment can be a star, which stands for one or more
  * segments, as in {@code /page/*}.
  *
@@ -24,14 +27,15 @@ import org.jspecify.annotations.Nullable;
  * <p>With Helidon's rules, a client could bypass a proxy that blocks a path.
  */
 final class RoutePath implements PathMatcher {
-  /** The path of the route up to its parameter. */
+  private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}([^{]*)");
+
+  /** A parameter, and the path of the route from there to the next parameter or the end. */
+  private record Parameter(String name, String suffix) {}
+
+  /** The path of the route up to its first parameter. */
   private final String fixed;
 
-  /** The name of the parameter; null if the route has none. */
-  private final @Nullable String parameter;
-
-  /** The path of the route after its parameter; usually empty. */
-  private final String suffix;
+  private final List<Parameter> parameters;
 
   /** Whether the route has all paths that begin with {@link #fixed}. */
   private final boolean folder;
@@ -45,8 +49,8 @@ final class RoutePath implements PathMatcher {
             ? path.substring(0, path.length() - 1)
             // A request's path is compared without the slash at its end.
             : path.equals("/") ? "" : brace < 0 ? path : path.substring(0, brace);
-    this.parameter = brace < 0 ? null : path.substring(brace + 1, path.indexOf('}'));
-    this.suffix = brace < 0 ? "" : path.substring(path.indexOf('}') + 1);
+    this.parameters =
+        PARAMETER.matcher(path).results().map(m -> new Parameter(m.group(1), m.group(2))).toList();
   }
 
   /**
@@ -62,24 +66,36 @@ final class RoutePath implements PathMatcher {
           : PathMatchers.MatchResult.notAccepted();
     }
     int end = raw.endsWith("/") ? raw.length() - 1 : raw.length();
-    if (parameter == null) {
+    if (parameters.isEmpty()) {
       return isFixed(raw, end)
           ? accepted(path, Parameters.empty("path"))
           : PathMatchers.MatchResult.notAccepted();
     }
-    if (!suffix.isEmpty()) {
-      end -= suffix.length();
-      if (end < 0 || !raw.startsWith(suffix, end)) {
-        return PathMatchers.MatchResult.notAccepted();
-      }
+    Map<String, String> values = values(raw, end, parameters.size());
+    return values == null
+        ? PathMatchers.MatchResult.notAccepted()
+        : accepted(path, Parameters.createSingleValueMap("path", values));
+  }
+
+  /**
+   * The values of the first {@code count} parameters in the first {@code end} characters of a path,
+   * or null if these do not match the route.
+   */
+  private @Nullable Map<String, String> values(String raw, int end, int count) {
+    if (count == 0) {
+      return isFixed(raw, end) ? new HashMap<>() : null;
     }
-    int begin = raw.lastIndexOf('/', end - 1) + 1;
-    return begin < end && isFixed(raw, begin)
-        ? accepted(
-            path,
-            Parameters.createSingleValueMap(
-                "path", Map.of(parameter, decode(raw.substring(begin, end)))))
-        : PathMatchers.MatchResult.notAccepted();
+    Parameter last = parameters.get(count - 1);
+    int valueEnd = end - last.suffix().length();
+    if (!raw.startsWith(last.suffix(), valueEnd)) {
+      return null;
+    }
+    int begin = raw.lastIndexOf('/', valueEnd - 1) + 1;
+    Map<String, String> values = begin < valueEnd ? values(raw, begin, count - 1) : null;
+    if (values != null) {
+      values.put(last.name(), decode(raw.substring(begin, valueEnd)));
+    }
+    return values;
   }
 
   /** Whether the first {@code end} characters of a path equal {@link #fixed} after decoding. */
@@ -109,7 +125,7 @@ final class RoutePath implements PathMatcher {
     return PathMatchers.PrefixMatchResult.notAccepted();
   }
 
-  /** The matched path and its parameter, if it has one. */
+  /** The matched path and its parameters. */
   private record Matched(UriPath whole, Parameters pathParameters) implements RoutedPath {
     @Override
     public String rawPath() {
