@@ -22,6 +22,7 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.node.admission.Bulkhead;
 import toystore.node.admission.Cost;
+import toystore.node.failure.ErrorResponses;
 import toystore.node.http.CheapRead;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.checkout.CheckoutPaths;
@@ -148,7 +149,8 @@ public final class OrderReader {
         if (reply.status() < 500 || reply.status() == CheckoutPaths.NOT_UPGRADED) {
           return new Answer(replica, reply);
         }
-        last = new IOException(replica + path + " answered " + reply.status());
+        last =
+            new IOException(replica + ErrorResponses.forLog(path) + " answered " + reply.status());
       } catch (InterruptedException e) {
         throw e;
       } catch (Exception e) {

@@ -17,28 +17,36 @@ import toystore.protocol.journal.TicketEntry;
 /**
  * Reads the tickets of one order from the journal. A ticket to which nothing has happened has no
  * record, and costs no query.
- *
- * <p>An instance knows the cancellations up to its creation. It reads the admissions afterwards, so
- * a ticket that a cancellation has passed over as used never seems cancelled.
  */
 public final class OrderTickets {
   private final JournalBook journal;
+  private final long end;
   private final UUID names;
   private final int remaining;
   private final @Nullable RefundRow lastRefund;
 
-  /** Reads the order with this number, which has this many units. */
+  /** Reads the order with this number and quantity, while the log applies no other entry. */
   public OrderTickets(JournalBook journal, long order, int quantity) {
+    this(journal, order, quantity, Long.MAX_VALUE);
+  }
+
+  /** Reads the order as it was before the record {@code end}, whatever the log adds meanwhile. */
+  OrderTickets(JournalBook journal, long order, int quantity, long end) {
     this.journal = journal;
+    this.end = end;
     this.names = TicketIndex.ofOrder(order);
     long last = journal.value(names);
     // No value names a cancellation from before tickets.
-    List<Long> found =
-        last != 0 ? List.of(last) : journal.list(OrderCancelled.of(order), -1, Integer.MAX_VALUE);
+    List<Long> found = last != 0 && last < end ? List.of(last) : list(OrderCancelled.of(order));
     OrderCancelled newest =
         found.isEmpty() ? null : (OrderCancelled) journal.entry(found.getLast());
     this.remaining = newest == null ? quantity : newest.cancellation().remaining();
     this.lastRefund = newest == null ? null : newest.row(found::size);
+  }
+
+  private List<Long> list(UUID name) {
+    List<Long> all = journal.list(name, -1, Integer.MAX_VALUE);
+    return all.isEmpty() || all.getLast() < end ? all : all.stream().filter(n -> n < end).toList();
   }
 
   /** The newest cancellation, or null if the order has none. */
@@ -61,7 +69,7 @@ public final class OrderTickets {
   }
 
   public TicketState ticket(int unit) {
-    List<Long> numbers = journal.list(TicketIndex.ofUnit(names, unit), -1, Integer.MAX_VALUE);
+    List<Long> numbers = list(TicketIndex.ofUnit(names, unit));
     List<Ticket.Admission> admissions = new ArrayList<>();
     List<String> replacements = new ArrayList<>();
     boolean used = false;

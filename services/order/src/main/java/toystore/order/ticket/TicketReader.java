@@ -15,16 +15,18 @@ import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.ticket.TicketAnswer;
 import toystore.protocol.ticket.TicketCode;
 
-/** Reads tickets for clients. Not thread-safe. */
+/** Reads tickets for clients, as they were when this reader was made. Not thread-safe. */
 final class TicketReader {
   /** A place in a list of tickets is the order's number and the unit. */
   private static final Pattern PLACE = Pattern.compile("([0-9]{1,18})-([0-9]{1,7})");
 
   private final OrderLog log;
   private final TicketCodes codes;
+  private final long end;
 
   TicketReader(OrderLog log) {
     this.log = log;
+    this.end = log.counts().records();
     this.codes = log.feature(TicketFeature.class).codes();
   }
 
@@ -44,7 +46,7 @@ final class TicketReader {
   }
 
   private OrderTickets ticketsOf(LoggedOrder order) {
-    return new OrderTickets(log.journal(), order.number(), order.quantity());
+    return new OrderTickets(log.journal(), order.number(), order.quantity(), end);
   }
 
   /**

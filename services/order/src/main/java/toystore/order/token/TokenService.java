@@ -115,7 +115,10 @@ public final class TokenService {
           FeatureLevel.asAdded(journal.level()));
     }
     for (TokenChange noted : poll.changes()) {
-      proposeNoted(noted);
+      // A failed poll would end all tokens of this front end.
+      if (!isTooNew(noted)) {
+        proposeNoted(noted);
+      }
     }
     TokenTable table = tableFor(knowsDoor);
     return new TokenMessages.Answer(
@@ -189,16 +192,18 @@ public final class TokenService {
     return changes;
   }
 
+  private boolean isTooNew(TokenChange change) {
+    return journal.level() < FeatureLevel.TICKETS
+        && change.added().stream().anyMatch(StoredToken::needsTickets);
+  }
+
   private boolean isLogged(TokenChange change) {
     return journal.byKey(change.id()) != null;
   }
 
   private void propose(List<TokenChange> changes) throws Exception {
     List<TokenChange> fresh = changes.stream().filter(change -> !isLogged(change)).toList();
-    if (journal.level() < FeatureLevel.TICKETS
-        && fresh.stream()
-            .flatMap(each -> each.added().stream())
-            .anyMatch(StoredToken::needsTickets)) {
+    if (fresh.stream().anyMatch(this::isTooNew)) {
       throw ApiException.badRequest(
           "the role door needs all replicas upgraded, because an older one would halt at it");
     }

@@ -425,4 +425,19 @@ class TicketServiceTest {
         .isEqualTo(Refusal.Reason.TOO_MANY);
     assertThat(TicketRules.objection(new TicketStep.Scan(0, "Friday", 1, true), worn)).isNull();
   }
+
+  @Test
+  @DisplayName("A reader shows the tickets of one moment, whatever the log adds meanwhile")
+  void readerHasOneMoment() throws Exception {
+    var _ = answers(admit(code(0, 1), "Friday"));
+    var _ = cancel(refund(1, null));
+    TicketReader reader = new TicketReader(log.state());
+    List<Ticket> before = tickets(reader.page(0, 1, null, 5));
+
+    var _ = cancel(refund(1, null));
+    var _ = answers(undo(code(0, 1), "Friday"));
+
+    assertThat(tickets(reader.page(0, 1, null, 5))).isEqualTo(before);
+    assertThat(tickets(new TicketReader(log.state()).page(0, 1, null, 5))).isNotEqualTo(before);
+  }
 }

@@ -278,6 +278,7 @@ class TakeoverTest {
     StoredToken door = new StoredToken("north", "door", "2026-12-24", "n1", null);
     TokenChange create = new TokenChange(UUID.randomUUID(), null, 0, List.of(door));
     assertThatThrownBy(() -> service.change(create)).hasMessageContaining("all replicas upgraded");
+    assertThat(poll("one", List.of(create))).as("a host has noted it").isNotEmpty();
     commit(new OrderLogCommand.RaiseLevel(NOW, NOW, FeatureLevel.TICKETS));
     service.change(create);
 

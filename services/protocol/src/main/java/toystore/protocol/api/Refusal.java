@@ -43,7 +43,8 @@ public record Refusal(
 
   /** The refusal of a request about a ticket. */
   public static Refusal of(Reason reason, Ticket ticket) {
-    return new Refusal(reason, null, null, null, null, null, ticket, null);
+    Integer remaining = reason == Reason.TOO_MANY ? 0 : null;
+    return new Refusal(reason, null, null, remaining, null, null, ticket, null);
   }
 
   public Refusal(
