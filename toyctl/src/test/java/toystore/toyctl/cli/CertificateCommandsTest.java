@@ -28,15 +28,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import toystore.cluster.NodeSettings;
+import toystore.config.StoreConfig;
 import toystore.protocol.codec.Json;
 import toystore.protocol.message.NodeStatus;
+import toystore.tls.AccessToken;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
 import toystore.tls.CertificateSummary;
 import toystore.tls.PemFile;
 import toystore.tls.ProcessCertificate;
+import toystore.tls.TokenFile;
 import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.datadir.ClusterFile;
 
 /** Real certificates, and a front end in this JVM that answers only questions about itself. */
 @Tag("slow")
@@ -98,6 +102,21 @@ class CertificateCommandsTest {
     CliHarness.Result result = cli.run((command + " --config " + settings).split(" ", -1));
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(exitCode);
     return result.out() + result.err();
+  }
+
+  @Test
+  @DisplayName("A token for the door goes into the files only of a store that has never run")
+  void doorTokenStaysOutOfOlderFiles() throws IOException {
+    TokenFile tokens = new TokenFile(files.tokens());
+    run(ExitCode.OK, "token create north --role door");
+    ClusterFile.claim(Files.createDirectories(cli.data), StoreConfig.load(settings));
+
+    assertThat(run(ExitCode.NOT_RUNNING, "token create south --role door"))
+        .contains("nothing was created");
+
+    run(ExitCode.OK, "token create shop --role buy");
+    assertThat(tokens.read()).extracting(AccessToken::name).containsExactly("north", "shop");
+    assertThat(tokens.changesPath()).content().doesNotContain("south");
   }
 
   /** Starts the front end with copies of the present files, as if it were on another host. */

@@ -60,6 +60,25 @@ class TokenLogClientTest {
   }
 
   @Test
+  @DisplayName("A leader that cannot take the role door ends the command at once, with the reason")
+  void doorNeedsTheUpgrade() throws IOException {
+    StoreConfig config = CliHarness.onFreePorts(directory).config();
+    Topology.Node leader = config.node("order-3");
+    var door = new StoredToken("north", "door", "2026-01-02", "new", null);
+    var change = new TokenChange(UUID.randomUUID(), null, 0, List.of(door));
+    try (ApiHttpClient http = new ApiHttpClient();
+        FakeServer _ =
+            new FakeServer(
+                config.httpPort(leader), _ -> Reply.problem(400, "no change of tokens"))) {
+      var log =
+          new TokenLogClient(new NodeClient(http, config), List.of(leader), Duration.ofMinutes(1));
+
+      assertThatThrownBy(() -> log.change("north", change, false))
+          .hasMessage("north: the role door needs all replicas upgraded; nothing was changed");
+    }
+  }
+
+  @Test
   @DisplayName("A confirmed change succeeds once a leader lists its secret")
   void acceptsAListedSecret() throws IOException, InterruptedException {
     assertThat(create(Reply.problem(503, "no leader"), listing(NEW))).isEmpty();

@@ -94,6 +94,16 @@ final class StoreTokens {
     if (role == TokenRole.SELL) {
       requireKnownRole();
     }
+    if (role == TokenRole.DOOR && (started || log.awaitsTakeover())) {
+      // Any node of such a store may be of an older version, even one that is stopped now.
+      throw new ToyctlException(
+          log.awaitsTakeover() ? ExitCode.FAILED : ExitCode.NOT_RUNNING,
+          "--role door",
+          whyFiles()
+              + ", and an older front end that found this role in a file would refuse every token;"
+              + " nothing was created",
+          log.awaitsTakeover() ? "toyctl status" : "toyctl up");
+    }
     String secret = file.add(name, role, today());
     if (secret == null) {
       throw new ToyctlException(

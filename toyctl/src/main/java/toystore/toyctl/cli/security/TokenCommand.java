@@ -49,12 +49,12 @@ public final class TokenCommand {
 
     @Option(
         names = "--role",
-        paramLabel = "read|buy|sell|operate",
+        paramLabel = "read|buy|door|sell|operate",
         required = true,
         description =
             "What the client may do: read products and orders, also buy, also cancel and"
                 + " see who has bought, or also operate the"
-                + " store.")
+                + " store. The role door may only admit tickets and read products; sell may do that too.")
     private TokenRole role = TokenRole.READ;
 
     public CreateCommand(CommandContext context) {

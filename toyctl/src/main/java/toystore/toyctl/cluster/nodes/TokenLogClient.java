@@ -31,6 +31,9 @@ public final class TokenLogClient {
   /** Stands for the status of a replica that did not answer in time. */
   private static final int SILENT = 0;
 
+  /** How a leader refuses a change that a replica could not read. */
+  private static final int UNREADABLE = 400;
+
   private final NodeClient client;
   private final List<Node> replicas;
   private final Duration timeout;
@@ -86,6 +89,9 @@ public final class TokenLogClient {
     String state = "no order leader has confirmed the change, which may or may not take effect";
     while (true) {
       ApiHttpClient.Response answer = askAll(Json.toJson(change), deadline);
+      if (answer != null && answer.status() == UNREADABLE) {
+        throw tooNew(name, change, answer);
+      }
       if (answer != null && !answer.ok()) {
         throw new ToyctlException(ExitCode.USAGE, name, answer.errorMessage(), "toyctl token list");
       }
@@ -103,6 +109,19 @@ public final class TokenLogClient {
       }
       pauseOrFail(deadline, name, state);
     }
+  }
+
+  /** An older leader says only that it cannot read the change. */
+  private static ToyctlException tooNew(
+      String name, TokenChange change, ApiHttpClient.Response answer) {
+    return new ToyctlException(
+        ExitCode.FAILED,
+        name,
+        (change.added().stream().anyMatch(StoredToken::needsTickets)
+                ? "the role door needs all replicas upgraded"
+                : answer.errorMessage())
+            + "; nothing was changed",
+        "toyctl status");
   }
 
   /**
@@ -168,7 +187,9 @@ public final class TokenLogClient {
           body == null
               ? client.get(node, TokenMessages.TOKENS, limit)
               : client.post(node, TokenMessages.TOKENS, body, limit);
-      if (answer.ok() || answer.status() == 409) {
+      if (answer.ok()
+          || answer.status() == 409
+          || (body != null && answer.status() == UNREADABLE)) {
         return answer;
       }
       refusals.put(node, answer.status());
