@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -224,6 +225,21 @@ class BackupCreatorTest {
   }
 
   @Test
+  @DisplayName("Only its owner can read a backup, or a file that is copied out of it")
+  void onlyTheOwnerReads() throws IOException, InterruptedException {
+    place(7, "a");
+    fence = 7;
+
+    try (Stream<Path> all = Files.walk(create().directory())) {
+      for (Path file : all.toList()) {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+            .as(file.toString())
+            .isEqualTo(Files.isDirectory(file) ? "rwx------" : "rw-------");
+      }
+    }
+  }
+
+  @Test
   @DisplayName("A backup contains the orders before the fence, and the stock after these orders")
   void containsOneMoment() throws IOException, InterruptedException {
     place(12, "a");
@@ -231,6 +247,7 @@ class BackupCreatorTest {
 
     BackupFiles backup = create();
 
+    assertThat(backup.manifest().format()).as("one that release 1.1.0 refuses").isGreaterThan(3);
     assertThat(read(backup)).isEqualTo(orders.subList(0, 11));
     assertThat(backup.products())
         .containsExactly(new Stock("Tux", 1599, STOCKED, STOCKED - 11, 0, 11, 9));
@@ -406,6 +423,7 @@ class BackupCreatorTest {
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(result.err()).contains("needs 600 MiB", "order-2", "500 MiB are free");
+    assertThat(result.err()).startsWith("toyctl: archived orders have no tickets");
     assertThat(directory.resolve("data-archive")).doesNotExist();
   }
 

@@ -33,6 +33,8 @@ import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.journal.TicketEntry;
+import toystore.protocol.journal.TicketSecret;
 import toystore.protocol.journal.TokensChanged;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.token.TokenChange;
@@ -213,6 +215,29 @@ class BackupRestoreTest {
     assertThat(text.out()).containsPattern(open.id() + " +3.00 +ada +cart-1\n");
     assertThat(json.json().path("closed_checkouts").findValuesAsText("reference"))
         .containsExactly("cart-1");
+  }
+
+  @Test
+  @DisplayName("A restore says what becomes of the codes of tickets, and never prints their secret")
+  void saysWhatBecomesOfCodes() throws Exception {
+    UUID half = UUID.fromString("5ec2e75e-c2e7-5ec2-e75e-c2e75ec2e75e");
+    RequestKey key = new RequestKey(new UUID(1, 1), new UUID(1, 2));
+    backup("before", 1, "a");
+    journal.add(new TicketSecret(half, half));
+    journal.add(new TicketEntry.TicketAdmitted(key, 0, 1, "Hall", 4, "north"));
+    journal.add(new TicketEntry.TicketUndone(key, 0, 1, "Hall", 4, null));
+    journal.add(new TicketEntry.TicketReplaced(key, 0, 1, null));
+    backup("after", 2, "a");
+
+    CliHarness.Result before = cli.run("backup", "restore", "before");
+    cli.succeeds("down", "--wipe", "--yes");
+    CliHarness.Result after = cli.run("backup", "restore", "after", "-o", "json");
+
+    assertThat(before.err()).contains("the codes of all tickets change");
+    assertThat(after.exitCode()).as(after.err()).isZero();
+    assertThat(after.out() + after.err())
+        .contains("after the backup are lost, so such codes work again")
+        .doesNotContain("all tickets change", "5ec2e75e");
   }
 
   private CheckoutRow enterQueue() {

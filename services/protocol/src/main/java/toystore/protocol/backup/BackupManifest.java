@@ -23,8 +23,11 @@ public record BackupManifest(
     Changes changes,
     @Added @Nullable Journal journal,
     @Added @Nullable Settings settings) {
-  /** The version of the format that this program writes. */
-  public static final int FORMAT = 3;
+  /**
+   * The version of the format that this program writes. Format 4 can have tickets and refunds in
+   * its journal, so an older release refuses it at once instead of failing at such a record.
+   */
+  public static final int FORMAT = 4;
 
   /** The manifest of a backup without a journal and settings. */
   public BackupManifest(

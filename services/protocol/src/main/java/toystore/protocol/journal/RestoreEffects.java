@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import toystore.protocol.checkout.CheckoutRow;
+import toystore.protocol.codec.Added;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenTable;
 
@@ -18,12 +19,14 @@ import toystore.protocol.token.TokenTable;
  * @param tokens the names of the valid tokens, or null if the log has not taken them over
  * @param tokenChanges the ids of all changes of tokens in the journal
  * @param waiting the number of checkouts that lose their place in a queue
+ * @param keepsCodes true if the journal has the secret of the tickets, and otherwise null
  */
 public record RestoreEffects(
     List<Reservation> closed,
     @Nullable List<String> tokens,
     List<UUID> tokenChanges,
-    long waiting) {
+    long waiting,
+    @Added @Nullable Boolean keepsCodes) {
 
   /** What a shop needs to find the payment of a checkout. */
   public record Reservation(
@@ -37,6 +40,7 @@ public record RestoreEffects(
     private TokenTable tokens = TokenTable.NONE;
     private long waiting;
     private long justLeft;
+    private boolean hasSecret;
 
     public void add(JournalRecord record) {
       JournalEntry entry = record.entry();
@@ -50,6 +54,8 @@ public record RestoreEffects(
       if (entry instanceof TokensChanged changed) {
         tokenChanges.add(changed.change().id());
         tokens = TokensChanged.after(tokens, record);
+      } else if (entry instanceof TicketSecret) {
+        hasSecret = true;
       } else if (entry instanceof CheckoutEntry.Waiting) {
         waiting++;
       } else if (entry instanceof CheckoutEntry.Left && entry.fromRestore()) {
@@ -78,7 +84,8 @@ public record RestoreEffects(
               ? tokens.at(wallMs).tokens().stream().map(StoredToken::name).distinct().toList()
               : null,
           List.copyOf(tokenChanges),
-          waiting);
+          waiting,
+          hasSecret ? true : null);
     }
   }
 }

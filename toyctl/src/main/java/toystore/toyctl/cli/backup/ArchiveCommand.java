@@ -54,7 +54,8 @@ public final class ArchiveCommand {
         "Writes the orders to the archive, and drops the old ones from the running store.",
         "The store continues to sell, and still recognises the keys of archived orders. It drops"
             + " nothing before the archive was synced and read back. You can interrupt and repeat"
-            + " the command. Afterwards, older versions cannot run the store."
+            + " the command. Afterwards, older versions cannot run the store.",
+        "Archived orders have no tickets, so archive none of an event that is still to come."
       })
   public static final class CreateCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -78,7 +79,11 @@ public final class ArchiveCommand {
         throw new ToyctlException(
             ExitCode.USAGE, "--keep", "must be at least 1", "toyctl archive create --help");
       }
-      Archiver.Result result = archiver(context).create(directory.open(context), keep);
+      Archiver archiver = archiver(context);
+      context
+          .output()
+          .warn("archived orders have no tickets: their codes no longer get anybody in");
+      Archiver.Result result = archiver.create(directory.open(context), keep);
       context.output().outcome(result, () -> text(result));
       return ExitCode.OK;
     }

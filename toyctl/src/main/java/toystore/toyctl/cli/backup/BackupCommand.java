@@ -99,7 +99,8 @@ public final class BackupCommand {
         "The store continues to sell. The backup contains all orders up to one moment, and the"
             + " stock after exactly these orders, and the settings, but no keys. Orders that an earlier backup in the same"
             + " directory contains are not copied again. Nevertheless, each backup is complete: you"
-            + " can delete the others."
+            + " can delete the others.",
+        "Keep it secret, because the codes of all tickets can be computed from it."
       })
   public static final class CreateCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -266,7 +267,9 @@ public final class BackupCommand {
       description = {
         "Creates the files of a store from a backup.",
         "The data directory must be empty or not exist. The store gets the settings of the backup,"
-            + " unless --config names others. The command starts no nodes."
+            + " unless --config names others. The command starts no nodes.",
+        "Admissions, replacements of tickets and cancellations after the backup are lost, so such"
+            + " codes work again. A backup from before the store's secret changes all codes."
       })
   public static final class RestoreCommand implements Callable<Integer> {
     private static final String CHANGES_LOST =

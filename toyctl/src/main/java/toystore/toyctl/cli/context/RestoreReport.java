@@ -40,6 +40,15 @@ public record RestoreReport(
             + " are lost, and order numbers from "
             + orders
             + " on may be given again");
+    warnings.add(
+        "admissions, replacements of tickets and cancellations "
+            + when
+            + " are lost, so such codes work again");
+    if (effects.keepsCodes() == null) {
+      warnings.add(
+          "these data are from before the store had its secret, so the codes of all tickets change;"
+              + " if buyers have codes, send them the new ones");
+    }
     if (closed > 0) {
       warnings.add(
           closed

@@ -149,7 +149,7 @@ public final class RecoverCommand implements Callable<Integer> {
   private void confirm(LastHost host) throws IOException, InterruptedException {
     List<String> hosts = host.elsewhere().stream().map(Node::host).distinct().toList();
     String loss =
-        "Orders, payments, cancellations, changes of products and revocations of tokens that this host has not received are lost, even if they were acknowledged; if it was down or cut off, that is everything since then. Their order numbers are given again, and reserved checkouts are closed. "
+        "Orders, payments, cancellations, admissions, replacements of tickets, changes of products and revocations of tokens that this host has not received are lost, even if they were acknowledged; if it was down or cut off, that is everything since then. Their order numbers are given again, such codes of tickets work again, and reserved checkouts are closed. "
             + (hosts.isEmpty() ? "The other replicas" : String.join(" and ", hosts))
             + " can never return with their data";
     if (!context.output().canAsk()) {

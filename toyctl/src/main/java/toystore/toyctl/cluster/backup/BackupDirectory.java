@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -31,7 +32,8 @@ import toystore.toyctl.cluster.ToyctlException;
  * A directory that contains backups. Each backup is a directory of its own. It gets the time of the
  * backup in UTC as its name, but people can rename it.
  *
- * @param warnings receives a sentence about each backup that cannot be read
+ * @param warnings receives a sentence about each backup that cannot be read, or that others can
+ *     read
  */
 public record BackupDirectory(Path path, Consumer<String> warnings) {
   private static final DateTimeFormatter NAME =
@@ -211,18 +213,34 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
       }
       Path complete = path.resolve(NAME.format(time));
       Path incomplete = path.resolve(complete.getFileName() + INCOMPLETE);
-      // Other users of this computer must not read the orders.
+      // Other users of this computer must read neither the orders nor the secret of the tickets.
       Files.createDirectory(
           incomplete,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       try {
         writer.write(incomplete);
+        keepFromOthers(incomplete);
         DurableFiles.syncAll(incomplete);
         DurableFiles.rename(incomplete, complete);
       } finally {
         DurableFiles.deleteTree(incomplete);
       }
       return BackupFiles.open(complete);
+    }
+  }
+
+  /** A file that somebody copies out of the backup keeps its own permissions. */
+  private void keepFromOthers(Path backup) throws IOException {
+    try (Stream<Path> files = Files.list(backup)) {
+      for (Path file : files.toList()) {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+      }
+    } catch (FileSystemException _) {
+      // A file system without permissions, such as FAT, still takes backups.
+    }
+    if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)).endsWith("------")) {
+      warnings.accept(
+          "other users can read the backups in " + path + ", and compute the codes of all tickets");
     }
   }
 
