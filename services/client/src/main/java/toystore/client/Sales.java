@@ -254,6 +254,19 @@ public final class Sales {
         .items();
   }
 
+  /**
+   * The next orders that took units of a pool, whatever their products use now.
+   *
+   * @param after the {@link Page#next} of the previous page, or the number of the last archived
+   *     order, or null to begin with order 0
+   */
+  public Page<FullOrder> ordersOfPool(String pool, @Nullable String after)
+      throws InterruptedException {
+    return get(
+        ApiPaths.withQuery(ApiPaths.ORDER_REPORT, given("pool", pool, "after", after)),
+        page(FullOrder.class));
+  }
+
   public FullProduct product(String name) throws InterruptedException {
     return get(ApiPaths.product(name) + "?view=full", one(FullProduct.class));
   }
@@ -372,7 +385,7 @@ public final class Sales {
   }
 
   /** Makes a map of alternating names and values, without the values that are null. */
-  private static Map<String, Object> given(@Nullable Object... pairs) {
+  static Map<String, Object> given(@Nullable Object... pairs) {
     Map<String, Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       Object value = pairs[i + 1];
@@ -395,7 +408,7 @@ public final class Sales {
     return response -> Json.lenient(data(response), type);
   }
 
-  private static <T> FrontEndSelector.Decode<Page<T>> page(Class<T> type) {
+  static <T> FrontEndSelector.Decode<Page<T>> page(Class<T> type) {
     return response -> {
       List<T> items = new ArrayList<>();
       for (JsonNode item : data(response)) {

@@ -1,7 +1,9 @@
 package toystore.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.AdmissionCount;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Refund;
@@ -24,9 +26,28 @@ public final class Tickets {
     return requests.allPages(ApiPaths.checkout(id) + ApiPaths.TICKETS, null, Ticket.class);
   }
 
+  /** One page of the tickets of a checkout. */
+  public Sales.Page<Ticket> ofCheckout(String id, @Nullable String after, int limit)
+      throws InterruptedException {
+    return page(ApiPaths.checkout(id), after, limit);
+  }
+
   /** All tickets of an order. */
   public List<Ticket> ofOrder(long order) throws InterruptedException {
     return requests.allPages(order(order) + ApiPaths.TICKETS, null, Ticket.class);
+  }
+
+  /** One page of the tickets of an order, which can have a million. */
+  public Sales.Page<Ticket> ofOrder(long order, @Nullable String after, int limit)
+      throws InterruptedException {
+    return page(order(order), after, limit);
+  }
+
+  private Sales.Page<Ticket> page(String owner, @Nullable String after, int limit)
+      throws InterruptedException {
+    return requests.get(
+        ApiPaths.withQuery(owner + ApiPaths.TICKETS, Sales.given("after", after, "limit", limit)),
+        Sales.page(Ticket.class));
   }
 
   /** Reads a ticket without using it. */
@@ -77,6 +98,17 @@ public final class Tickets {
   /** All cancellations of an order with all their fields, oldest first. */
   public List<Refund> refunds(long order) throws InterruptedException {
     return requests.allPages(order(order) + ApiPaths.CANCELLATIONS, "all", Refund.class);
+  }
+
+  /**
+   * Whether the programs that pay this store's refunds obey {@code amount} and {@code pay_back}:
+   * the store began with release 1.2.0 or later, or has the setting {@code office.amounts}.
+   */
+  public boolean allowsAmounts() throws InterruptedException {
+    return requests
+        .get(ApiPaths.REFUND_OPTIONS, Sales.one(JsonNode.class))
+        .path("amounts")
+        .asBoolean();
   }
 
   private static String order(long number) {

@@ -49,6 +49,7 @@ import toystore.toyctl.cli.run.UpCommand;
 import toystore.toyctl.cli.security.CertsCommand;
 import toystore.toyctl.cli.security.ReplaceAuthorityCommand;
 import toystore.toyctl.cli.security.TokenCommand;
+import toystore.toyctl.cli.ticket.TicketCommand;
 import toystore.toyctl.cli.usage.BuildCommand;
 import toystore.toyctl.cli.usage.CompletionCommand;
 import toystore.toyctl.cli.usage.HelpCommand;
@@ -135,6 +136,10 @@ final class StoreCommands {
                     .addSubcommand(new OrderCommand.ExportCommand(context))
                     .addSubcommand(new OrderCommand.WhyCommand(context))
                     .addSubcommand(new CancelCommand(context))),
+        SELL.command(
+            "ticket",
+            "Show, replace and admit tickets",
+            () -> TicketCommand.withSubcommands(context)),
         SELL.command(
             "report",
             "Show units and money for each day and product",

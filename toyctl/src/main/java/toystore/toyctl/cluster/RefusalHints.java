@@ -5,13 +5,20 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import toystore.productfile.TimeText;
 import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
 
-/** What helps a user whom a sale time or a queue has refused. */
+/** What helps a user whom a sale time, a queue or the state of a ticket has refused. */
 final class RefusalHints {
   private RefusalHints() {}
 
   /** Continues the store's message, whose times are in UTC. */
   static String addition(@Nullable Refusal refusal) {
+    if (refusal != null && refusal.ticket() != null) {
+      String admissions = TicketText.admissions(refusal.ticket());
+      return "; it is "
+          + TicketText.name(refusal.ticket())
+          + (admissions == null ? "" : ", admitted at " + admissions);
+    }
     if (refusal == null || refusal.opensAt() == null) {
       return "";
     }
@@ -25,6 +32,7 @@ final class RefusalHints {
     if (refusal == null) {
       return otherwise;
     }
+    Ticket ticket = refusal.ticket();
     return switch (refusal.reason()) {
       case NOT_OPEN ->
           "toyctl pool list   # checkout create --wait enters a queue before the opening";
@@ -34,6 +42,13 @@ final class RefusalHints {
       case ALREADY_WAITING -> "toyctl checkout list --state waiting   # add --customer";
       case QUEUE_FULL -> "toyctl pool list";
       case WAITING -> "toyctl checkout get --help   # --await-turn waits for the turn";
+      case REPLACED, CANCELLED, ALREADY_ADMITTED, NOT_ADMITTED ->
+          ticket == null
+              ? "toyctl ticket list --help   # shows the tickets of an order"
+              : "toyctl ticket list " + ticket.orderNumber();
+      case WRONG_PLACE -> "toyctl product list -o wide   # has the pools of each product";
+      case TOO_MUCH, ALREADY_REFUNDED ->
+          "toyctl order get --help   # --cancellations shows what was refunded";
       default -> otherwise;
     };
   }

@@ -70,9 +70,23 @@ public final class ThrowingStoreClient {
   }
 
   private final StoreClient client;
+  private final boolean repeatsReads;
 
   public ThrowingStoreClient(StoreClient client) {
+    this(client, false);
+  }
+
+  private ThrowingStoreClient(StoreClient client, boolean repeatsReads) {
     this.client = client;
+    this.repeatsReads = repeatsReads;
+  }
+
+  /**
+   * A client whose {@link #sales} repeats reads like writes, so that a failover does not end a task
+   * with thousands of requests.
+   */
+  public ThrowingStoreClient repeatingReads() {
+    return new ThrowingStoreClient(client, true);
   }
 
   public List<Product> products(Duration limit) throws InterruptedException {
@@ -321,7 +335,7 @@ public final class ThrowingStoreClient {
   public <T> T sales(String what, @Nullable String howToRepeat, Duration limit, SalesCall<T> call)
       throws InterruptedException {
     try {
-      return call.on(new Sales(client, limit, false));
+      return call.on(new Sales(client, limit, repeatsReads));
     } catch (StoreException e) {
       boolean unsent =
           e.failure() instanceof StoreResult.Unanswered<?> unanswered

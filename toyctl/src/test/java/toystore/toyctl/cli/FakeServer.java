@@ -1,5 +1,6 @@
 package toystore.toyctl.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import toystore.protocol.api.ApiProblem;
+import toystore.protocol.api.Refusal;
 import toystore.protocol.codec.Json;
 
 /** An HTTP server on the loopback address that passes each request to a handler. */
@@ -24,7 +26,7 @@ public final class FakeServer implements AutoCloseable {
       return new String(body, StandardCharsets.UTF_8);
     }
 
-    long parameter(String name, long absent) {
+    public long parameter(String name, long absent) {
       for (String pair : query.split("&", -1)) {
         if (pair.startsWith(name + "=")) {
           return Long.parseLong(pair.substring(name.length() + 1));
@@ -42,6 +44,18 @@ public final class FakeServer implements AutoCloseable {
 
     public static Reply data(Object data) {
       return ok(Map.of("data", data));
+    }
+
+    /** A page that another one follows. */
+    public static Reply page(Object data, String next) {
+      return new Reply(200, Map.of("data", data), Map.of("Link", "</list?after=" + next + ">"));
+    }
+
+    /** Status 409 with a reason. */
+    public static Reply refused(String message, Refusal refusal) {
+      ObjectNode error = Json.mapper().valueToTree(refusal);
+      return new Reply(
+          409, Map.of("error", error.put("code", 409).put("message", message)), Map.of());
     }
 
     public static Reply problem(int status, String message) {

@@ -327,6 +327,7 @@ class DocumentedCommandsTest {
             List.of(
                         "checkout",
                         "pool",
+                        "ticket",
                         "product",
                         "order",
                         "demo",

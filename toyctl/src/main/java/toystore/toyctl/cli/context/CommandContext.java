@@ -98,6 +98,14 @@ public final class CommandContext {
     return Hints.corrected(invocation.arguments(), wrong, right);
   }
 
+  /** The command of the user with one more option. */
+  public String withOption(String option) {
+    List<String> words = new ArrayList<>(invocation.arguments());
+    // After --, every word is an operand.
+    words.add(words.contains("--") ? words.indexOf("--") : words.size(), option);
+    return Hints.line(words);
+  }
+
   /**
    * Selects JSON for error messages if the arguments request JSON. If Picocli cannot parse the
    * arguments, the option {@code --output} has no effect yet, so this method searches the arguments

@@ -96,6 +96,11 @@ public final class Hints {
     if (index >= 0) {
       words.set(index, right);
     }
+    return line(words);
+  }
+
+  /** The call of toyctl with these arguments, for a shell. */
+  static String line(List<String> words) {
     return NAME + " " + words.stream().map(ShellWord::quoted).collect(Collectors.joining(" "));
   }
 }

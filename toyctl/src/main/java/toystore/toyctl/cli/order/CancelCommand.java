@@ -1,5 +1,7 @@
 package toystore.toyctl.cli.order;
 
+import java.math.BigDecimal;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -7,6 +9,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import toystore.protocol.api.Cancellation;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.RefundRequest;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
@@ -15,14 +19,21 @@ import toystore.toyctl.cluster.origin.OrderOrigin;
 /** {@code toyctl order cancel NUMBER QUANTITY} */
 @Command(
     name = "cancel",
-    description = "Takes back units of an order. The order itself never changes.")
+    description = {
+      "Takes back units of an order, or gives money back. The order itself never changes.",
+      "For example, '41 2 --units 1,3 --restock' cancels two chosen tickets of order 41, and"
+          + " '41 0 --amount 20' refunds 20.00 and leaves all tickets valid."
+    })
 public final class CancelCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @Parameters(index = "0", paramLabel = "NUMBER", description = "Number of the order.")
   private long number;
 
-  @Parameters(index = "1", paramLabel = "QUANTITY", description = "Units to take back.")
+  @Parameters(
+      index = "1",
+      paramLabel = "QUANTITY",
+      description = "Units to take back, or 0 with --amount.")
   private int quantity;
 
   @Option(names = "--restock", description = "The units can be bought again.")
@@ -36,6 +47,37 @@ public final class CancelCommand implements Callable<Integer> {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for the record.")
   private @Nullable String reason;
 
+  @Option(
+      names = "--units",
+      paramLabel = "UNIT",
+      split = ",",
+      description =
+          "Which tickets, as many as QUANTITY (default: unused ones first, from the highest number"
+              + " down).")
+  private @Nullable List<Integer> units;
+
+  @Option(names = "--if-unused", description = "Refuse if one of these tickets was ever admitted.")
+  private boolean ifUnused;
+
+  @Option(
+      names = "--amount",
+      paramLabel = "AMOUNT",
+      description =
+          "The money that the buyer gets back (default: the price of the units, or what is left of"
+              + " the order's total).")
+  private @Nullable BigDecimal amount;
+
+  @Option(
+      names = "--no-pay-back",
+      description = "The money is settled in another way, as in cash, so the shop pays nothing.")
+  private boolean noPayBack;
+
+  @Option(
+      names = "--once",
+      paramLabel = "LABEL",
+      description = "Refuse if anybody has cancelled or refunded this order with this label.")
+  private @Nullable String once;
+
   @Mixin private final KeyOption key = new KeyOption();
 
   public CancelCommand(CommandContext context) {
@@ -44,12 +86,16 @@ public final class CancelCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (restock == noRestock) {
+    boolean onlyMoney = quantity == 0 && amount != null;
+    if (restock == noRestock && (restock || !onlyMoney)) {
       throw new ToyctlException(
           ExitCode.USAGE,
           "order cancel",
           "give either --restock or --no-restock",
           "toyctl order cancel --help");
+    }
+    if (units != null || ifUnused || amount != null || noPayBack || once != null) {
+      return refund();
     }
     Cancellation made =
         context.sales(
@@ -59,6 +105,28 @@ public final class CancelCommand implements Callable<Integer> {
     context
         .output()
         .outcome(made, () -> "order " + number + ": cancelled " + OrderOrigin.inWords(made));
+    return ExitCode.OK;
+  }
+
+  private int refund() throws InterruptedException {
+    String what = "order " + number;
+    String howToRepeat = key.howToRepeat();
+    if (amount != null || noPayBack) {
+      var _ =
+          context.sales(
+              what,
+              null,
+              sales -> {
+                AmountGuard.check(sales, amount != null ? "--amount" : "--no-pay-back");
+                return true;
+              });
+    }
+    RefundRequest request =
+        new RefundRequest(quantity, restock, reason, units, ifUnused, amount, !noPayBack, once);
+    Refund made =
+        context.sales(
+            what, howToRepeat, sales -> sales.tickets().refund(number, request, key.value()));
+    context.output().outcome(made, () -> what + ": " + RefundText.inWords(made));
     return ExitCode.OK;
   }
 }

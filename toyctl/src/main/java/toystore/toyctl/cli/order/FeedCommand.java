@@ -46,6 +46,13 @@ public final class FeedCommand implements Callable<Integer> {
           "Also print the time of each event, waiting checkouts, draws, and more of cancellations.")
   private boolean full;
 
+  @Option(
+      names = "--all",
+      description =
+          "Like --full, with every kind of event: also admissions, replaced tickets, and the amounts"
+              + " of refunds.")
+  private boolean all;
+
   public FeedCommand(CommandContext context) {
     this.context = context;
   }
@@ -71,6 +78,7 @@ public final class FeedCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    full |= all;
     context.output().endProgress();
     return context.sales("feed", null, this::print);
   }
@@ -106,6 +114,9 @@ public final class FeedCommand implements Callable<Integer> {
   }
 
   private List<FeedEvent> page(Sales sales, @Nullable String place) throws InterruptedException {
+    if (all) {
+      return sales.allEvents(place, FeedEvent.MAX_PAGE);
+    }
     return full
         ? sales.fullEvents(place, FeedEvent.MAX_PAGE)
         : sales.events(place, FeedEvent.MAX_PAGE);

@@ -10,7 +10,7 @@ import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /** The option {@code --key} of the commands that write once for each key. */
-final class KeyOption {
+public final class KeyOption {
   @Option(
       names = "--key",
       paramLabel = "KEY",
@@ -20,12 +20,12 @@ final class KeyOption {
 
   private final String fresh = UUID.randomUUID().toString();
 
-  String value() {
+  public String value() {
     return given == null ? fresh : checked(given);
   }
 
   /** What a user must do if the outcome is not known. */
-  String howToRepeat() {
+  public String howToRepeat() {
     return "repeat the command with --key " + ShellWord.quoted(value());
   }
 

@@ -21,6 +21,7 @@ import toystore.productfile.CsvForm;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Order;
 import toystore.protocol.api.Price;
+import toystore.protocol.api.Refund;
 import toystore.protocol.api.Restore;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.DataText;
@@ -79,12 +80,23 @@ public final class OrderCommand {
         description = "Number of the order; the first order has number 0.")
     private long number;
 
+    @Option(
+        names = "--cancellations",
+        description = "List its cancellations and refunds instead, with their tickets and amounts.")
+    private boolean cancellations;
+
     public GetCommand(CommandContext context) {
       this.context = context;
     }
 
     @Override
     public Integer call() throws InterruptedException {
+      if (cancellations) {
+        List<Refund> all =
+            context.sales("order " + number, null, sales -> sales.tickets().refunds(number));
+        context.output().rows(Refund.class, all, () -> RefundText.table(all));
+        return ExitCode.OK;
+      }
       if (context.output().isWide()) {
         FullOrder full = context.sales("order " + number, null, sales -> sales.order(number));
         TextTable table =
@@ -154,9 +166,14 @@ public final class OrderCommand {
                       "order " + number,
                       "the order exists, but no order replica answers this command",
                       "toyctl status"));
+      ThrowingStoreClient store = context.store(config);
+      OrderOrigin sold =
+          requireNonNullElse(store.ifKnown(context.timeout(), found::withSale), found);
+      // A store from before tickets can tell the sale, but no amounts.
       OrderOrigin whole =
-          requireNonNullElse(
-              context.store(config).ifKnown(context.timeout(), found::withSale), found);
+          sold.sale() == null
+              ? sold
+              : requireNonNullElse(store.ifKnown(context.timeout(), sold::withRefunds), sold);
       context.output().data(whole, () -> whole.text(ZoneId.systemDefault()));
       return ExitCode.OK;
     }

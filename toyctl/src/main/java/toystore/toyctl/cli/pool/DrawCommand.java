@@ -17,6 +17,7 @@ import toystore.client.Sales;
 import toystore.client.StoreException;
 import toystore.config.StoreConfig;
 import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.Pool;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.ProductName;
 import toystore.protocol.message.Stock;
@@ -125,14 +126,8 @@ final class DrawCommand implements Callable<Integer> {
 
   /** Also null for a retired pool, whose draws can still be checked. */
   private @Nullable String opensAt(Sales sales) throws InterruptedException {
-    try {
-      return PoolReader.read(sales, name).opensAt();
-    } catch (StoreException e) {
-      if (e.status() != 410) {
-        throw e;
-      }
-      return null;
-    }
+    Pool pool = PoolReader.readUnlessRetired(sales, name);
+    return pool == null ? null : pool.opensAt();
   }
 
   private static boolean isFeedCut(Sales sales) throws InterruptedException {

@@ -15,6 +15,7 @@ import toystore.client.Sales;
 import toystore.protocol.api.Pool;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.pool.TermsChange;
+import toystore.toyctl.cli.calloff.CallOffCommand;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.WatchOption;
 import toystore.toyctl.cli.product.ProductChangeCommands;
@@ -32,7 +33,8 @@ import toystore.toyctl.cluster.ToyctlException;
     name = "pool",
     description =
         "Shows and changes pools: stock that products share, such as the places of a hall.",
-    synopsisSubcommandLabel = "(list | get | add | set | restock | adjust | count | retire | draw)")
+    synopsisSubcommandLabel =
+        "(list | get | add | set | restock | adjust | count | retire | draw | call-off)")
 public final class PoolCommand {
   private PoolCommand() {}
 
@@ -56,7 +58,8 @@ public final class PoolCommand {
             forPool(
                 new ProductChangeCommands.RetireCommand(context),
                 "Retires a pool that no product on sale uses. To use it again, add it again."))
-        .addSubcommand(new DrawCommand(context));
+        .addSubcommand(new DrawCommand(context))
+        .addSubcommand(new CallOffCommand(context));
   }
 
   private static CommandLine forPool(ChangeCommand command, String description) {

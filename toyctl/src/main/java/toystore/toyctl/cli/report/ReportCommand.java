@@ -27,7 +27,7 @@ import toystore.toyctl.cluster.ToyctlException;
     name = "report",
     description = {
       "Shows the sold and the cancelled units with their money, for each day and product.",
-      "A cancellation counts on its own day, at the price that was paid."
+      "A cancellation counts on its own day, with the amount that was refunded."
     })
 public final class ReportCommand implements Callable<Integer> {
   /** The rows that are formatted at once, which bounds the memory. */

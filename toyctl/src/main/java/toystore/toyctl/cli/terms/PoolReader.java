@@ -1,5 +1,6 @@
 package toystore.toyctl.cli.terms;
 
+import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
 import toystore.client.StoreException;
 import toystore.protocol.api.Pool;
@@ -33,6 +34,19 @@ public final class PoolReader {
               + (similar == null ? "" : "; did you mean " + TextTable.printable(similar) + "?"),
           "toyctl pool list",
           e);
+    }
+  }
+
+  /** Like {@link #read}, but returns null for a retired pool. */
+  public static @Nullable Pool readUnlessRetired(Sales sales, String name)
+      throws InterruptedException {
+    try {
+      return read(sales, name);
+    } catch (StoreException e) {
+      if (e.status() != 410) {
+        throw e;
+      }
+      return null;
     }
   }
 

@@ -1,6 +1,7 @@
 package toystore.toyctl.cluster.origin;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -12,8 +13,10 @@ import toystore.config.logs.LogTime;
 import toystore.protocol.api.Cancellation;
 import toystore.protocol.api.FullOrder;
 import toystore.protocol.api.Price;
+import toystore.protocol.api.Refund;
 import toystore.protocol.checkout.CheckoutIds;
 import toystore.protocol.checkout.KeyIds;
+import toystore.protocol.codec.Added;
 import toystore.protocol.message.HoldStatus;
 import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.OrderHistory;
@@ -27,6 +30,8 @@ import toystore.toyctl.cluster.TextTable;
  * @param hold the state of the order's hold (its reservation of stock), or null if no catalog
  *     leader answered
  * @param sale the order with its checkout and customer, or null if no front end has told them
+ * @param refunds the cancellations with all fields, also those of no units; null if no front end
+ *     has told them
  */
 public record OrderOrigin(
     LoggedOrder order,
@@ -35,7 +40,8 @@ public record OrderOrigin(
     @Nullable HoldStatus hold,
     List<Replica> replicas,
     @Nullable FullOrder sale,
-    List<Cancellation> cancellations) {
+    List<Cancellation> cancellations,
+    @Added @Nullable List<Refund> refunds) {
 
   /** Whether a replica has the order. */
   public enum State {
@@ -77,7 +83,7 @@ public record OrderOrigin(
       @Nullable Long term,
       @Nullable HoldStatus hold,
       List<Replica> replicas) {
-    this(order, placedBy, term, hold, replicas, null, List.of());
+    this(order, placedBy, term, hold, replicas, null, List.of(), null);
   }
 
   /** Adds the checkout, the customer and the cancellations. */
@@ -89,7 +95,13 @@ public record OrderOrigin(
         hold,
         replicas,
         sales.order(order.number()),
-        sales.cancellations(order.number()));
+        sales.cancellations(order.number()),
+        refunds);
+  }
+
+  public OrderOrigin withRefunds(Sales sales) throws InterruptedException {
+    List<Refund> all = sales.tickets().refunds(order.number());
+    return new OrderOrigin(order, placedBy, term, hold, replicas, sale, cancellations, all);
   }
 
   public static String inWords(Cancellation made) {
@@ -145,7 +157,14 @@ public record OrderOrigin(
                 + line("reference", sale.reference()))
         + cancellations.stream()
             .map(made -> line("cancelled", inWords(made)))
-            .collect(Collectors.joining());
+            .collect(Collectors.joining())
+        + line("refunded", refunded());
+  }
+
+  private @Nullable String refunded() {
+    return refunds == null || refunds.isEmpty()
+        ? null
+        : refunds.stream().map(Refund::amount).reduce(BigDecimal.ZERO, BigDecimal::add) + " in all";
   }
 
   private static String line(String name, @Nullable String value) {

@@ -1,0 +1,133 @@
+package toystore.toyctl.cli.calloff;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Sales;
+import toystore.client.StoreException;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.ProductName;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.Refusal;
+
+/**
+ * Refunds each order that took units of a pool. The store accepts one cancellation with the pool's
+ * label for each order, so it does not matter who else does the same, before or meanwhile.
+ */
+final class PoolRefunds {
+  private static final String REASON = "called off";
+  private static final int LABEL_BYTES = 16;
+
+  /** These refusals say that another cancellation came after the order was read. */
+  private static final Set<Refusal.Reason> OVERTAKEN =
+      Set.of(Refusal.Reason.ALREADY_REFUNDED, Refusal.Reason.TOO_MANY, Refusal.Reason.TOO_MUCH);
+
+  private static final int MAX_ATTEMPTS = 5;
+
+  private final Sales sales;
+  private final String pool;
+  private final String label;
+  private final RefundChoices choices;
+  private final long archived;
+
+  PoolRefunds(Sales sales, String pool, RefundChoices choices) throws InterruptedException {
+    this.sales = sales;
+    this.pool = pool;
+    this.label = label(pool);
+    this.choices = choices;
+    this.archived = sales.orders(null, 1).stream().mapToLong(FullOrder::number).sum();
+  }
+
+  /** The box office makes the same label. A name can be too long to be a part of one. */
+  private static String label(String pool) {
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(pool.getBytes(UTF_8));
+      return "call-off:" + HexFormat.of().formatHex(hash, 0, LABEL_BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every Java platform has SHA-256", e);
+    }
+  }
+
+  /** The number of orders that the store no longer has. */
+  long archived() {
+    return archived;
+  }
+
+  /**
+   * Goes through all orders of the pool.
+   *
+   * @param sends false to add up what would happen
+   * @param onPage runs after each page that has orders, except the last one
+   */
+  void run(boolean sends, RefundSums sums, Runnable onPage) throws InterruptedException {
+    String after = Long.toString(archived - 1);
+    while (after != null) {
+      Sales.Page<FullOrder> page = sales.ordersOfPool(pool, after);
+      RequestGroups.forEach(page.items(), order -> visit(order, sends, sums));
+      after = page.next();
+      if (after != null && !page.items().isEmpty()) {
+        onPage.run();
+      }
+    }
+  }
+
+  private void visit(FullOrder order, boolean sends, RefundSums sums) throws InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        attempt(order, sends, sums);
+        return;
+      } catch (StoreException e) {
+        Refusal refusal = e.refusal();
+        if (refusal == null || !OVERTAKEN.contains(refusal.reason()) || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void attempt(FullOrder order, boolean sends, RefundSums sums)
+      throws InterruptedException {
+    List<Refund> earlier = sales.tickets().refunds(order.number());
+    for (Refund made : earlier) {
+      if (label.equals(made.once())) {
+        sums.addEarlier(order, made.amount());
+        return;
+      }
+    }
+    RefundChoice choice = choices.of(ProductName.canonical(order.name()));
+    RefundChoice.Due due = requireNonNullElse(choice, RefundChoice.CANCEL).due(order, earlier);
+    sums.add(order, sends && choice != null ? send(order, choice, due) : due);
+  }
+
+  /** Returns what the store has refunded. */
+  private RefundChoice.@Nullable Due send(
+      FullOrder order, RefundChoice choice, RefundChoice.@Nullable Due due)
+      throws InterruptedException {
+    if (due == null) {
+      return null;
+    }
+    RefundRequest request =
+        choice.cancels()
+            ? RefundRequest.ofQuantity(due.tickets(), false)
+            : RefundRequest.ofAmount(due.amount());
+    if (OfficeReferences.isFree(order.reference()) && due.amount().signum() > 0) {
+      request = request.withoutPayingBack();
+    }
+    Refund made =
+        sales
+            .tickets()
+            .refund(
+                order.number(),
+                request.withReason(REASON).onlyOnce(label),
+                UUID.randomUUID().toString());
+    return new RefundChoice.Due(due.tickets(), made.amount());
+  }
+}

@@ -1,0 +1,73 @@
+package toystore.toyctl.cli.order;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.Refund;
+import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.TicketText;
+
+/** Cancellations with their tickets and their money, for people. */
+final class RefundText {
+  /** More numbers of tickets do not fit into a line. The formats for programs have all. */
+  private static final int MAX_SHOWN = 10;
+
+  private RefundText() {}
+
+  static String inWords(Refund made) {
+    String units = units(made);
+    return (made.quantity() == 0
+            ? ""
+            : "cancelled "
+                + made.quantity()
+                + (units == null
+                    ? ""
+                    : (made.quantity() == 1 ? " (unit " : " (units ") + units + ")")
+                + (made.restock() ? ", back in stock; " : ", not restocked; "))
+        + "refunded "
+        + made.amount().toPlainString()
+        + (made.payBack() ? "" : ", which the shop does not pay")
+        + "; "
+        + made.remaining()
+        + " left";
+  }
+
+  static String table(List<Refund> all) {
+    TextTable table =
+        new TextTable(
+            "NUMBER",
+            "TIME",
+            "QUANTITY",
+            "UNITS",
+            "RESTOCK",
+            "AMOUNT",
+            "PAY BACK",
+            "LEFT",
+            "BY",
+            "REASON",
+            "ONCE");
+    for (Refund made : all) {
+      table.row(
+          made.number(),
+          TicketText.local(made.time()),
+          made.quantity(),
+          units(made),
+          made.restock() ? "yes" : "no",
+          made.amount(),
+          made.payBack() ? "yes" : "no",
+          made.remaining(),
+          made.by(),
+          made.reason(),
+          made.once());
+    }
+    return table.render();
+  }
+
+  private static @Nullable String units(Refund made) {
+    List<Integer> units = made.units();
+    return units == null || units.isEmpty()
+        ? null
+        : units.stream().limit(MAX_SHOWN).map(String::valueOf).collect(Collectors.joining(","))
+            + (units.size() > MAX_SHOWN ? ",..." : "");
+  }
+}
