@@ -12,19 +12,27 @@
 //   SHOP_URL               the address that buyers use, which can have a path (that port)
 //   SHOP_ZONE              the time zone for buyers, such as Europe/Berlin (that of the computer)
 //   SHOP_POOL              the pool with the queue (Hall)
+//   SHOP_PROGRAMME         the path of a file with the title and the evenings; see programme.ts
+//   SHOP_SMTP_URL          such as smtps://user:password@mail.example (files in SHOP_DATA/mails)
+//   SHOP_MAIL_FROM         the sender's address, which a mail server needs
 //   SHOP_TURN_SECONDS      the time from the turn to the beginning of the payment (300)
 //   SHOP_HOLD_SECONDS      the time from there to the end of the reservation (1980)
 
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { ToyStore } from 'toystore-client';
+import { isAddress } from './buyers.js';
+import { Mailer } from './mail.js';
 import { Payments, SESSION_SECONDS } from './payments.js';
+import { parseProgramme } from './programme.js';
 import { recordsIn } from './records.js';
 import { Refunds } from './refunds.js';
 import { routes } from './routes.js';
 import { connectToStripe } from './stripe.js';
+import { Tickets } from './tickets.js';
 
-const { STORE_CA, STORE_TOKEN, STRIPE_STAND_IN_PORT, SHOP_ZONE } = process.env;
+const { STORE_CA, STORE_TOKEN, STRIPE_STAND_IN_PORT } = process.env;
+const { SHOP_ZONE, SHOP_PROGRAMME, SHOP_SMTP_URL } = process.env;
 
 function setting(name: string, otherwise?: string): string {
   const value = process.env[name] || otherwise;
@@ -71,16 +79,35 @@ const payments = new Payments(store, stripe, records, refunds, holdSeconds);
 
 const port = count('SHOP_PORT', 3000, 65_535);
 const url = address('SHOP_URL', `http://127.0.0.1:${port}`);
+const times = timesIn(SHOP_ZONE || undefined);
+const programme = parseProgramme(
+  SHOP_PROGRAMME ? readFileSync(SHOP_PROGRAMME, 'utf8') : '{}',
+  SHOP_ZONE || undefined,
+);
+const tickets = new Tickets(store, records, programme);
+const from = setting('SHOP_MAIL_FROM', SHOP_SMTP_URL ? undefined : 'tickets@shop.invalid');
+if (!isAddress(from)) throw new Error('SHOP_MAIL_FROM must be like tickets@shop.example');
+const mailer = new Mailer(store, tickets, records, { server: SHOP_SMTP_URL, from, url, programme });
+
 const shop = routes({
   store,
+  records,
   payments,
   refunds,
+  tickets,
+  mailer,
+  programme,
   url,
-  times: timesIn(SHOP_ZONE || undefined),
+  times,
   webhookSecret: setting('STRIPE_WEBHOOK_SECRET'),
   pool: setting('SHOP_POOL', 'Hall'),
   turnSeconds: count('SHOP_TURN_SECONDS', 300, 86_400),
 });
 createServer(shop).listen(port, '127.0.0.1', () => console.log(`The shop is at ${url.href}`));
 
-await Promise.all([refunds.followCancellations(), refunds.payDebts(), payments.sweep()]);
+await Promise.all([
+  refunds.followCancellations(),
+  refunds.payDebts(),
+  payments.sweep(),
+  mailer.sendOutbox(),
+]);

@@ -1,34 +1,50 @@
-// What the buyer sees. The pages need no script.
+// What the buyer sees up to the payment. The pages need no script.
 
 import { randomUUID } from 'node:crypto';
 import { toCents, type Checkout, type Money, type Pool, type Refusal } from 'toystore-client';
 import { opening, type Offer } from './offers.js';
 import type { PaymentState } from './payments.js';
+import type { Programme } from './programme.js';
 import { CURRENCY, LEAST, MOST } from './stripe.js';
+import { USED } from './tickets.js';
 import { html, type Html, type Page } from './web.js';
 
-const price = (amount: Money) => `${amount}\u00a0${CURRENCY.toUpperCase()}`;
-const home = html`<p><a href=".">Back to the shop</a></p>`;
+/** The shop says how many tickets are left once there are this few. */
+const FEW = 5;
 
-/** A form that is sent twice has the same key both times, so the store acts once. */
-const key = () => html`<input type="hidden" name="key" value="${randomUUID()}" />`;
+const money = new Intl.NumberFormat('en-GB', { style: 'currency', currency: CURRENCY });
+export const price = (amount: Money) => money.format(Number(amount));
+export const home = html`<p><a href=".">Back to the shop</a></p>`;
+
+/** A form that is sent twice has the same key both times, so it has one effect. */
+export const key = () => html`<input type="hidden" name="key" value="${randomUUID()}" />`;
+
+export const addressField = (label: string, address = '') =>
+  html`<label>${label}
+    <input type="email" name="address" value="${address}" maxlength="254" autocomplete="email" required />
+  </label>`;
 
 type Times = Intl.DateTimeFormat;
 
-export function front(pool: Pool, offers: Offer[], baskets: Checkout[], times: Times): Page {
+export function front(
+  programme: Programme,
+  pool: Pool,
+  offers: Offer[],
+  baskets: Checkout[],
+  times: Times,
+): Page {
+  const isSoldOut = offers.every(({ state }) => state === 'sold out' || state === 'closed');
+  const waiting = pool.waiting > 0 ? ` Waiting buyers: ${pool.waiting}.` : '';
   const news = {
     upcoming: `The sale opens on ${times.format(opening(pool))}. Join the queue now: a draw decides who is first.`,
-    open:
-      pool.quantity + pool.reserved === 0
-        ? 'Sold out.'
-        : `Free places: ${pool.quantity}. Waiting buyers: ${pool.waiting}.`,
+    open: `${isSoldOut ? 'Sold out.' : 'The sale is open.'}${waiting}`,
     closed: 'The sale has closed.',
   };
   const row = (offer: Offer) => {
     const { product, places, state } = offer;
     const id = `line-${offers.indexOf(offer)}`;
     const note = {
-      'on sale': undefined,
+      'on sale': product.quantity <= FEW && `Only ${product.quantity} left`,
       'all reserved': 'All are reserved. Some may become free.',
       'sold out': 'Sold out',
       closed: 'No longer on sale',
@@ -44,41 +60,69 @@ export function front(pool: Pool, offers: Offer[], baskets: Checkout[], times: T
       <td>${state !== 'closed' && state !== 'later' && field}</td>
     </tr>`;
   };
-  const section = (states: Offer['state'][], heading?: string, action?: string) => {
-    const rows = offers.filter(({ state }) => states.includes(state)).map(row);
-    const table = html`${heading && html`<h2>${heading}</h2>`}<table>${rows}</table>`;
+  const groups = [
+    ...programme.evenings.map((evening) => ({
+      heading: html`<h3>${evening.when}</h3><p>${evening.title}</p>`,
+      has: ({ evenings }: Offer) => evenings.length === 1 && evenings[0] === evening,
+    })),
+    {
+      heading: html`<h3>Several evenings</h3><p>One ticket gets you in on each of its evenings.</p>`,
+      has: ({ evenings }: Offer) => evenings.length > 1,
+    },
+    { heading: undefined, has: ({ evenings }: Offer) => evenings.length === 0 },
+  ];
+  const section = (states: Offer['state'][], title?: string, action?: string) => {
+    const cards = groups.flatMap(({ heading, has }) => {
+      const rows = offers.filter((offer) => states.includes(offer.state) && has(offer)).map(row);
+      return rows.length > 0 ? html`<div class="card">${heading}<table>${rows}</table></div>` : [];
+    });
+    const list = html`${title && html`<h2>${title}</h2>`}${cards}`;
     const form = html`<form method="post" action="baskets">
-      ${table}${key()}<button>${action}</button>
+      ${list}${key()}<button>${action}</button>
     </form>`;
-    return rows.length > 0 && (action ? form : table);
+    return cards.length > 0 && (action ? form : list);
   };
   const links = baskets.map(
     ({ id, total, state }) => html`<li><a href="baskets/${id}">${price(total)}</a>, ${state}</li>`,
   );
+  const own = html`<h2>Your baskets</h2>
+    <form class="card" method="post" action="erase">
+      <ul>${links}</ul><button class="quiet">Erase my mail address</button>
+    </form>`;
   // A basket gets all its tickets or none, so those that are gone have a form of their own.
   const content = html`<p>${news[pool.state]}</p>
     ${section(['on sale'], undefined, 'Join the queue')}
     ${section(['all reserved', 'sold out'], 'Waiting list', 'Wait for returned tickets')}
     ${section(['later', 'closed'], 'Not on sale')}
-    ${links.length > 0 && html`<h2>Your baskets</h2><ul>${links}</ul>`}`;
-  return { title: `Tickets: ${pool.name}`, content };
+    ${links.length > 0 && own}
+    <h2>Lost your tickets?</h2>
+    <form class="card" method="post" action="lost">
+      ${addressField('The mail address that you gave us')}<button class="quiet">Send them again</button>
+    </form>`;
+  return { title: programme.title, lead: programme.about, content };
 }
 
 /** A basket that has not become tickets. */
-export function basket(checkout: Checkout, payment: PaymentState, isBuyer: boolean): Page {
+export function basket(
+  checkout: Checkout,
+  payment: PaymentState,
+  times: Times,
+  buyer?: { address: string | undefined },
+): Page {
   const { id, state, ahead, expires_in = 0, lines, total } = checkout;
-  const button = (action: string, label: string) =>
-    html`<form method="post" action="baskets/${id}/${action}"><button>${label}</button></form>`;
-  const abandon = (label: string) => html`${isBuyer && button('abandon', label)}`;
-  const page = (title: string, text: string, actions: Html, reloadSeconds?: number): Page => {
+  const abandon = (label: string) =>
+    buyer &&
+    html`<form method="post" action="baskets/${id}/abandon"><button class="quiet">${label}</button></form>`;
+  const page = (title: string, lead: string, actions?: Html, reloadSeconds?: number): Page => {
     const rows = lines.map(
       (line) =>
         html`<tr><td>${line.name}</td><td>${line.quantity} × ${price(line.unit_price)}</td></tr>`,
     );
-    const content = html`<p>${text}</p>
-      <table>${rows}<tr><th>Total</th><th>${price(total)}</th></tr></table>
+    const content = html`<div class="card">
+        <table>${rows}<tr><th>Total</th><th>${price(total)}</th></tr></table>
+      </div>
       ${actions}`;
-    return { title, content, reloadSeconds };
+    return { title, lead, content, reloadSeconds };
   };
 
   if (payment === 'refunded') {
@@ -106,45 +150,25 @@ export function basket(checkout: Checkout, payment: PaymentState, isBuyer: boole
     );
   }
   if (state === 'reserved') {
-    const text = `The places are yours for about ${Math.ceil(expires_in / 60)} min.`;
-    const pay = button('pay', toCents(total) > 0n ? 'Pay' : 'Get the tickets');
-    const actions = html`${pay}${abandon('Give up')}`;
-    return page('It is your turn', text, actions, Math.min(expires_in + 1, 60));
+    const end = new Date(Date.now() + 1000 * expires_in);
+    const { timeZone } = times.resolvedOptions();
+    const until = end.toLocaleTimeString('en-GB', { timeStyle: 'short', timeZone });
+    const text = `The places are yours for about ${Math.ceil(expires_in / 60)} min, until ${until}.`;
+    const actions = html`<form class="card" method="post" action="baskets/${id}/pay">
+        ${addressField('Your mail address', buyer?.address)}
+        <small>We use it only to send your tickets.</small><br />
+        <button>${toCents(total) > 0n ? 'Pay' : 'Get the tickets'}</button>
+      </form>
+      ${abandon('Give up')}`;
+    // An earlier reload would empty the field while the buyer types.
+    return page('It is your turn', text, actions, expires_in + 1);
   }
   const why = state === 'expired' ? 'Its time is up' : 'It was given up';
   return page('This basket has ended', `${why}, so it holds no places.`, home);
 }
 
-/** @param cancelled the returned units by the number of their order */
-export function tickets(
-  { id, lines }: Checkout,
-  cancelled: Map<number, number>,
-  isBuyer: boolean,
-): Page {
-  const rows = lines.map(({ name, quantity, order_number = -1 }) => {
-    const returned = cancelled.get(order_number) ?? 0;
-    const link = html`<a href="baskets/${id}/return?order=${order_number}">Return one</a>`;
-    return html`<tr>
-      <td>
-        <b>${quantity - returned} × ${name}</b> (order ${order_number})<br />
-        ${returned > 0 && `${returned} returned for a refund`}
-      </td>
-      <td>${isBuyer && returned < quantity && link}</td>
-    </tr>`;
-  });
-  return { title: 'Your tickets', content: html`<table>${rows}</table>${home}` };
-}
-
-/** On the tickets' own page, a slow double click would meet a new key, and return two. */
-export function askToReturn(id: string, { name, unit_price }: Checkout['lines'][number]): Page {
-  const content = html`<p>You give back one ${name}, and get ${price(unit_price)}.</p>
-    <form method="post">${key()}<button>Return it</button></form>
-    <p><a href="baskets/${id}">Keep it</a></p>`;
-  return { title: 'Return a ticket?', content };
-}
-
-export function problem(text: string): Page {
-  return { title: 'Sorry', content: html`<p>${text}</p>${home}` };
+export function notice(title: string, text: string): Page {
+  return { title, content: html`<p class="card">${text}</p>${home}` };
 }
 
 export const UNPAYABLE = `We can only take payments from ${price(LEAST)} to ${price(MOST)}. Choose other tickets.`;
@@ -161,8 +185,8 @@ export function explain(refusal: Refusal, times: Times): string {
       return `These tickets are on sale from ${times.format(opening(refusal))}.`;
     case 'closed':
       return 'These tickets are no longer on sale.';
-    case 'too_many':
-      return 'You have already returned these tickets.';
+    case 'already_admitted':
+      return USED;
     default:
       return `That is not possible: ${refusal.message}.`;
   }

@@ -94,6 +94,8 @@ export class Payments {
       const tickets = lines.map(
         (line) => `order ${line.order_number}: ${line.quantity} ${line.name}\n`,
       );
+      // The mail comes first, because nothing repeats these steps once the confirmation exists.
+      await this.records.outbox.insert(id, id);
       await this.records.confirmations.insert(
         id,
         `Your tickets of basket ${id}\n${tickets.join('')}`,

@@ -3,45 +3,65 @@
 import { randomUUID } from 'node:crypto';
 import { link, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const [FIRST_PAUSE_MS, MAX_PAUSE_MS] = [2_000, 3_600_000];
 
 export class Table {
-  constructor(private readonly directory: string) {}
+  constructor(
+    private readonly directory: string,
+    private readonly suffix = '.txt',
+  ) {}
 
   async get(key: string): Promise<string | undefined> {
     return readFile(this.file(key), 'utf8').catch(ignoring('ENOENT'));
   }
 
   async keys(): Promise<string[]> {
-    const names = (await readdir(this.directory).catch(ignoring('ENOENT'))) ?? [];
-    return names
-      .filter((name) => name.endsWith('.txt'))
-      .map((name) => decodeURIComponent(name.slice(0, -4)));
+    return (await this.names())
+      .filter((name) => name.endsWith(this.suffix))
+      .map((name) => decodeURIComponent(name.slice(0, -this.suffix.length)));
   }
 
   /** Like INSERT … ON CONFLICT DO NOTHING: the first value of a key stays. */
   async insert(key: string, value: string): Promise<void> {
-    await this.write(value, (draft) => link(draft, this.file(key)).catch(ignoring('EEXIST')));
+    await this.write(key, value, (draft, file) => link(draft, file).catch(ignoring('EEXIST')));
   }
 
   async set(key: string, value: string): Promise<void> {
-    await this.write(value, (draft) => rename(draft, this.file(key)));
+    await this.write(key, value, rename);
   }
 
   async delete(key: string): Promise<void> {
     await rm(this.file(key), { force: true });
   }
 
-  private async write(value: string, publish: (draft: string) => Promise<void>): Promise<void> {
+  /** Deletes all records whose keys begin like this, and the drafts that a crash has left of them. */
+  async purge(prefix: string): Promise<void> {
+    const names = (await this.names()).filter((one) => one.startsWith(encodeURIComponent(prefix)));
+    for (const name of names) await rm(join(this.directory, name), { force: true });
+    if (names.length > 0) await this.sync();
+  }
+
+  private async write(key: string, value: string, publish: typeof rename): Promise<void> {
     await mkdir(this.directory, { recursive: true });
-    const draft = join(this.directory, `${randomUUID()}.draft`);
+    const draft = `${this.file(key)}.${randomUUID()}.draft`;
     await writeFile(draft, value, { flush: true });
-    await publish(draft).finally(() => rm(draft, { force: true }));
+    await publish(draft, this.file(key)).finally(() => rm(draft, { force: true }));
+    await this.sync();
+  }
+
+  private async names(): Promise<string[]> {
+    return (await readdir(this.directory).catch(ignoring('ENOENT'))) ?? [];
+  }
+
+  private async sync(): Promise<void> {
     const directory = await open(this.directory);
     await directory.sync().finally(() => directory.close());
   }
 
   private file(key: string): string {
-    return join(this.directory, `${encodeURIComponent(key)}.txt`);
+    return join(this.directory, encodeURIComponent(key) + this.suffix);
   }
 }
 
@@ -60,8 +80,18 @@ export function recordsIn(directory: string) {
     sessions: new Table(join(directory, 'sessions')),
     /** The checkouts whose payment has begun, and may not have ended. */
     unsettled: new Table(join(directory, 'unsettled')),
-    /** The message for each paid checkout. Your mailer would send these. */
+    /** The orders of each paid checkout. */
     confirmations: new Table(join(directory, 'confirmations')),
+    /** The pools that the products of each confirmed checkout used. */
+    pools: new Table(join(directory, 'pools')),
+    /** The buyer's mail address for each checkout. Only this table and `mails` have addresses. */
+    addresses: new Table(join(directory, 'addresses')),
+    /** The mails that the shop has still to send. Each record names a checkout. */
+    outbox: new Table(join(directory, 'outbox')),
+    /** The keys of the outbox that are done. */
+    sent: new Table(join(directory, 'sent')),
+    /** The mails themselves, if the shop has no mail server. */
+    mails: new Table(join(directory, 'mails'), '.eml'),
     /** The refunds that the shop has still to make. */
     debts: new Table(join(directory, 'debts')),
     /** The debts that the shop has paid, or has left to a person. */
@@ -78,4 +108,22 @@ export type Records = ReturnType<typeof recordsIn>;
 export async function report(records: Records, key: string, problem: string): Promise<void> {
   console.error(problem);
   await records.problems.set(key, problem);
+}
+
+/**
+ * Works on one record at a time, for ever. The work deletes its record when it is done. A record
+ * that stays is tried again after growing pauses, so it holds up no other.
+ */
+export async function workOff(table: Table, work: (key: string) => Promise<void>): Promise<never> {
+  const delays = new Map<string, { pauseMs: number; until: number }>();
+  for (; ; await sleep(500)) {
+    for (const key of await table.keys()) {
+      const last = delays.get(key);
+      if (last && last.until > performance.now()) continue;
+      await work(key);
+      const pauseMs = last ? Math.min(2 * last.pauseMs, MAX_PAUSE_MS) : FIRST_PAUSE_MS;
+      if (await table.get(key)) delays.set(key, { pauseMs, until: performance.now() + pauseMs });
+      else delays.delete(key);
+    }
+  }
 }

@@ -1,31 +1,29 @@
 // Pays money back. The shop first records what it owes, and pays from these records. So a crash
 // loses no refund, and a refund that Stripe does not make holds up no other.
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import Stripe from 'stripe';
-import { toCents, type Checkout, type ToyStore } from 'toystore-client';
-import { FREE, report, type Records } from './records.js';
+import { toCents, type Refund, type ToyStore } from 'toystore-client';
+import { FREE, report, workOff, type Records } from './records.js';
 
 /** The purpose of the refund of a payment that has got no tickets. */
 const WHOLE = 'no-tickets';
-const [FIRST_PAUSE_MS, MAX_PAUSE_MS] = [1_000, 3_600_000];
 /** For this long after an error, Stripe may still make the refund. */
 const DOUBT_MS = 24 * 3_600_000;
+const TRIES_AGAIN =
+  'The shop tries again. To pay it yourself, first move its record from debts to refunds. Stripe ' +
+  'may still make the refund, so then wait a day, open the payment, and check its refunds before ' +
+  'you pay.';
 
 interface Debt {
   basket: string;
   /** The shop refunds once for each basket and purpose. */
   purpose: string;
   cents: number;
-  /** The order of a cancellation, and the units that it has left. */
-  leaves?: { order_number: number; remaining: number };
   /** The last request for this refund. It is recorded before Stripe gets it. */
   attempt?: { amount: number; time: number };
 }
 
 export class Refunds {
-  private readonly delays = new Map<string, { pauseMs: number; until: number }>();
-
   constructor(
     private readonly store: ToyStore,
     private readonly stripe: Stripe,
@@ -42,19 +40,15 @@ export class Refunds {
   }
 
   /**
-   * Owes the price of each cancelled ticket, whether the buyer or the box office has cancelled it.
+   * Owes the amount of each cancellation, whether the buyer or the box office has made it.
    * It ends only with an error, such as the PlaceLostError after a restore of the store.
    */
   async followCancellations(): Promise<void> {
     const after = await this.records.places.get('feed');
     let saved = -Infinity;
-    for await (const event of this.store.feed({ after, onUnavailable: console.error })) {
-      if (event.type === 'order.cancelled') {
-        const { checkout: basket, order_number, quantity, remaining, unit_price } = event.data;
-        const purpose = `order-${order_number}-down-to-${remaining}`;
-        const cents = Number(toCents(unit_price ?? '0')) * quantity;
-        const leaves = { order_number, remaining };
-        if (basket && cents > 0) await this.owe({ basket, purpose, cents, leaves });
+    for await (const event of this.store.allEvents({ after, onUnavailable: console.error })) {
+      if (event.type === 'order.cancelled' || event.type === 'order.refunded') {
+        await this.oweFor(event.data);
       } else if (performance.now() - saved < 1_000) {
         continue; // A rush has too many events to save each place. Reading again is harmless.
       }
@@ -63,17 +57,26 @@ export class Refunds {
     }
   }
 
+  private async oweFor(refund: Refund): Promise<void> {
+    const { checkout: basket, order_number, name, amount } = refund;
+    const [purpose, cents] = [purposeOf(refund), owedFor(refund)];
+    if (cents === 0) return;
+    if (basket && ((await this.records.sessions.get(basket)) ?? FREE) !== FREE) {
+      return this.owe({ basket, purpose, cents });
+    }
+    const note =
+      `the buyer of order ${order_number} (${name}) is owed ${amount}, but this shop has no ` +
+      'payment for it. It may come from the counter, or from an exchange. Pay it in another way.';
+    await report(this.records, `${purpose}-no-payment`, note);
+  }
+
   private async owe(debt: Debt): Promise<void> {
     await this.records.debts.insert(`${debt.basket}-${debt.purpose}`, JSON.stringify(debt));
   }
 
   /** Pays one debt at a time, because each looks at what the others have paid. */
-  async payDebts(): Promise<never> {
-    for (; ; await sleep(500)) {
-      for (const key of await this.records.debts.keys()) {
-        if ((this.delays.get(key)?.until ?? 0) < performance.now()) await this.tryToPay(key);
-      }
-    }
+  payDebts(): Promise<never> {
+    return workOff(this.records.debts, (key) => this.tryToPay(key));
   }
 
   private async tryToPay(key: string): Promise<void> {
@@ -87,7 +90,7 @@ export class Refunds {
         await problems.delete(key);
       } catch (error) {
         const why = `${record} is not refunded: ${(error as Error).message}`;
-        if (!isFinal(error)) return this.delay(key, why);
+        if (!isFinal(error)) return report(this.records, key, `${why}\n${TRIES_AGAIN}`);
         const advice = "Check the payment's refunds, and pay what is missing.";
         await report(this.records, key, `${why}\nThe shop has given up. ${advice}`);
       }
@@ -97,22 +100,12 @@ export class Refunds {
       }
     }
     await debts.delete(key);
-    this.delays.delete(key);
-  }
-
-  private async delay(key: string, why: string): Promise<void> {
-    const pauseMs = Math.min(2 * (this.delays.get(key)?.pauseMs ?? FIRST_PAUSE_MS), MAX_PAUSE_MS);
-    this.delays.set(key, { pauseMs, until: performance.now() + pauseMs });
-    const advice =
-      'To pay it yourself, first move its record from debts to refunds. Stripe may still make ' +
-      'the refund, so then wait a day, open the payment, and check its refunds before you pay.';
-    await report(this.records, key, `${why}\nThe shop tries again. ${advice}`);
   }
 
   private async pay(key: string, debt: Debt): Promise<'nothing due' | void> {
     const { basket, purpose, cents, attempt } = debt;
-    const id = (await this.records.sessions.get(basket)) ?? FREE;
-    if (id === FREE) return; // This shop has taken no money for it.
+    const id = await this.records.sessions.get(basket);
+    if (!id) throw new Error('the record of its session is gone');
     const session = await this.stripe.checkout.sessions.retrieve(id);
     if (session.payment_status !== 'paid') {
       // The box office can confirm a basket while a transfer is under way, and then cancel it.
@@ -131,7 +124,7 @@ export class Refunds {
       unlisted.delete(earlier.metadata?.purpose ?? '');
     }
     unlisted.forEach((amount) => (refunded += amount));
-    const due = purpose === WHOLE ? cents : await this.worthOfCancelled(debt);
+    const due = purpose === WHOLE ? cents : await this.dueInAll(debt);
     const amount = attempt?.amount ?? Math.max(0, Math.min(cents, due - refunded));
     if (attempt && amount > due - refunded) {
       throw new Error(`Stripe has not made a refund of ${amount} cents yet, and less is due now`);
@@ -166,20 +159,13 @@ export class Refunds {
     return amounts;
   }
 
-  /** The price of the basket's cancelled tickets, or 0 if a restore has lost this cancellation. */
-  private async worthOfCancelled({ basket, leaves }: Debt): Promise<number> {
-    const checkout = await this.store.checkout(basket);
-    const cancelled = await cancelledUnits(this.store, checkout);
-    if (leaves) {
-      const line = checkout.lines.find((one) => one.order_number === leaves.order_number);
-      const left = (line?.quantity ?? 0) - (cancelled.get(leaves.order_number) ?? 0);
-      if (left > leaves.remaining) return 0;
-    }
-    return checkout.lines.reduce(
-      (sum, { order_number = -1, unit_price }) =>
-        sum + (cancelled.get(order_number) ?? 0) * Number(toCents(unit_price)),
-      0,
-    );
+  /** What the basket's cancellations ask for, or 0 if a restore has lost the one of this debt. */
+  private async dueInAll({ basket, purpose }: Debt): Promise<number> {
+    const { lines } = await this.store.checkout(basket);
+    const orders = lines.flatMap((line) => line.order_number ?? []);
+    const refunds = (await Promise.all(orders.map((order) => this.store.refunds(order)))).flat();
+    if (!refunds.some((refund) => purposeOf(refund) === purpose)) return 0;
+    return refunds.reduce((sum, refund) => sum + owedFor(refund), 0);
   }
 
   /** A refund can fail days later, for example at a closed account. Another would fail too. */
@@ -190,16 +176,14 @@ export class Refunds {
   }
 }
 
-/** The cancelled units of a basket by the number of their order. */
-export async function cancelledUnits(store: ToyStore, { lines }: Checkout) {
-  const numbers = lines.flatMap((line) => line.order_number ?? []);
-  const units = new Map<number, number>();
-  while (numbers.length > 0) {
-    const query = { orders: numbers.splice(0, 100) };
-    const { body } = await store.get('/cancelled-units', { query });
-    body.data.forEach(({ order_number, quantity }) => units.set(order_number, quantity));
-  }
-  return units;
+/** Never the price: the seller may keep a fee, refund a part of a pass, or settle it in cash. */
+function owedFor({ amount, pay_back }: Refund): number {
+  return pay_back ? Number(toCents(amount)) : 0;
+}
+
+/** After a restore, a cancellation can have the number of a lost one, and another amount. */
+function purposeOf(refund: Refund): string {
+  return `order-${refund.order_number}-refund-${refund.number}-of-${owedFor(refund)}`;
 }
 
 function hasFailed({ status }: Stripe.Refund): boolean {

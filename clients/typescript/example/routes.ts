@@ -1,20 +1,30 @@
-// The shop's addresses: the queue, the turn, the payment, the tickets and their return.
+// The shop's addresses: the queue, the turn, the payment, the tickets, their mail and return.
 
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import Stripe from 'stripe';
 import { RefusedError, StoreError, type Checkout, type ToyStore } from 'toystore-client';
+import { erase, isAddress } from './buyers.js';
+import type { Mailer } from './mail.js';
 import { offerOf } from './offers.js';
 import * as pages from './pages.js';
 import type { Payments } from './payments.js';
-import { cancelledUnits, type Refunds } from './refunds.js';
+import type { Programme } from './programme.js';
+import type { Records } from './records.js';
+import type { Refunds } from './refunds.js';
 import { isPayable } from './stripe.js';
-import { HttpError, readBody, readForm, redirect, sendPage } from './web.js';
+import { askToReturn, ticketsPage } from './ticket-views.js';
+import type { Tickets } from './tickets.js';
+import { HttpError, readBody, readForm, redirect, sendPage, type Page } from './web.js';
 
 export interface Shop {
   store: ToyStore;
+  records: Records;
   payments: Payments;
   refunds: Refunds;
+  tickets: Tickets;
+  mailer: Mailer;
+  programme: Programme;
   webhookSecret: string;
   /** The address at which buyers reach the shop, with a slash at the end. */
   url: URL;
@@ -27,10 +37,13 @@ export interface Shop {
 }
 
 const UUID = /^[0-9a-f-]{36}$/;
+const OTHER_BROWSER = 'Use the browser in which you chose these tickets, or ask the seller.';
 
 export function routes(shop: Shop): RequestListener {
-  const { store, payments, refunds } = shop;
+  const { store, records, payments, refunds, tickets, mailer, programme } = shop;
   const base = shop.url.pathname;
+  const send = (response: ServerResponse, page: Page, status?: number) =>
+    sendPage(response, { ...page, site: programme.venue }, base, status);
 
   async function route(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname, searchParams: query } = new URL(shop.url.origin + request.url);
@@ -41,23 +54,41 @@ export function routes(shop: Shop): RequestListener {
     const customer = customerOf(request);
     switch (`${request.method} ${id ? path.replace(id, '{id}') : path}`) {
       case 'GET /':
-        return sendPage(response, await front(customer ?? newCustomer(response, shop.url)), base);
+        return send(response, await front(customer ?? newCustomer(response, shop.url)));
       case 'POST /baskets':
         return redirect(response, `${base}baskets/${await join(customer, request)}`);
       case 'GET /baskets/{id}':
-        return sendPage(response, await show(id, customer), base);
+        return send(response, await show(id, customer));
       case 'POST /baskets/{id}/pay':
-        return redirect(response, (await pay(id, shop.url.origin + basket)) ?? basket);
+        return redirect(response, (await pay(id, request, shop.url.origin + basket)) ?? basket);
       case 'POST /baskets/{id}/abandon':
         await payments.abandon((await own(id, customer)).id);
         return redirect(response, basket);
       case 'GET /baskets/{id}/return': {
-        const line = await returnable(await own(id, customer), query);
-        return sendPage(response, pages.askToReturn(id, line), base);
+        const offer = await tickets.offer(await sold(id, customer), query.get('ticket') ?? '');
+        if (!offer) return redirect(response, basket);
+        return send(response, askToReturn(id, offer.ticket, offer.amount));
       }
       case 'POST /baskets/{id}/return':
-        await returnTicket(await own(id, customer), query, keyOf(await readForm(request)));
+        await tickets.takeBack(await sold(id, customer), query.get('ticket') ?? '');
         return redirect(response, basket);
+      case 'POST /baskets/{id}/mail': {
+        const [form] = await Promise.all([readForm(request), sold(id, customer)]);
+        await mailer.sendCopy(id, addressOf(form), keyOf(form));
+        return send(response, pages.notice('Check your mail', 'Your tickets are on their way.'));
+      }
+      case 'POST /lost': {
+        await mailer.sendLost(addressOf(await readForm(request)));
+        // The answer does not tell a stranger who has bought tickets.
+        const text = 'If this address has tickets, we send them again, at most once in an hour.';
+        return send(response, pages.notice('Check your mail', text));
+      }
+      case 'POST /erase': {
+        if (!customer) throw new HttpError(403, OTHER_BROWSER);
+        for (const one of await store.checkouts({ customer })) await erase(records, one.id);
+        const text = 'Your tickets stay valid, but we can no longer mail them to you.';
+        return send(response, pages.notice('Your address is erased', text));
+      }
       case 'POST /stripe':
         await callback(request);
         return void response.end();
@@ -75,8 +106,8 @@ export function routes(shop: Shop): RequestListener {
     ]);
     const offers = products
       .filter(({ uses }) => uses?.some(({ name }) => name === pool.name))
-      .map((product) => offerOf(product, pool, pools));
-    return pages.front(pool, offers, baskets, shop.times);
+      .map((product) => offerOf(product, pool, pools, programme));
+    return pages.front(programme, pool, offers, baskets, shop.times);
   }
 
   async function join(customer: string | undefined, request: IncomingMessage): Promise<string> {
@@ -97,10 +128,12 @@ export function routes(shop: Shop): RequestListener {
     return checkout.id;
   }
 
-  async function pay(id: string, returnUrl: string): Promise<string | undefined> {
+  async function pay(id: string, request: IncomingMessage, returnUrl: string) {
     // The prices are those of the turn, so the total may have changed in the queue.
     const checkout = await store.checkout(id);
+    const address = addressOf(await readForm(request));
     await requirePayable(checkout);
+    if (checkout.state === 'reserved') await records.addresses.set(id, address);
     return payments.begin(checkout, returnUrl);
   }
 
@@ -114,33 +147,24 @@ export function routes(shop: Shop): RequestListener {
     // The buyer can be back from Stripe before the callback.
     const payment = await payments.settle(id);
     const checkout = await store.checkout(id);
+    const address = await records.addresses.get(id);
+    const buyer = isBuyer(checkout, customer) ? { address } : undefined;
     return checkout.state === 'confirmed'
-      ? pages.tickets(checkout, await cancelledUnits(store, checkout), isBuyer(checkout, customer))
-      : pages.basket(checkout, payment, isBuyer(checkout, customer));
+      ? ticketsPage(id, await tickets.of(checkout), programme, buyer)
+      : pages.basket(checkout, payment, shop.times, buyer);
   }
 
   /** Whoever has the link can see a basket and pay for it. Only its buyer can give anything up. */
   async function own(id: string, customer: string | undefined): Promise<Checkout> {
     const checkout = await store.checkout(id);
     if (isBuyer(checkout, customer)) return checkout;
-    throw new HttpError(
-      403,
-      'Use the browser in which you chose these tickets, or ask the seller.',
-    );
+    throw new HttpError(403, OTHER_BROWSER);
   }
 
-  async function returnable({ lines }: Checkout, query: URLSearchParams) {
-    const pool = await store.pool(shop.pool);
-    const line = lines.find(({ order_number }) => `${order_number ?? ''}` === query.get('order'));
-    if (line?.order_number === undefined) throw new HttpError(404, 'There is no such order.');
-    if (pool.state === 'closed') throw new HttpError(409, 'Returns have ended with the sale.');
-    return { ...line, order_number: line.order_number };
-  }
-
-  /** The money follows from the feed, so a crash after the cancellation loses no refund. */
-  async function returnTicket(checkout: Checkout, query: URLSearchParams, key: string) {
-    const { order_number } = await returnable(checkout, query);
-    await store.cancel(order_number, { quantity: 1, restock: true, reason: 'returned' }, { key });
+  async function sold(id: string, customer: string | undefined): Promise<Checkout> {
+    const checkout = await own(id, customer);
+    if (checkout.state === 'confirmed') return checkout;
+    throw new HttpError(404, 'This basket has no tickets.');
   }
 
   async function callback(request: IncomingMessage): Promise<void> {
@@ -168,7 +192,7 @@ export function routes(shop: Shop): RequestListener {
   return (request, response) => {
     route(request, response).catch((error: unknown) => {
       const { status, message } = forVisitor(error, shop.times);
-      sendPage(response, pages.problem(message), base, status);
+      send(response, pages.notice('Sorry', message), status);
     });
   };
 }
@@ -197,6 +221,12 @@ function keyOf(form: URLSearchParams): string {
   const key = form.get('key') ?? '';
   if (!UUID.test(key)) throw new HttpError(400, 'This form is incomplete.');
   return key;
+}
+
+function addressOf(form: URLSearchParams): string {
+  const address = form.get('address')?.trim() ?? '';
+  if (!isAddress(address)) throw new HttpError(400, 'Give one mail address, like ada@example.org.');
+  return address;
 }
 
 function forVisitor(error: unknown, times: Intl.DateTimeFormat): HttpError {

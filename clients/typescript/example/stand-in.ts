@@ -178,7 +178,7 @@ export class StandIn {
   private page({ status, amount_total, currency, cancel_url }: Session) {
     const amount = `${fromCents(BigInt(amount_total))} ${currency.toUpperCase()}`;
     const form = html`<p>The shop asks for <b>${amount}</b>. No money moves here.</p>
-      <form method="post">
+      <form class="card" method="post">
         <button name="by" value="card">Pay by card</button>
         <button name="by" value="bank">Pay by bank transfer</button>
         <button name="by" value="failing bank">Let a transfer fail</button>

@@ -1,6 +1,7 @@
 // What your web framework would do: escape texts, read bodies, and send pages.
 
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { STYLE } from './style.js';
 
 const MAX_BODY_BYTES = 1 << 20;
 
@@ -51,7 +52,11 @@ export function redirect(response: ServerResponse, location: string): void {
 }
 
 export interface Page {
+  /** Whose page it is. */
+  site?: string;
   title: string;
+  /** A sentence or two below the title. */
+  lead?: string;
   content: Html;
   reloadSeconds?: number;
 }
@@ -71,21 +76,16 @@ export function sendPage(response: ServerResponse, page: Page, base: string, sta
     <html lang="en">
       <meta name="viewport" content="width=device-width, initial-scale=1" />
       <base href="${base}" />
-      <title>${page.title}</title>
-      <style>
-        :root { color-scheme: light dark; font: 1.1rem/1.5 system-ui, sans-serif; }
-        main { max-width: 34rem; margin: 2rem auto; padding: 0 0.5rem; overflow-wrap: anywhere; }
-        table { width: 100%; margin: 1rem 0; border-collapse: collapse; }
-        th, td { padding: 0.5rem 0.25rem; border-bottom: 1px solid #8886; text-align: left; }
-        td + td, th + th, th + td { text-align: right; overflow-wrap: normal; }
-        form:has(> button:first-child) { display: inline-block; margin: 0 0.5rem 0.5rem 0; }
-        button, input { font: inherit; padding: 0.3rem 0.8rem; white-space: nowrap; }
-        input { width: 3rem; }
-      </style>
-      <main>
-        <h1>${page.title}</h1>
-        ${page.content}
-      </main>
+      <title>${page.title}${page.site && ` – ${page.site}`}</title>
+      <style>${new Html(STYLE)}</style>
+      <header>
+        <div>
+          ${page.site && html`<a href=".">${page.site}</a>`}
+          <h1>${page.title}</h1>
+          ${page.lead && html`<p>${page.lead}</p>`}
+        </div>
+      </header>
+      <main>${page.content}</main>
     </html>`;
   response.end(document.text);
 }

@@ -43,6 +43,11 @@ if (ambiguous) {
 const allNames = [...new Set(fields.map((f) => f.name).filter((name) => /^[a-z]/.test(name)))];
 allNames.sort();
 
+// Each type of the feed is also the name of an event in its stream.
+const eventNames = fields
+  .filter(({ name }) => name === 'event')
+  .flatMap(({ type }) => type.match(/(?<=")[\w.]+(?=")/g) ?? []);
+
 const text = `// Generated from openapi.yaml by "npm run generate". Do not edit.
 
 import type { Money } from './money.js';
@@ -50,6 +55,8 @@ import type { Money } from './money.js';
 export const moneyFields: ReadonlySet<string> = new Set(${JSON.stringify([...names].sort())});
 
 export const fieldNames: ReadonlySet<string> = new Set(${JSON.stringify(allNames)});
+
+export const eventNames: ReadonlySet<string> = new Set(${JSON.stringify([...new Set(eventNames)].sort())});
 
 ${types}`;
 

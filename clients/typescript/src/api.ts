@@ -1,5 +1,6 @@
 import { callOptions, checkedOptions, fields } from './arguments.js';
 import { Connections } from './connections.js';
+import { eventNames } from './generated.js';
 import { headerText, read, write, type Parts } from './request.js';
 import { Retries, type Reply } from './retries.js';
 import { serverEvents } from './server-events.js';
@@ -90,6 +91,7 @@ export class Api {
   /**
    * The events of one connection to a stream, up to the event `end`. If the connection breaks, it
    * throws an `UnavailableError` and does not resume. The time limit applies to the opening.
+   * In the view `all`, it skips the kinds of event that this client does not know.
    */
   async *stream<P extends T.StreamPath>(
     route: P,
@@ -100,7 +102,11 @@ export class Api {
     const { response } = await this.#retries.send(request, parts);
     const { signal, release } = this.#retries.endedBy(parts.signal);
     try {
-      yield* serverEvents(response, signal);
+      for await (const event of serverEvents(response, signal)) {
+        if (parts.query?.view !== 'all' || eventNames.has(event.event)) {
+          yield event;
+        }
+      }
     } finally {
       release();
     }

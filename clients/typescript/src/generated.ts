@@ -2,9 +2,11 @@
 
 import type { Money } from './money.js';
 
-export const moneyFields: ReadonlySet<string> = new Set(["expected_total","net","price","refunded","revenue","total","unit_price"]);
+export const moneyFields: ReadonlySet<string> = new Set(["amount","expected_total","net","price","refunded","remaining_amount","revenue","total","unit_price"]);
 
-export const fieldNames: ReadonlySet<string> = new Set(["action","after","agreed","ahead","all","answer_age_ms","answer_ms","applied_index","automatic","available","buy","by","can_buy","cancelOrder","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","createCheckout","customer","data","day","default","delete","detail","details","entries","error","event","expected_total","expires_in","extendCheckout","findOrders","first_day","first_order","from","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPool","getProduct","getSalesByDay","getSalesByMinute","getSalesReport","getStatus","group","groups","hash","head","header","headers","health","id","if_expired","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckouts","listEvents","listOrders","listPools","listProductChanges","listProducts","listRestores","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","opens_at","options","order_number","orders","own_quantity","own_version","pace","parameters","patch","path","pathItems","peers","pid","placed_at","pool","possible","post","preferred","price","product","products","purchases","put","quantity","query","queue","reason","reference","refunded","releaseCheckout","remaining","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","since_ms","sold","state","status","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","unit_price","uptime_s","url","user","uses","verdict","version","view","wait","waiting","wanted","zone"]);
+export const fieldNames: ReadonlySet<string> = new Set(["action","admissions","admit","after","agreed","ahead","all","amount","amounts","answer_age_ms","answer_ms","applied_index","at","automatic","available","buy","by","can_buy","cancelOrder","cancelled","cause","changeProducts","change_id","changes","checkout","checkouts","clock_ahead_ms","clock_ms","closes_at","cluster","code","commit_index","confirm","confirmCheckout","content","cookie","count","countAdmissions","createCheckout","customer","data","day","default","delete","detail","details","entries","error","event","expected_total","expires_in","extendCheckout","findOrders","first_day","first_order","from","get","getAccess","getCheckout","getCluster","getDescription","getOrder","getOrderOrigin","getPool","getProduct","getRefundOptions","getSalesByDay","getSalesByMinute","getSalesReport","getStatus","getTicket","group","groups","hash","head","header","headers","health","id","if_expired","if_unused","if_version","kind","lag","last_answer","last_day","late","latest","leader","limit","lines","listCancellations","listCancelledUnits","listCheckoutTickets","listCheckouts","listEvents","listOrderTickets","listOrders","listPools","listProductChanges","listProducts","listRestores","log_index","message","minute","minutes","missed","more","name","net","newest","node","nodes","number","observer","once","opens_at","options","order_number","orders","own_quantity","own_version","pace","parameters","patch","path","pathItems","pay_back","peers","pid","placed_at","places","pool","possible","post","preferred","price","product","products","purchases","put","quantity","query","queue","reason","reference","refunded","releaseCheckout","remaining","remaining_amount","replaceTicket","requestBodies","requestBody","request_id","requested","reserved","responses","restock","restored_ms","retired","revenue","role","round_trip_ms","samples","schemas","search","seed","since_ms","sold","state","status","streamCluster","streamEvents","streamForPage","streamOrders","streamProducts","suggestion","term","text","ticket","tickets","time","time_ms","title","to","topics","total","total_ms","trace","transfer","type","undo","unit","unit_price","units","uptime_s","url","user","uses","verdict","version","view","wait","waiting","wanted","zone"]);
+
+export const eventNames: ReadonlySet<string> = new Set(["alive","changes","checkout.confirmed","checkout.expired","checkout.extended","checkout.released","checkout.reserved","checkout.waiting","cluster","end","history","order","order.cancelled","order.placed","order.refunded","orders","pool.drawn","products","restored","start","ticket.admitted","ticket.replaced","ticket.undone","verdict"]);
 
 export interface paths {
     "/products": {
@@ -191,9 +193,11 @@ export interface paths {
         get: operations["listCancellations"];
         put?: never;
         /**
-         * Takes back some units of an order.
-         * @description The order itself does not change. The reason of a refusal is `too_many`. Needs the role
-         *     `sell`.
+         * Takes back some units of an order, or gives money back.
+         * @description The order itself does not change. A request with `units`, `if_unused`, `amount`, `pay_back`
+         *     or `once` is answered in the view `all`. The reason of a refusal is the first of
+         *     `already_refunded`, `too_many`, `cancelled`, `already_admitted` and `too_much` that applies.
+         *     Needs the role `sell`.
          */
         post: operations["cancelOrder"];
         delete?: never;
@@ -343,6 +347,146 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/checkouts/{id}/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        /**
+         * Returns one page of the tickets of a checkout, in the order of its lines and units.
+         * @description The list is empty unless the checkout is confirmed. Needs the role `buy`.
+         */
+        get: operations["listCheckoutTickets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/orders/{number}/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        /**
+         * Returns one page of the tickets of an order.
+         * @description Needs the role `sell`.
+         */
+        get: operations["listOrderTickets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/orders/{number}/tickets/{unit}/replace": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+                /** @example 1 */
+                unit: components["schemas"]["Unit"];
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Gives a ticket a new code.
+         * @description The old code no longer gets in, and the admissions stay. The reason of a refusal is
+         *     `cancelled` or `too_many`. Needs the role `sell`.
+         */
+        post: operations["replaceTicket"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/tickets/{code}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                code: components["schemas"]["TypedCode"];
+            };
+            cookie?: never;
+        };
+        /**
+         * Returns a ticket without using it.
+         * @description The reason of a refusal is `replaced`. Needs the role `door`.
+         */
+        get: operations["getTicket"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/admissions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns how many are admitted at a place now.
+         * @description An unknown name has no admissions. Needs the role `door`.
+         */
+        get: operations["countAdmissions"];
+        put?: never;
+        /**
+         * Admits the holder of a code at a place, or undoes that.
+         * @description Of any number of requests with different keys, exactly one admits a ticket at a place. The
+         *     reason of a refusal is the first of `replaced`, `cancelled`, `wrong_place`,
+         *     `already_admitted` and `too_many` that applies. That of an undo is `replaced` or
+         *     `not_admitted`. Needs the role `door`.
+         */
+        post: operations["admit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/refund-options": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns which refunds a box office should offer.
+         * @description The store accepts all fields of a cancellation in either case. Needs the role `sell`.
+         */
+        get: operations["getRefundOptions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/events": {
         parameters: {
             query?: never;
@@ -372,9 +516,9 @@ export interface paths {
         };
         /**
          * Returns the sold and the cancelled units with their money.
-         * @description Units and money count on the day on which they happened, at the price that was paid. So a
-         *     cancellation counts on its own day, also if its order is before `from` or archived. The
-         *     report shows one moment, and has everything that was acknowledged before the request.
+         * @description Units and money count on the day on which they happened. So a cancellation counts with its
+         *     amount on its own day, also if its order is before `from` or archived. The report shows one
+         *     moment, and has everything that was acknowledged before the request.
          *
          *     The first request for a range and a zone counts all orders, and a repetition at the same front
          *     end only the new ones. After status 503, a repetition continues the work. A report with more
@@ -811,7 +955,7 @@ export interface components {
             cancelled: number;
             /** @description The price of the sold units. */
             revenue: Money;
-            /** @description The price that was paid for the cancelled units. */
+            /** @description The amounts of the cancellations, whether the shop pays them back or not. */
             refunded: Money;
             /** @description The revenue less the refunds. It can be negative. */
             net: Money;
@@ -825,7 +969,7 @@ export interface components {
             cancelled: number;
             /** @description The price of the sold units. */
             revenue: Money;
-            /** @description The price that was paid for the cancelled units. */
+            /** @description The amounts of the cancellations, whether the shop pays them back or not. */
             refunded: Money;
             /** @description The revenue less the refunds. It can be negative. */
             net: Money;
@@ -866,10 +1010,13 @@ export interface components {
                 order_number?: components["schemas"]["OrderNumber"];
             }[];
         };
-        /** @description Only the full view of the feed has the optional fields, which describe the order. */
+        /**
+         * @description The full view of the feed adds `name`, `unit_price`, `checkout` and `customer`, which describe
+         *     the order. The view `all` has every field that has a value, but `checkout` only in the feed.
+         */
         Cancellation: {
             order_number: components["schemas"]["OrderNumber"];
-            quantity: components["schemas"]["Quantity"];
+            quantity: components["schemas"]["Quantity"] | 0;
             restock: boolean;
             reason: string | null;
             remaining: components["schemas"]["Remaining"];
@@ -877,15 +1024,83 @@ export interface components {
             unit_price?: components["schemas"]["Price"];
             checkout?: components["schemas"]["CheckoutId"];
             customer?: components["schemas"]["Customer"];
+            /** @description Counts the cancellations of the order. */
+            number?: number;
+            /** @description The cancelled tickets. Absent if there are more than 1,000. */
+            units?: components["schemas"]["Units"];
+            if_unused?: boolean;
+            amount?: components["schemas"]["Amount"];
+            pay_back?: components["schemas"]["PayBack"];
+            once?: components["schemas"]["Once"];
+            time?: components["schemas"]["LeaderTime"];
+            by?: components["schemas"]["By"];
+        };
+        /** @description Money that the buyer gets back. */
+        Amount: Money;
+        /** @description False if the money is settled in another way, such as cash, so that the shop pays nothing. */
+        PayBack: boolean;
+        /** @description A label that only one cancellation of an order can have, whichever client sends it. */
+        Once: string;
+        RefundOptions: {
+            /**
+             * @description Whether to offer `amount` and `pay_back`, which a shop written for release 1.1.0 ignores.
+             *     False in a store that ran that release or an earlier one, unless `office.amounts` is set.
+             */
+            amounts: boolean;
+        };
+        /** @description The number of a ticket in its order. */
+        Unit: number;
+        Units: components["schemas"]["Unit"][];
+        /**
+         * @description The code of a ticket. Letter case, hyphens, spaces, and `O`, `I` or `L` for a digit do not
+         *     matter. A text that is no code gets status 404.
+         */
+        TypedCode: string;
+        /** @description A pool from which a ticket took units, or its product if it took none. */
+        Place: components["schemas"]["Name"];
+        /** @description The units that the ticket took of the pool, or 1 at its product. */
+        Places: number;
+        /**
+         * Format: date-time
+         * @description By the wall clock of the leader, in UTC.
+         */
+        LeaderTime: string;
+        /** @description The name of the client's token or certificate, if it had one. */
+        By: string;
+        /** @description One unit of an order. Only the answer to an admission or an undo has `places`. */
+        Ticket: {
+            /** @description Whoever knows it can get in. The answer to a code never shows another one. */
+            code: string;
+            order_number: components["schemas"]["OrderNumber"];
+            unit: components["schemas"]["Unit"];
+            name: components["schemas"]["Name"];
+            /**
+             * @description A ticket stays `valid` when it is admitted.
+             * @enum {unknown}
+             */
+            state: "valid" | "cancelled";
+            /** @description Those that are not undone, oldest first. */
+            admissions: {
+                at: components["schemas"]["Place"];
+                time: components["schemas"]["LeaderTime"];
+                by?: components["schemas"]["By"];
+            }[];
+            places?: components["schemas"]["Places"];
+        };
+        AdmissionCount: {
+            at: components["schemas"]["Place"];
+            tickets: number;
+            /** @description The units that these tickets took of the pool. */
+            places: number;
         };
         /**
          * Format: date-time
-         * @description By the wall clock of the leader, in UTC. Only in the full view.
+         * @description By the wall clock of the leader, in UTC. Only in the views `full` and `all`.
          */
         EventTime: string;
         /** @description An opaque text for `after` and `Last-Event-ID`. */
         FeedEventId: string;
-        FeedEvent: components["schemas"]["CheckoutChanged"] | components["schemas"]["OrderPlaced"] | components["schemas"]["OrderCancelled"] | components["schemas"]["PoolDrawn"];
+        FeedEvent: components["schemas"]["CheckoutChanged"] | components["schemas"]["OrderPlaced"] | components["schemas"]["OrderCancelled"] | components["schemas"]["PoolDrawn"] | components["schemas"]["OrderRefunded"] | components["schemas"]["TicketChanged"];
         /** @description The data are the checkout after the change. */
         CheckoutChanged: {
             id: components["schemas"]["FeedEventId"];
@@ -912,7 +1127,7 @@ export interface components {
         };
         /**
          * @description A draw has ordered the checkouts that came before the opening by the SHA-256 of the text
-         *     `SEED:ID`, ascending. Only in the full view.
+         *     `SEED:ID`, ascending. Only in the views `full` and `all`.
          */
         PoolDrawn: {
             id: components["schemas"]["FeedEventId"];
@@ -924,6 +1139,28 @@ export interface components {
                 seed: string;
                 /** @description The checkouts in the draw. */
                 entries: number;
+            };
+        };
+        /** @description A cancellation of 0 units has given money back. Only in the view `all`. */
+        OrderRefunded: {
+            id: components["schemas"]["FeedEventId"];
+            time: components["schemas"]["EventTime"];
+            /** @constant */
+            type: "order.refunded";
+            data: components["schemas"]["Cancellation"];
+        };
+        /** @description Only in the view `all`. No event has a code, and a replacement has no `at` and no `places`. */
+        TicketChanged: {
+            id: components["schemas"]["FeedEventId"];
+            time: components["schemas"]["EventTime"];
+            /** @enum {unknown} */
+            type: "ticket.admitted" | "ticket.undone" | "ticket.replaced";
+            data: {
+                order_number: components["schemas"]["OrderNumber"];
+                unit: components["schemas"]["Unit"];
+                at?: components["schemas"]["Place"];
+                places?: components["schemas"]["Places"];
+                by?: components["schemas"]["By"];
             };
         };
         /**
@@ -1033,6 +1270,16 @@ export interface components {
         } | {
             id?: string;
             /** @constant */
+            event: "order.refunded";
+            data: components["schemas"]["OrderRefunded"];
+        } | {
+            id?: string;
+            /** @enum {unknown} */
+            event: "ticket.admitted" | "ticket.undone" | "ticket.replaced";
+            data: components["schemas"]["TicketChanged"];
+        } | {
+            id?: string;
+            /** @constant */
             event: "alive";
             data: Record<string, never>;
         } | {
@@ -1052,8 +1299,8 @@ export interface components {
          *     - `limit_exceeded`: the customer would pass the limits of the `lines`.
          *     - `price_changed`: the `total` differs from `expected_total`.
          *     - `confirmed`, `released`, `expired`: the checkout has ended in this way.
-         *     - `too_many`: the order has only `remaining` units left to cancel, or the checkout has no
-         *       extension left.
+         *     - `too_many`: the order has only `remaining` units left to cancel, the checkout has no
+         *       extension left, or the `ticket` has had 2,000 admissions, undos and replacements.
          *     - `below_zero`: `adjust` would take more units than can be bought.
          *     - `version_changed`: the product no longer has the version in `if_version`.
          *     - `not_open`: the sale opens at `opens_at`.
@@ -1063,9 +1310,17 @@ export interface components {
          *     - `queue_full`: the store has no room for another waiting checkout.
          *     - `waiting`: the checkout has not had its turn yet.
          *     - `in_use`: a product on sale uses the pool that would be retired.
+         *     - `replaced`: the `ticket` has a newer code.
+         *     - `cancelled`: the `ticket`, or one of the `units` of a cancellation, is cancelled.
+         *     - `wrong_place`: the `ticket` is not valid at this place.
+         *     - `already_admitted`: the `ticket` is admitted at this place, or a cancellation with
+         *       `if_unused` would take a ticket that was admitted.
+         *     - `not_admitted`: the `ticket` has no admission at this place that could be undone.
+         *     - `too_much`: the order has only `remaining_amount` left to refund.
+         *     - `already_refunded`: the order has a cancellation with this label in `once`.
          * @enum {unknown}
          */
-        RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use";
+        RefusalReason: "out_of_stock" | "limit_exceeded" | "price_changed" | "confirmed" | "released" | "expired" | "too_many" | "below_zero" | "version_changed" | "not_open" | "closed" | "others_waiting" | "already_waiting" | "queue_full" | "waiting" | "in_use" | "replaced" | "cancelled" | "wrong_place" | "already_admitted" | "not_admitted" | "too_much" | "already_refunded";
         /**
          * @description With the reason `expired`, why a late payment could not take the units again.
          * @enum {unknown}
@@ -1089,6 +1344,8 @@ export interface components {
                 remaining?: components["schemas"]["Remaining"];
                 opens_at?: components["schemas"]["SaleTime"];
                 cause?: components["schemas"]["Cause"];
+                ticket?: components["schemas"]["Ticket"];
+                remaining_amount?: components["schemas"]["Amount"];
                 first_day?: components["schemas"]["Day"];
                 last_day?: components["schemas"]["Day"];
                 /** @description The name, number, path or field in question. */
@@ -1113,6 +1370,8 @@ export interface components {
                 remaining?: components["schemas"]["Remaining"];
                 opens_at?: components["schemas"]["SaleTime"];
                 cause?: components["schemas"]["Cause"];
+                ticket?: components["schemas"]["Ticket"];
+                remaining_amount?: components["schemas"]["Amount"];
                 first_day?: components["schemas"]["Day"];
                 last_day?: components["schemas"]["Day"];
                 /** @description The name, number, path or field in question. */
@@ -1134,6 +1393,8 @@ export interface components {
             remaining?: components["schemas"]["Remaining"];
             opens_at?: components["schemas"]["SaleTime"];
             cause?: components["schemas"]["Cause"];
+            ticket?: components["schemas"]["Ticket"];
+            remaining_amount?: components["schemas"]["Amount"];
             first_day?: components["schemas"]["Day"];
             last_day?: components["schemas"]["Day"];
             /** @description The name, number, path or field in question. */
@@ -1265,6 +1526,36 @@ export interface components {
                 };
             };
         };
+        /**
+         * @description A page of tickets. Only a page without `Link` is the last one. Nobody has seen a newer state
+         *     before this request began.
+         */
+        Tickets: {
+            headers: {
+                "Cache-Control": components["headers"]["NoStore"];
+                Link: components["headers"]["NextPage"];
+                "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": {
+                    data: components["schemas"]["Ticket"][];
+                };
+            };
+        };
+        /** @description The ticket after the request. */
+        ChangedTicket: {
+            headers: {
+                "Idempotent-Replayed": components["headers"]["Replayed"];
+                "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": {
+                    data: components["schemas"]["Ticket"];
+                };
+            };
+        };
         /** @description The resource still has the tag in `If-None-Match`. */
         NotModified: {
             headers: {
@@ -1290,7 +1581,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description There is no such product, pool, order, checkout or path. */
+        /** @description There is no such product, pool, order, checkout, ticket or path. */
         NotFound: {
             headers: {
                 Vary: components["headers"]["VaryByAccept"];
@@ -1532,6 +1823,18 @@ export interface components {
         IdempotencyKey: string;
         /** @description Selects the full view, which has further fields. */
         View: "full";
+        /**
+         * @description `full` adds the times, the queues and their draws. `all` also adds tickets, refunds, and
+         *     each kind of event that a later version adds; skip the types that you do not know.
+         */
+        FeedView: "full" | "all";
+        /**
+         * @description The last ticket before the page, as `ORDER-UNIT`. Without it, the first page.
+         * @example 41-2
+         */
+        AfterTicket: string;
+        /** @description The largest number of tickets in the page. */
+        TicketLimit: number;
         /** @description Selects the names that contain all these words, apart from letter case and accents. */
         Search: string;
         /**
@@ -2080,6 +2383,8 @@ export interface operations {
     listCancellations: {
         parameters: {
             query?: {
+                /** @description Selects all fields, and also lists the cancellations of 0 units. */
+                view?: "all";
                 /** @description The position from the header `Link`. Without it, the first page. */
                 after?: number;
                 /** @description The largest number of cancellations in the page. */
@@ -2135,10 +2440,28 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
-                    quantity: components["schemas"]["Quantity"];
-                    /** @description Whether the units can be bought again. */
+                    quantity: components["schemas"]["Quantity"] | 0;
+                    /**
+                     * @description Whether the units can be bought again. With the quantity 0, the store ignores
+                     *     it, and also accepts a request without it.
+                     */
                     restock: boolean;
                     reason?: components["schemas"]["Note"];
+                    /**
+                     * @description As many tickets as `quantity`. Without it, the store first takes those that were
+                     *     never admitted, and among them the highest numbers.
+                     */
+                    units?: components["schemas"]["Units"];
+                    /**
+                     * @description Refuses if one of the tickets was ever admitted, even if that was undone.
+                     * @default false
+                     */
+                    if_unused?: boolean;
+                    /** @description Without it, the price of the units, or what is left of the order's total if that is less. */
+                    amount?: components["schemas"]["Amount"];
+                    /** @default true */
+                    pay_back?: components["schemas"]["PayBack"];
+                    once?: components["schemas"]["Once"];
                 };
             };
         };
@@ -2436,6 +2759,225 @@ export interface operations {
             default: components["responses"]["Error"];
         };
     };
+    listCheckoutTickets: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The last ticket before the page, as `ORDER-UNIT`. Without it, the first page.
+                 * @example 41-2
+                 */
+                after?: components["parameters"]["AfterTicket"];
+                /** @description The largest number of tickets in the page. */
+                limit?: components["parameters"]["TicketLimit"];
+            };
+            header?: never;
+            path: {
+                id: components["parameters"]["CheckoutId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Tickets"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    listOrderTickets: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The last ticket before the page, as `ORDER-UNIT`. Without it, the first page.
+                 * @example 41-2
+                 */
+                after?: components["parameters"]["AfterTicket"];
+                /** @description The largest number of tickets in the page. */
+                limit?: components["parameters"]["TicketLimit"];
+            };
+            header?: never;
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Tickets"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    replaceTicket: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description A key belongs to one client and one path. The store remembers it for ever, but only after a
+                 *     success. A repeat with the same body changes nothing, and returns the current state. Keys
+                 *     are compared as sent, quotes included.
+                 */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @example 0 */
+                number: components["parameters"]["OrderNumber"];
+                /** @example 1 */
+                unit: components["schemas"]["Unit"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": Record<string, never>;
+            };
+        };
+        responses: {
+            200: components["responses"]["ChangedTicket"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            410: components["responses"]["Archived"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getTicket: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                code: components["schemas"]["TypedCode"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The ticket. Nobody has seen a newer state before this request began. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["Ticket"];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            410: components["responses"]["Archived"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    countAdmissions: {
+        parameters: {
+            query: {
+                at: components["schemas"]["Place"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The count. It can lag by 2 seconds. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["AdmissionCount"];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    admit: {
+        parameters: {
+            query?: never;
+            header?: {
+                /**
+                 * @description A key belongs to one client and one path. The store remembers it for ever, but only after a
+                 *     success. A repeat with the same body changes nothing, and returns the current state. Keys
+                 *     are compared as sent, quotes included.
+                 */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    code: components["schemas"]["TypedCode"];
+                    at: components["schemas"]["Place"];
+                    /**
+                     * @description Takes the admission back, so that the ticket can be admitted there again.
+                     * @default false
+                     */
+                    undo?: boolean;
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["ChangedTicket"];
+            400: components["responses"]["Invalid"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Refused"];
+            410: components["responses"]["Archived"];
+            413: components["responses"]["TooLarge"];
+            415: components["responses"]["NotJson"];
+            422: components["responses"]["KeyReused"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
+    getRefundOptions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The options. */
+            200: {
+                headers: {
+                    "Cache-Control": components["headers"]["NoStore"];
+                    "X-Request-Id": components["headers"]["RepeatedRequestId"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["RefundOptions"];
+                    };
+                };
+            };
+            400: components["responses"]["Invalid"];
+            503: components["responses"]["Unavailable"];
+            default: components["responses"]["Error"];
+        };
+    };
     listEvents: {
         parameters: {
             query?: {
@@ -2444,8 +2986,11 @@ export interface operations {
                  *     feed begins at the first order that is not archived.
                  */
                 after?: components["parameters"]["AfterEvent"];
-                /** @description Selects the full view, which has further fields. */
-                view?: components["parameters"]["View"];
+                /**
+                 * @description `full` adds the times, the queues and their draws. `all` also adds tickets, refunds, and
+                 *     each kind of event that a later version adds; skip the types that you do not know.
+                 */
+                view?: components["parameters"]["FeedView"];
                 /** @description The largest number of events in the page. */
                 limit?: number;
             };
@@ -2502,8 +3047,8 @@ export interface operations {
         requestBody?: never;
         responses: {
             /**
-             * @description All rows in which something was sold or cancelled, in the order of the day and then of the
-             *     code points of the name. There are no pages.
+             * @description All rows in which something was sold, cancelled or refunded, in the order of the day and
+             *     then of the code points of the name. There are no pages.
              */
             200: {
                 headers: {
@@ -2548,7 +3093,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The days on which something was sold or cancelled, oldest first. */
+            /** @description The days on which something was sold, cancelled or refunded, oldest first. */
             200: {
                 headers: {
                     "Cache-Control": components["headers"]["NoStore"];
@@ -2752,7 +3297,7 @@ export interface operations {
                             /** @description The name of its token or certificate, if it has one. */
                             name?: string;
                             /** @enum {unknown} */
-                            role: "read" | "buy" | "sell" | "operate";
+                            role: "read" | "buy" | "door" | "sell" | "operate";
                         };
                     };
                 };
@@ -2823,8 +3368,11 @@ export interface operations {
                  *     feed begins at the first order that is not archived.
                  */
                 after?: components["parameters"]["AfterEvent"];
-                /** @description Selects the full view, which has further fields. */
-                view?: components["parameters"]["View"];
+                /**
+                 * @description `full` adds the times, the queues and their draws. `all` also adds tickets, refunds, and
+                 *     each kind of event that a later version adds; skip the types that you do not know.
+                 */
+                view?: components["parameters"]["FeedView"];
             };
             header?: {
                 /** @description Takes precedence over `after`. Browsers send it when they reconnect. */

@@ -10,7 +10,9 @@ export type { components, operations, paths } from './generated.js';
 export { fromCents, toCents, type Money } from './money.js';
 export { ToyStore, type FeedOptions } from './toy-store.js';
 export type {
+  AdmissionCount,
   Answer,
+  AnyFeedEvent,
   Basket,
   CallOptions,
   Cancellation,
@@ -23,10 +25,14 @@ export type {
   Pool,
   Product,
   ProductChange,
+  Refund,
+  RefundRequest,
   Refusal,
   ReportQuery,
   Restore,
   SalesRow,
+  ScannedTicket,
   StreamEvent,
+  Ticket,
   WriteOptions,
 } from './types.js';

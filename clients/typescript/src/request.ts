@@ -16,7 +16,7 @@ export interface Request {
   body?: string;
   /** Present for a write. */
   key?: string;
-  /** Whether it can succeed after another front end has refused it, because stock has returned. */
+  /** Whether it can succeed after another front end has refused it: after a restock or an undo. */
   canOutliveRefusal?: boolean;
   /**
    * Whether an attempt gets all the time of the call, because the next would begin again. So it
@@ -60,7 +60,7 @@ export function write(route: string, parts: Parts): Request {
     body: stringify(fields('body', parts.body as object | undefined)),
     key,
     // A reservation that nobody knows of expires, and the other refusals are final.
-    canOutliveRefusal: route === '/orders' || route === '/product-changes' || buysAtOnce,
+    canOutliveRefusal: ['/orders', '/product-changes', '/admissions'].includes(route) || buysAtOnce,
   };
 }
 

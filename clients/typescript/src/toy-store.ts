@@ -1,6 +1,7 @@
 import { Api } from './api.js';
 import { callOptions, checkedOptions, checkType, fields, kindOf } from './arguments.js';
 import { PlaceLostError, StoreError, UnavailableError } from './errors.js';
+import { eventNames } from './generated.js';
 import { jitter } from './retries.js';
 import type * as T from './types.js';
 
@@ -8,6 +9,8 @@ import type * as T from './types.js';
 const FEED_PAUSE_MS = 500;
 
 const full = { view: 'full' } as const;
+
+type FeedView = 'full' | 'all';
 
 export interface FeedOptions {
   /** The id of the last event that the reader has, or `now`. By default, the feed's beginning. */
@@ -178,6 +181,79 @@ export class ToyStore extends Api {
     );
   }
 
+  /**
+   * Like {@link cancel}, but always returns all fields. The buyer gets the `amount` of the answer,
+   * unless `pay_back` is false. With the quantity 0, it only gives money back.
+   */
+  async refund(number: number, body: T.RefundRequest, options?: T.WriteOptions): Promise<T.Refund> {
+    // Only a request with one of the newer fields is answered with all of them.
+    const { pay_back = true } = fields('body', body);
+    const request = { ...body, pay_back } as T.RequestBody<'/orders/{number}/cancellations'>;
+    return (await this.cancel(number, request, options)) as T.Refund;
+  }
+
+  /** All cancellations of an order with all their fields, also those of 0 units, oldest first. */
+  async refunds(number: number, options?: T.CallOptions): Promise<T.Refund[]> {
+    const parts = { ...callOptions(options), path: { number }, query: { view: 'all' } } as const;
+    return (await all(this.list('/orders/{number}/cancellations', parts))) as T.Refund[];
+  }
+
+  /** The tickets of a checkout, by its lines and units. It has none unless it is confirmed. */
+  async checkoutTickets(id: string, options?: T.CallOptions): Promise<T.Ticket[]> {
+    return all(this.list('/checkouts/{id}/tickets', { ...callOptions(options), path: { id } }));
+  }
+
+  async orderTickets(number: number, options?: T.CallOptions): Promise<T.Ticket[]> {
+    return all(
+      this.list('/orders/{number}/tickets', { ...callOptions(options), path: { number } }),
+    );
+  }
+
+  /** Reads a ticket without using it. */
+  async ticket(code: string, options?: T.CallOptions): Promise<T.Ticket> {
+    return data(this.get('/tickets/{code}', { ...callOptions(options), path: { code } }));
+  }
+
+  /** Gives a ticket a new code. The old one no longer gets in, and the admissions stay. */
+  async replaceTicket(number: number, unit: number, options?: T.WriteOptions): Promise<T.Ticket> {
+    return data(
+      this.post('/orders/{number}/tickets/{unit}/replace', {
+        ...callOptions(options),
+        path: { number, unit },
+        body: {},
+      }),
+    );
+  }
+
+  /**
+   * Lets the holder of a code in, once at each place. A `RefusedError` has the reason and the
+   * ticket, and status 404 means that no ticket has this code.
+   *
+   * @param at a pool from which the ticket took units, or its product if it took none
+   */
+  async admit(code: string, at: string, options?: T.WriteOptions): Promise<T.ScannedTicket> {
+    return this.#scan({ code, at }, options);
+  }
+
+  /** Takes an admission back, so that the ticket can be admitted at that place again. */
+  async undoAdmission(
+    code: string,
+    at: string,
+    options?: T.WriteOptions,
+  ): Promise<T.ScannedTicket> {
+    return this.#scan({ code, at, undo: true }, options);
+  }
+
+  async #scan(body: T.RequestBody<'/admissions'>, options: T.WriteOptions | undefined) {
+    const scanned = this.post('/admissions', { ...callOptions(options), body });
+    return (await data(scanned)) as T.ScannedTicket;
+  }
+
+  /** How many are admitted at a place now. The count can lag by 2 s. */
+  async admissionCount(at: string, options?: T.CallOptions): Promise<T.AdmissionCount> {
+    return data(this.get('/admissions', { ...callOptions(options), query: { at } }));
+  }
+
   /** The sold and cancelled units with their money, by day or by product. */
   async report(query: T.ReportQuery = {}, options?: T.CallOptions): Promise<T.SalesRow[]> {
     return data(this.get('/reports/sales', { ...callOptions(options), query }));
@@ -189,13 +265,29 @@ export class ToyStore extends Api {
    *
    * @throws PlaceLostError if a restore has lost the reader's last event, or the next is archived
    */
-  async *feed(options: FeedOptions = {}): AsyncGenerator<T.FeedEvent, void> {
+  feed(options: FeedOptions = {}): AsyncGenerator<T.FeedEvent, void> {
+    return this.#events('full', options) as AsyncGenerator<T.FeedEvent, void>;
+  }
+
+  /**
+   * Like {@link feed}, with the events of tickets and with all fields of refunds. It skips the kinds
+   * of event that this client does not know. The id of an event works in both methods.
+   */
+  async *allEvents(options: FeedOptions = {}): AsyncGenerator<T.AnyFeedEvent, void> {
+    for await (const event of this.#events('all', options)) {
+      if (eventNames.has(event.type)) {
+        yield event as T.AnyFeedEvent;
+      }
+    }
+  }
+
+  async *#events(view: FeedView, options: FeedOptions) {
     options = checkedOptions(options);
     const { follow = true, onUnavailable, signal } = options;
     checkType('follow', follow, 'boolean');
     checkType('onUnavailable', onUnavailable ?? undefined, 'function');
     for (let { after } = options; ;) {
-      const page = await this.#eventsAfter(after, signal).catch((error: unknown) => {
+      const page = await this.#eventsAfter(view, after, signal).catch((error: unknown) => {
         if (!follow || !(error instanceof UnavailableError)) {
           throw error;
         }
@@ -217,9 +309,9 @@ export class ToyStore extends Api {
     }
   }
 
-  async #eventsAfter(after: string | undefined, signal: AbortSignal | undefined) {
+  async #eventsAfter(view: FeedView, after: string | undefined, signal: AbortSignal | undefined) {
     try {
-      return await this.get('/events', { signal, query: { ...full, after, limit: 1000 } });
+      return await this.get('/events', { signal, query: { view, after, limit: 1000 } });
     } catch (error) {
       if (!(error instanceof StoreError && error.status === 410)) {
         throw error;

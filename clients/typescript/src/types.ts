@@ -6,9 +6,9 @@ type Schemas = components['schemas'];
 type Json<T> = T extends { content: { 'application/json': infer Body } } ? Body : never;
 type With<T, Fields extends keyof T> = T & Required<Pick<T, Fields>>;
 
+export type AdmissionCount = Schemas['AdmissionCount'];
 export type Cancellation = Schemas['Cancellation'];
 export type Checkout = Schemas['Checkout'];
-export type FeedEvent = Schemas['FeedEvent'];
 export type Order = Schemas['Order'];
 export type Pool = Schemas['Pool'];
 export type Product = Schemas['Product'];
@@ -16,6 +16,7 @@ export type ProductChange = Schemas['ProductChange'];
 export type Restore = Schemas['Restore'];
 export type SalesRow = Schemas['SalesRow'];
 export type StreamEvent = Schemas['StreamEvent'];
+export type Ticket = Schemas['Ticket'];
 
 export type Basket = RequestBody<'/checkouts'>;
 export type CheckoutQuery = Query<operations['listCheckouts']>;
@@ -26,6 +27,31 @@ export interface ConfirmedCheckout extends Checkout {
   state: 'confirmed';
   lines: With<Checkout['lines'][number], 'order_number'>[];
 }
+
+/** The answer to an admission or its undo. `places` is the number of people. */
+export type ScannedTicket = With<Ticket, 'places'>;
+
+/** A cancellation in the view `all`. */
+export type Refund = With<
+  Cancellation,
+  'number' | 'if_unused' | 'amount' | 'pay_back' | 'time' | 'name' | 'unit_price'
+>;
+
+type CancellationBody = RequestBody<'/orders/{number}/cancellations'>;
+
+export type RefundRequest =
+  | CancellationBody
+  | (Omit<CancellationBody, 'restock'> & { quantity: 0; amount: Schemas['Amount'] });
+
+/** An event of the full view. */
+export type FeedEvent = Schemas['CheckoutChanged' | 'OrderPlaced' | 'OrderCancelled' | 'PoolDrawn'];
+
+type AboutRefund = Schemas['OrderCancelled' | 'OrderRefunded'];
+
+/** An event of the view `all`. */
+export type AnyFeedEvent =
+  | Exclude<Schemas['FeedEvent'], AboutRefund>
+  | (AboutRefund & { data: Refund });
 
 /** The field `error` of an answer. */
 export type ErrorDetails = Schemas['Error']['error'];
@@ -39,14 +65,27 @@ interface FieldsOfReason {
   price_changed: 'total';
   too_many: 'remaining';
   not_open: 'opens_at';
+  replaced: 'ticket';
+  wrong_place: 'ticket';
+  not_admitted: 'ticket';
+  too_much: 'remaining_amount';
+}
+
+/** The fields that come with a reason on some routes. A refused cancellation has no `ticket`. */
+interface OptionalFieldsOfReason {
+  expired: 'cause';
+  cancelled: 'ticket';
+  already_admitted: 'ticket';
+  too_many: 'ticket';
 }
 
 /** Why the status is 409. A test of `reason` narrows it. A later store can add reasons. */
 export type Refusal = {
   [R in Reason]: { reason: R; message: string } & (R extends keyof FieldsOfReason
     ? Required<Pick<ErrorDetails, FieldsOfReason[R]>>
-    : R extends 'expired'
-      ? Pick<ErrorDetails, 'cause'>
+    : unknown) &
+    (R extends keyof OptionalFieldsOfReason
+      ? Pick<ErrorDetails, OptionalFieldsOfReason[R]>
       : unknown);
 }[Reason];
 

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
-import { chromium } from 'playwright-core';
+import jsqr from 'jsqr';
+import { chromium, type Page } from 'playwright-core';
 import Stripe from 'stripe';
+import { recordsIn } from '../example/records.js';
 import type { ExampleStore } from './example-store.js';
 import { until } from './support.js';
 
+const TITLE = 'Three Nights of Strings';
 const MARKUP = `<img src=x> "Box" & 'bar'`;
 
 const executablePath = (process.env.PATH ?? '')
@@ -14,12 +17,27 @@ const executablePath = (process.env.PATH ?? '')
   .flatMap((directory) => ['chromium', 'chromium-browser'].map((name) => join(directory, name)))
   .find(existsSync);
 
+/** Reads the QR code in a picture with another library than the one that has drawn it. */
+async function scan(blank: Page, type: string, base64: string): Promise<string | undefined> {
+  const [width, height, grey] = await blank.evaluate<[number, number, string]>(`(async () => {
+    const picture = Object.assign(new Image(), { src: 'data:image/${type};base64,${base64}' });
+    await picture.decode();
+    const { width, height } = picture;
+    const canvas = new OffscreenCanvas(width, height).getContext('2d');
+    canvas.drawImage(picture, 0, 0);
+    const red = canvas.getImageData(0, 0, width, height).data.filter((_, i) => i % 4 === 0);
+    return [width, height, red.join()];
+  })()`);
+  const pixels = grey.split(',').flatMap((value) => Array<number>(4).fill(Number(value)));
+  return jsqr.default(new Uint8ClampedArray(pixels), width, height)?.data;
+}
+
 export function browserTests(example: ExampleStore): void {
   const skip = !executablePath && 'needs Chromium';
 
-  test('a browser buys tickets through the queue, and returns one', { skip }, async (t) => {
+  test('a browser buys tickets and a pass, which get in, and returns a ticket', { skip }, async (t) => {
     const store = example.client;
-    const uses = [{ name: 'Hall', quantity: 1 }];
+    const uses = ['Friday', 'Run'].map((name) => ({ name, quantity: 1 }));
     await store.changeProducts('test', [
       { action: 'add', name: MARKUP, price: '0.10', quantity: 5, uses },
     ]);
@@ -34,57 +52,79 @@ export function browserTests(example: ExampleStore): void {
       await page.getByText(text).first().waitFor();
       assert.equal(await page.locator('img').count(), 0);
       if (process.env.SCREENSHOTS) {
-        await page.screenshot({ path: join(process.env.SCREENSHOTS, `shop-${++pictures}.png`) });
+        const path = join(process.env.SCREENSHOTS, `shop-${++pictures}.png`);
+        await page.screenshot({ path, fullPage: true });
       }
     };
 
     await page.goto(example.shopUrl);
-    await shows('Tickets: Hall', MARKUP);
-    await page.getByLabel('Family').fill('2');
+    await shows(TITLE, MARKUP);
+    await page.getByLabel('Sunday family (4 places)').fill('2');
     await press('Join the queue');
-    await shows('Sorry', 'Your limit for Hall leaves you 6.');
-    await page.getByRole('link').click();
-    await page.getByLabel('Adult').fill('2');
+    await shows('Sorry', 'Your limit for Run leaves you 6.');
+    await page.getByRole('link', { name: 'Back' }).click();
+    await page.getByLabel('Friday adult').fill('2');
+    await page.getByLabel('Pass').fill('1');
     await page.getByLabel(MARKUP).fill('1');
     await press('Join the queue');
     await shows('You are in the queue', MARKUP);
 
     await store.changeProducts('test', [
-      { action: 'set', name: 'Hall', opens_at: new Date().toISOString() },
+      { action: 'set', name: 'Run', opens_at: new Date().toISOString() },
     ]);
-    await shows('It is your turn', '79.10');
+    await shows('It is your turn', '€175.10');
     const id = page.url().split('/').at(-1) ?? '';
+    await page.getByLabel('Your mail address').fill('ada@example.org');
     await press('Pay');
-    await shows('A stand-in for Stripe', '79.10 EUR');
+    await shows('A stand-in for Stripe', '175.10 EUR');
     assert.ok(
       ((await store.checkout(id)).expires_in ?? 0) > 31 * 60,
       'the places outlast the session',
     );
     await press('Pay by card');
-    await shows('Your tickets', `1 × ${MARKUP}`);
-    await page.getByRole('link', { name: 'Return one' }).first().dblclick();
-    await shows('Return a ticket?', 'get 39.50');
-    await page.getByRole('button', { name: 'Return it' }).dblclick({ delay: 100 });
-    await shows('Your tickets', '1 returned for a refund');
-
-    await until('the refund is made', () => example.output.includes('refunded 3950 cents'));
-    assert.equal((await store.pool('Hall')).quantity, 5);
-    const confirmations = readdirSync(join(example.data, '../shop/confirmations'));
-    assert.deepEqual(
-      confirmations.filter((name) => name.endsWith('.txt')),
-      [`${id}.txt`],
-    );
-
+    await shows('Your tickets', MARKUP);
     const tickets = page.url();
-    await store.changeProducts('test', [{ action: 'adjust', name: 'Hall', quantity: -5 }]);
-    await until('the pool has no reserved places', async () => !(await store.pool('Hall')).reserved);
+    const pass = page.locator('.ticket', { hasText: 'Pass' });
+    assert.match(await pass.innerText(), /Friday, .* at \d+:\d\d[^]*Saturday, [^]*Sunday, /);
+
+    await page.emulateMedia({ media: 'print' });
+    assert.equal(await page.locator('a:visible, button:visible').count(), 0);
+    const blank = await browser.newPage();
+    const code = await scan(blank, 'png', (await pass.locator('svg').screenshot()).toString('base64'));
+    assert.match((await store.admit(code ?? '', 'Saturday')).name, /Pass/);
+    await page.emulateMedia({ media: 'screen' });
+
+    const { mails } = recordsIn(join(example.data, '../shop'));
+    const mail = await until('the tickets are mailed', () => mails.get(id));
+    const gif = /^R0lGOD[\w+/=\s]+/m.exec(mail)?.[0].replace(/\s/g, '') ?? assert.fail(mail);
+    assert.equal(await scan(blank, 'gif', gif), (await store.checkoutTickets(id))[0]?.code);
+    await press('Send');
+    await shows('Check your mail', 'on their way');
+
+    await page.goto(tickets);
+    const back = page.getByRole('link', { name: 'Return this ticket' });
+    assert.equal(await back.count(), 3, 'the pass is used');
+    await back.first().dblclick();
+    await shows('Return a ticket?', 'get €39.50');
+    await page.getByRole('button', { name: 'Return it' }).dblclick({ delay: 100 });
+    await shows('Your tickets', 'is cancelled');
+    await until('the refund is made', () => example.output.includes('refunded 3950 cents'));
+    assert.equal((await store.pool('Friday')).quantity, 4);
+    await until('the copy is mailed', async () => (await mails.keys()).length === 2);
+
+    const quantity = -(await store.pool('Run')).quantity;
+    await store.changeProducts('test', [{ action: 'adjust', name: 'Run', quantity }]);
+    await until('the pool has no reserved places', async () => !(await store.pool('Run')).reserved);
     await page.goto(example.shopUrl);
-    await shows('Tickets: Hall', 'Sold out.');
+    await shows(TITLE, 'Sold out.');
+    await press('Erase my mail address');
+    await shows('Your address is erased', 'stay valid');
+    assert.deepEqual(await mails.keys(), []);
     await store.changeProducts('test', [
-      { action: 'set', name: 'Hall', closes_at: new Date().toISOString() },
+      { action: 'set', name: 'Friday', closes_at: new Date().toISOString() },
     ]);
     await page.goto(tickets);
-    await page.getByRole('link', { name: 'Return one' }).first().click();
+    await back.first().click();
     await shows('Sorry', 'Returns have ended with the sale.');
   });
 
@@ -104,9 +144,9 @@ export function browserTests(example: ExampleStore): void {
       post('/baskets', `key=${uuid}&${fields}`, { Cookie: `customer=${uuid}` });
     assert.equal(await order('quantity:<img src%3Dx>=1'), 404);
     for (const quantity of ['0', '-1', '1.5', 'two']) {
-      assert.equal(await order(`quantity:Adult=${quantity}`), 400);
+      assert.equal(await order(`quantity:Friday adult=${quantity}`), 400);
     }
-    assert.equal(await post('/baskets', `key=${uuid}&quantity:Adult=1`), 400);
+    assert.equal(await post('/baskets', `key=${uuid}&quantity:Friday adult=1`), 400);
     assert.equal(await post(`/baskets/${uuid}/pay`, ''), 404);
   });
 }

@@ -182,6 +182,7 @@ suite('outcomes', { concurrency: true }, () => {
     'change of products': (store: ToyStore) => store.changeProducts('ada', [], { key: 'k' }),
     reservation: (store: ToyStore) => store.createCheckout({ lines: [tux] }, { key: 'k' }),
     confirm: (store: ToyStore) => store.confirm('c'),
+    scan: (store: ToyStore) => store.admit('c', 'Friday'),
     read: (store: ToyStore) => store.product('Tux'),
   };
   const cases: [keyof typeof calls, string, Step[], new (...args: never[]) => StoreError][] = [
@@ -192,6 +193,8 @@ suite('outcomes', { concurrency: true }, () => {
     ['purchase', '504 and 409', [reply(504, 'proxy'), noStock], UnknownOutcomeError],
     ['confirmed basket', 'no answer and 409', [hangUp, noStock], UnknownOutcomeError],
     ['change of products', 'no answer and 409', [hangUp, error(409)], UnknownOutcomeError],
+    ['scan', '409', [error(409, { reason: 'already_admitted' })], RefusedError],
+    ['scan', 'no answer and 409', [hangUp, error(409)], UnknownOutcomeError],
     ['reservation', 'no answer and 409', [hangUp, noStock], RefusedError],
     ['confirm', 'no answer and 409', [hangUp, error(409, { reason: 'expired' })], RefusedError],
     ['confirm', 'no answer and 401', [hangUp, error(401)], UnknownOutcomeError],
@@ -342,6 +345,11 @@ suite('exact values', () => {
       ['lines', () => store.createCheckout({ lines: [tux, undefined] })],
       ['closes_at', () => change({ closes_at: new Date('soon') })],
       ['limit', () => change({ limit: Symbol() })],
+      ['options', () => store.admit('c', 'Friday', 'scan-9')],
+      ['body', () => store.refund(7, '5.00')],
+      ['money', () => store.refund(7, { quantity: 0, amount: 5 })],
+      ['units', () => store.refund(7, { quantity: 1, units: new Set([1]) })],
+      ['unit', () => store.replaceTicket(7)],
       ['options', () => store.awaitTurn('c', 5_000)],
       ['longestMs', () => store.awaitTurn('c', { longestMs: '5000' })],
       ['options', () => collect(store.feed('an id'))],
@@ -450,6 +458,27 @@ suite('the feed and streams', { concurrency: true }, () => {
       );
       assert.deepEqual(lost.restores, reported);
     }
+  });
+
+  test('the view all skips the events of a later release, and goes on behind them', async (t) => {
+    const [later, admitted] = ['ticket.sung', 'ticket.admitted'];
+    const blocks = [later, admitted, 'end'].map((name) => `event: ${name}\ndata: {}\n\n`);
+    const front = await frontEnd(
+      t,
+      ok([{ id: 'a', type: later }], next('a')),
+      ok([{ id: 'b', type: admitted }], next('b')),
+      ok([], next('b')),
+      reply(200, blocks.join(''), { 'Content-Type': 'text/event-stream' }),
+    );
+    const store = new ToyStore(front.url, patient);
+    assert.deepEqual(await collect(store.allEvents({ follow: false })), [
+      { id: 'b', type: admitted },
+    ]);
+    assert.equal(front.requests[1]?.url, '/events?view=all&after=a&limit=1000');
+    const names = async (view: 'full' | 'all') =>
+      (await collect(store.stream('/streams/events', { query: { view } }))).map((e) => e.event);
+    assert.deepEqual(await names('all'), [admitted, 'end']);
+    assert.deepEqual(await names('full'), [later, admitted, 'end']);
   });
 
   test('a signal ends a feed that waits', async (t) => {

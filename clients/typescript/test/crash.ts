@@ -1,16 +1,16 @@
-// Buyers pay while the shop and the store's leader are killed. Afterwards, each cent must have its
-// ticket or its refund. CRASH_RUNS repeats the test, and CRASH_SEED repeats its random choices,
-// though not their timing.
+// Buyers pay, and the box office exchanges and refunds, while the shop and the store's leader are
+// killed. Afterwards, each cent must have its ticket or its refund, and each ticket its mail.
+// CRASH_RUNS repeats the test, and CRASH_SEED repeats its random choices, though not their timing.
 
 import assert from 'node:assert/strict';
 import { createHash, randomInt, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { toCents, type FeedEvent, type ToyStore } from 'toystore-client';
-import { recordsIn } from '../example/records.js';
+import { toCents, type AnyFeedEvent, type ToyStore } from 'toystore-client';
+import { recordsIn, type Records } from '../example/records.js';
 import { StandIn, type Session } from '../example/stand-in.js';
 import type { ExampleStore } from './example-store.js';
 import { ShopProcess } from './shop-process.js';
@@ -26,6 +26,11 @@ const PLANS = [
   'gives up',
   'returns one',
 ] as const;
+/** What the box office does with the tickets of some buyers who surely get theirs. */
+const SEQUELS: Partial<Record<(typeof PLANS)[number], typeof exchange>> = {
+  prompt: exchange,
+  'two tabs': refundAmounts,
+};
 const BUYERS = 2 * PLANS.length;
 const SHOP_KILLS = 4;
 
@@ -49,6 +54,7 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   const products = Array.from({ length: BUYERS }, (_, i) => `${pool}, row ${i}`);
   await store.changeProducts('test', [
     { action: 'add-pool', name: pool, quantity: 1000, queue: true },
+    { action: 'add', name: `${pool}, box`, price: '12.00', quantity: 1000 },
     ...products.map((name, i) => ({
       action: 'add' as const,
       name,
@@ -58,7 +64,8 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
     })),
   ]);
   const data = join(example.directory, pool);
-  const { places, debts, problems } = recordsIn(data);
+  const records = recordsIn(data);
+  const { places, debts, outbox, problems } = records;
   const start = (await store.get('/events', { query: { after: 'now' } })).next ?? assert.fail();
   await places.set('feed', start);
 
@@ -107,15 +114,17 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
         await until('the shop is back', () => shop.isUp);
       }
     })(),
-    ...products.map((product, i) =>
-      buy(
-        store,
-        url,
-        product,
-        PLANS[i % PLANS.length] ?? 'prompt',
-        randomOf(seed, product.slice(pool.length)),
-      ),
-    ),
+    ...products.map(async (product, i) => {
+      const plan = PLANS[i % PLANS.length] ?? 'prompt';
+      const id = await buy(store, url, product, plan, randomOf(seed, product.slice(pool.length)));
+      const sequel = SEQUELS[plan];
+      if (!sequel) return;
+      const { lines } = await until('it has its tickets', async () => {
+        const checkout = await store.checkout(id);
+        return checkout.state === 'confirmed' ? checkout : sleep(250);
+      });
+      await sequel(store, lines[0]?.order_number ?? assert.fail(), `${pool}, box`);
+    }),
   ]);
   for (const actor of actors) {
     if (actor.status === 'rejected') throw actor.reason;
@@ -123,14 +132,20 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
 
   const events = await until('the shop has handled all callbacks and cancellations', async () => {
     if (standIn.unfinished > 0) return undefined;
-    const all = await collect(store.feed({ after: start, follow: false }));
+    const all = await collect(store.allEvents({ after: start, follow: false }));
     const place = await places.get('feed');
     const unhandled = all.slice(all.findIndex(({ id }) => id === place) + 1);
-    const isRead = unhandled.every(({ type }) => type !== 'order.cancelled');
-    return isRead && (await debts.keys()).length === 0 && all;
+    const isRead = unhandled.every(({ type }) => !/^order\.(cancelled|refunded)$/.test(type));
+    return isRead && [...(await debts.keys()), ...(await outbox.keys())].length === 0 && all;
   });
-  assert.deepEqual(await problems.keys(), [], shop.errors);
-  const outcomes = audit(standIn, events, data);
+  const outcomes = await audit(standIn, events, records);
+  // The shop has no payment for the tickets of an exchange, so it notes their refunds.
+  assert.deepEqual(
+    (await problems.keys()).map((key) => key.replace(/\d+/, 'N')),
+    Array<string>(2).fill('order-N-refund-1-of-1200-no-payment'),
+    shop.errors,
+  );
+  assert.deepEqual([outcomes.exchanged, outcomes.amounts], [2, 2]);
   t.diagnostic(`${JSON.stringify(outcomes)}, kills of the shop: ${shop.kills}, of the leader: 1`);
   assert.ok(outcomes.tickets > 0 && outcomes.refunded > 0, 'both outcomes have occurred');
   assert.deepEqual(acceptedEarly, [], 'a callback is accepted only after its work');
@@ -138,58 +153,69 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
   assert.deepEqual(shop.otherExits, [], shop.errors);
 }
 
-/** Compares the money at the stand-in with the orders in the feed and the confirmations. */
-function audit(standIn: StandIn, events: FeedEvent[], data: string) {
+/** Exchanges two tickets as the box office does. Then one of the new ones is refunded. */
+async function exchange(store: ToyStore, order: number, name: string) {
+  const basket = { customer: randomUUID(), reference: `exchange:${order}`, expires_in: 86_400 };
+  const { id } = await store.createCheckout({ ...basket, lines: [{ name, quantity: 2 }] });
+  await store.refund(order, { quantity: 2, restock: true, pay_back: false, reason: 'exchange' });
+  const { lines } = await store.confirm(id);
+  await store.refund(lines[0]?.order_number ?? assert.fail(), { quantity: 1, restock: true });
+}
+
+/** Two equal amounts for tickets that stay valid, a ticket less a fee, and one in cash. */
+async function refundAmounts(store: ToyStore, order: number) {
+  for (let i = 0; i < 2; i++) await store.refund(order, { quantity: 0, amount: '1.11' });
+  await store.refund(order, { quantity: 1, restock: false, amount: '7.00' });
+  await store.refund(order, { quantity: 1, restock: false, pay_back: false });
+}
+
+/** Compares the money at the stand-in with the orders and refunds in the feed, and with the mails. */
+async function audit(standIn: StandIn, events: AnyFeedEvent[], { mails }: Records) {
   const orders = events.flatMap((event) => (event.type === 'order.placed' ? event.data : []));
-  const cancellations = events.flatMap((event) =>
-    event.type === 'order.cancelled' ? event.data : [],
+  const refunds = events.flatMap((event) =>
+    event.type === 'order.cancelled' || event.type === 'order.refunded' ? event.data : [],
   );
   const sum = (amounts: number[]) => amounts.reduce((a, b) => a + b, 0);
-  const worth = (
-    id: unknown,
-    units: { checkout?: string; quantity: number; unit_price?: string }[],
-  ) =>
-    sum(
-      units
-        .filter((one) => one.checkout === id)
-        .map((one) => one.quantity * Number(toCents(one.unit_price ?? ''))),
-    );
-  const outbox = join(data, 'confirmations');
-  const confirmations = (existsSync(outbox) ? readdirSync(outbox) : [])
-    .filter((name) => name.endsWith('.txt'))
-    .map((name) => readFileSync(join(outbox, name), 'utf8'));
+  const cents = (money = '') => Number(toCents(money));
 
   const payments = [...standIn.sessions.values()].filter((one) => one.payment_status === 'paid');
   const baskets = payments.map((one) => one.client_reference_id);
   assert.equal(new Set(baskets).size, baskets.length, 'no basket is paid twice');
-  const outcomes = { tickets: 0, refunded: 0, returned: 0 };
+  const outcomes = { tickets: 0, refunded: 0, returned: 0, exchanged: 0, amounts: 0 };
   for (const { client_reference_id: id, payment_intent, amount_total: paid } of payments) {
     const refunded = sum(
       standIn.refunds
         .filter((one) => one.payment_intent === payment_intent)
         .map((one) => one.amount),
     );
-    const [ordered, returned] = [worth(id, orders), worth(id, cancellations)];
-    const facts = JSON.stringify({ id, paid, ordered, returned, refunded });
-    assert.ok(ordered - returned + refunded <= paid, `both tickets and refund: ${facts}`);
-    assert.ok(ordered - returned + refunded >= paid, `neither tickets nor refund: ${facts}`);
-    assert.equal(
-      confirmations.filter((text) => text.includes(String(id))).length,
-      ordered > 0 ? 1 : 0,
-      `confirmations: ${facts}`,
-    );
+    const bought = orders.filter(({ checkout }) => checkout === id);
+    const own = refunds.filter(({ checkout }) => checkout === id);
+    const ordered = sum(bought.map((one) => one.quantity * cents(one.unit_price)));
+    const owed = sum(own.filter((one) => one.pay_back).map((one) => cents(one.amount)));
+    const facts = JSON.stringify({ id, paid, ordered, owed, refunded });
+    assert.ok(ordered - owed + refunded <= paid, `both tickets and refund: ${facts}`);
+    assert.ok(ordered - owed + refunded >= paid, `neither tickets nor refund: ${facts}`);
+    const recipient = /^To:\s+(\S+)/m.exec((await mails.get(id ?? '')) ?? '')?.[1];
+    assert.equal(recipient, ordered > 0 ? `${id}@example.org` : undefined, `mail: ${facts}`);
+
+    const reference = `exchange:${bought[0]?.number}`;
     outcomes[ordered > 0 ? 'tickets' : 'refunded']++;
-    outcomes.returned += returned > 0 ? 1 : 0;
+    outcomes.returned += Number(own.some(({ reason }) => reason === 'returned'));
+    outcomes.exchanged += Number(orders.some((one) => one.reference === reference));
+    outcomes.amounts += Number(own.some(({ quantity }) => quantity === 0));
   }
   const unpaid = orders.filter(
-    ({ checkout, customer }) => !customer?.startsWith('rival') && !baskets.includes(checkout ?? ''),
+    ({ checkout, customer, reference }) =>
+      !customer?.startsWith('rival') &&
+      !reference?.startsWith('exchange:') &&
+      !baskets.includes(checkout ?? ''),
   );
   assert.deepEqual(unpaid, [], 'no order lacks its payment');
-  assert.equal(confirmations.length, outcomes.tickets);
+  assert.equal((await mails.keys()).length, outcomes.tickets);
   return outcomes;
 }
 
-/** One buyer, who wants all three units of a product, and reloads each page that fails. */
+/** A buyer wants all three units of a product, and reloads each failed page. Returns the basket. */
 async function buy(
   store: ToyStore,
   shop: string,
@@ -235,8 +261,9 @@ async function buy(
   const tryToPay = async () => {
     const basket = await enter();
     await store.awaitTurn(idOf(basket), { longestMs: 60_000 });
+    const form = { address: `${idOf(basket)}@example.org` };
     const pages = await Promise.all(
-      Array.from({ length: plan === 'two tabs' ? 2 : 1 }, () => visit(`${basket}/pay`, {})),
+      Array.from({ length: plan === 'two tabs' ? 2 : 1 }, () => visit(`${basket}/pay`, form)),
     );
     const tabs = pages.map(({ to }) => to).filter((to) => to !== basket);
     return tabs.length > 0 && { basket, tabs };
@@ -266,11 +293,11 @@ async function buy(
     }),
   ]);
   // Without a visit, only the callbacks can settle the payment.
-  if (plan === 'never back' || (plan !== 'returns one' && random() < 0.5)) return;
-  const order = /return\?order=(\d+)/.exec((await visit(basket)).text)?.[1];
+  if (plan === 'never back' || (plan !== 'returns one' && random() < 0.5)) return idOf(basket);
+  const ticket = /return\?ticket=([\d-]+)/.exec((await visit(basket)).text)?.[1];
   if (plan === 'returns one' && (await state()) === 'confirmed') {
-    assert.ok(order, 'the page of the tickets offers a return');
-    const form = { key: randomUUID() };
-    await Promise.all([1, 2].map(() => visit(`${basket}/return?order=${order}`, form)));
+    assert.ok(ticket, 'the page of the tickets offers a return');
+    await Promise.all([1, 2].map(() => visit(`${basket}/return?ticket=${ticket}`, {})));
   }
+  return idOf(basket);
 }

@@ -62,6 +62,16 @@ test('a refunded basket gets no tickets, even if a restore has brought back its 
   assert.deepEqual(await records.debts.keys(), ['b-no-tickets']);
 });
 
+test('a crash between the confirm and the mail leaves the mail to the next callback', async (t) => {
+  const paid = reply(200, { status: 'complete', payment_status: 'paid' });
+  const { records, payments } = await shop(t, paid, ok({ state: 'confirmed', lines: [] }));
+  t.mock.method(records.outbox, 'insert', () => Promise.reject(new RangeError()), { times: 1 });
+
+  await failure(RangeError, payments.settle('b'));
+  assert.equal(await payments.settle('b'), 'paid');
+  assert.deepEqual(await records.outbox.keys(), ['b']);
+});
+
 test('an expired session of a basket that the store has lost does not fail its callback', async (t) => {
   const { payments } = await shop(t, reply(200, { status: 'expired' }), error(404));
 

@@ -3,7 +3,14 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { PlaceLostError, RefusedError, StoreError, ToyStore, type Order } from 'toystore-client';
+import {
+  PlaceLostError,
+  RefusedError,
+  StoreError,
+  toCents,
+  ToyStore,
+  type Order,
+} from 'toystore-client';
 import type { ExampleStore } from './example-store.js';
 import { collect, failure, PACKAGE, until } from './support.js';
 
@@ -80,6 +87,67 @@ export function realClientTests(example: ExampleStore): void {
         net: '9999979990000.02',
       },
     );
+  });
+
+  test('a ticket is admitted, undone, replaced and refunded, and the view all shows it', async () => {
+    const store = example.client;
+    const uses = [{ name: 'Gala', quantity: 4 }];
+    await store.changeProducts('test', [
+      { action: 'add-pool', name: 'Gala', quantity: 500 },
+      { action: 'add', name: 'Table', price: '10.10', quantity: 500, uses },
+    ]);
+    const after = (await store.get('/events', { query: { after: 'now' } })).next;
+    const basket = { lines: [{ name: 'Table', quantity: 101 }], confirm: true };
+    const { id, lines } = await store.createCheckout(basket);
+    const order = lines[0]?.order_number ?? assert.fail();
+    const refusal = async (call: Promise<unknown>) => (await failure(RefusedError, call)).refusal;
+
+    const tickets = await store.checkoutTickets(id);
+    assert.equal(tickets.length, 101, 'all pages are read');
+    assert.deepEqual(await store.orderTickets(order), tickets);
+    const { code } = tickets[0] ?? assert.fail();
+    assert.deepEqual(await store.ticket(code.toLowerCase().replace(/..../g, '$& ')), tickets[0]);
+    assert.equal((await failure(StoreError, store.admit('a/b?', 'Gala'))).status, 404);
+
+    const admitted = await store.admit(code, 'Gala', { key: 'scan' });
+    assert.equal(admitted.places, 4);
+    assert.deepEqual(await store.admit(code, 'Gala', { key: 'scan' }), admitted);
+    const copy = await refusal(store.admit(code, 'Gala'));
+    assert.equal(copy.reason === 'already_admitted' && copy.ticket?.admissions[0]?.by, 'shop');
+    await until('it is counted', async () => (await store.admissionCount('Gala')).places === 4);
+    assert.deepEqual((await store.undoAdmission(code, 'Gala')).admissions, []);
+    assert.notEqual((await store.replaceTicket(order, 1)).code, code);
+    const old = await refusal(store.ticket(code));
+    assert.equal(old.reason === 'replaced' && old.ticket.code, code);
+
+    const first = { quantity: 1, restock: false, units: [1] };
+    const used = await refusal(store.refund(order, { ...first, if_unused: true }));
+    assert.equal(used.reason, 'already_admitted');
+    const money = { quantity: 0, amount: '0.30', once: 'interval' } as const;
+    const refunds = [
+      await store.refund(order, { ...first, pay_back: false }),
+      await store.refund(order, money),
+      await store.refund(order, { quantity: 1, restock: true }),
+    ];
+    assert.deepEqual(
+      refunds.map(({ amount, pay_back }) => `${amount} ${pay_back}`),
+      ['10.10 false', '0.30 true', '10.10 true'],
+    );
+    assert.deepEqual(await store.refunds(order), refunds);
+    assert.equal((await refusal(store.refund(order, money))).reason, 'already_refunded');
+    const much = await refusal(store.refund(order, { quantity: 0, amount: '1000' }));
+    assert.equal(much.reason === 'too_much' && much.remaining_amount, '999.60');
+
+    const events = await collect(store.allEvents({ after, follow: false }));
+    assert.deepEqual(
+      events.slice(-6).map((e) => (e.type === 'order.refunded' ? toCents(e.data.amount) : e.type)),
+      ['ticket.admitted', 'ticket.undone', 'ticket.replaced', 'order.cancelled', 30n, 'order.cancelled'],
+    );
+    const streamed = [];
+    for await (const { data } of store.stream('/streams/events', { query: { after, view: 'all' } })) {
+      if (streamed.push(data) === events.length) break;
+    }
+    assert.deepEqual(streamed, events);
   });
 
   test('a waiting checkout gets its turn when another is released', async () => {

@@ -13,7 +13,7 @@ import { ApiError } from '../example/stand-in-gate.js';
 import { StandIn } from '../example/stand-in.js';
 import { error, failure, frontEnd, ok } from './support.js';
 
-const debt = (remaining: number) => `b-order-7-down-to-${remaining}`;
+const debt = (number: number, cents = 2000) => `b-order-7-refund-${number}-of-${cents}`;
 
 /** A shop whose basket `b` is paid, and has become the order 7 of three tickets of 20.00. */
 async function start(t: TestContext) {
@@ -38,11 +38,10 @@ async function start(t: TestContext) {
 
   const line = { order_number: 7, quantity: 3, unit_price: 20 };
   const events: object[] = [];
-  let cancelled = 0;
+  const made: object[] = [];
   const front = await frontEnd(t, (response, request) => {
     const feed = () => (events.length > 0 ? ok(events.splice(0)) : error(400));
-    const units = ok([{ order_number: 7, quantity: cancelled }]);
-    const other = request.url?.startsWith('/checkouts') ? ok({ lines: [line] }) : units;
+    const other = request.url?.startsWith('/checkouts') ? ok({ lines: [line] }) : ok(made);
     (request.url?.startsWith('/events') ? feed() : other)(response, request);
   });
   const store = new ToyStore(front.url, { timeoutMs: 60_000 });
@@ -53,12 +52,14 @@ async function start(t: TestContext) {
     records,
     amounts: () => standIn.refunds.map(({ amount }) => amount),
     byHand: (amount: number) => stripe.refunds.create({ payment_intent, amount }),
-    pay: (remaining: number) => refunds['tryToPay'](debt(remaining)),
-    loseLastCancellation: () => cancelled--,
+    pay: (number: number, cents?: number) => refunds['tryToPay'](debt(number, cents)),
+    loseLastCancellation: () => made.pop(),
     passDay: () => (standIn.gate.now = () => Date.now() + 86_400_000),
-    async cancel() {
-      const data = { ...line, checkout: 'b', quantity: 1, remaining: 3 - ++cancelled };
-      events.push({ id: 'e', type: 'order.cancelled', data });
+    async cancel(fields: object = {}, type = 'order.cancelled') {
+      const terms = { number: made.length + 1, quantity: 1, amount: 20, pay_back: true };
+      const data = { ...line, name: 'Seat', checkout: 'b', ...terms, ...fields };
+      made.push(data);
+      events.push({ id: 'e', type, data });
       await failure(StoreError, refunds.followCancellations());
     },
     /** Answers the next refund with this error. The returned function makes it after all. */
@@ -74,6 +75,48 @@ async function start(t: TestContext) {
   };
 }
 
+test('the shop pays the amount, and nothing that is settled in another way', async (t) => {
+  const shop = await start(t);
+  await shop.cancel({ pay_back: false });
+  await shop.cancel({ amount: 0 });
+  await shop.cancel({ amount: 17.5 });
+  for (let i = 0; i < 2; i++) await shop.cancel({ quantity: 0, amount: 3 }, 'order.refunded');
+  assert.deepEqual((await shop.records.debts.keys()).sort(), [
+    debt(3, 1750),
+    debt(4, 300),
+    debt(5, 300),
+  ]);
+  await shop.pay(3, 1750);
+  await shop.pay(4, 300);
+  await shop.pay(5, 300);
+
+  assert.deepEqual(shop.amounts(), [1750, 300, 300]);
+  assert.deepEqual(await shop.records.problems.keys(), []);
+});
+
+test('a refund for which the shop has no payment is noted, unless nothing is owed', async (t) => {
+  const shop = await start(t);
+  await shop.cancel({ checkout: 'counter' });
+  await shop.cancel({ checkout: undefined, amount: 5 });
+  await shop.cancel({ checkout: 'counter', pay_back: false });
+
+  const { problems, debts } = shop.records;
+  const keys = ['1-of-2000', '2-of-500'].map((key) => `order-7-refund-${key}-no-payment`);
+  assert.deepEqual([(await problems.keys()).sort(), await debts.keys()], [keys, []]);
+  assert.match((await problems.get(keys[0] ?? '')) ?? '', /order 7 \(Seat\) is owed 20\.00/);
+});
+
+test('after a restore has lost a paid refund, a larger one gets the difference', async (t) => {
+  const shop = await start(t);
+  await shop.cancel({ amount: 5 });
+  await shop.pay(1, 500);
+  shop.loseLastCancellation();
+  await shop.cancel();
+  await shop.pay(1);
+
+  assert.deepEqual(shop.amounts(), [500, 1500]);
+});
+
 for (const isMoved of [false, true]) {
   test(`a refund that Stripe may still make counts${isMoved ? ', also if a person has taken it over' : ''}`, async (t) => {
     const shop = await start(t);
@@ -81,14 +124,14 @@ for (const isMoved of [false, true]) {
     await shop.cancel();
     await shop.cancel();
     const makeLate = shop.failNextRefund();
-    await shop.pay(2);
-    if (isMoved) {
-      await shop.records.refunds.insert(debt(2), (await shop.records.debts.get(debt(2))) ?? '');
-      await shop.records.debts.delete(debt(2));
-    }
     await shop.pay(1);
-    makeLate();
+    if (isMoved) {
+      await shop.records.refunds.insert(debt(1), (await shop.records.debts.get(debt(1))) ?? '');
+      await shop.records.debts.delete(debt(1));
+    }
     await shop.pay(2);
+    makeLate();
+    await shop.pay(1);
 
     assert.deepEqual(shop.amounts(), [2000, 2000]);
     assert.deepEqual(await shop.records.debts.keys(), []);
@@ -100,12 +143,12 @@ test('a refund is repeated with its first amount', async (t) => {
   await shop.byHand(500);
   await shop.cancel();
   shop.failNextRefund();
-  await shop.pay(2);
-  await shop.cancel();
-  await shop.pay(2);
   await shop.pay(1);
-  shop.passDay();
+  await shop.cancel();
+  await shop.pay(1);
   await shop.pay(2);
+  shop.passDay();
+  await shop.pay(1);
 
   assert.deepEqual(shop.amounts(), [500, 2000, 1500]);
 });
@@ -114,10 +157,10 @@ test('a refund is not repeated after the seller has made it by hand', async (t) 
   const shop = await start(t);
   await shop.cancel();
   shop.failNextRefund();
-  await shop.pay(2);
+  await shop.pay(1);
   await shop.byHand(2000);
   shop.passDay();
-  await shop.pay(2);
+  await shop.pay(1);
 
   assert.deepEqual(shop.amounts(), [2000]);
 });
@@ -127,11 +170,11 @@ for (const kept of [0, 1]) {
     const shop = await start(t);
     for (let i = 0; i <= kept; i++) await shop.cancel();
     shop.loseLastCancellation();
-    await shop.pay(2 - kept);
-    await shop.pay(2);
+    await shop.pay(1 + kept);
+    await shop.pay(1);
     assert.deepEqual(shop.amounts(), Array<number>(kept).fill(2000));
     await shop.cancel();
-    await shop.pay(2 - kept);
+    await shop.pay(1 + kept);
 
     assert.deepEqual(shop.amounts(), Array<number>(kept + 1).fill(2000));
   });
@@ -142,9 +185,9 @@ for (const answer of [new ApiError(500, 'broken'), new ApiError(400, 'key', 'ide
     const shop = await start(t);
     await shop.cancel();
     shop.failNextRefund(answer);
-    await shop.pay(2);
+    await shop.pay(1);
 
-    assert.match((await shop.records.problems.get(debt(2))) ?? '', /wait a day.*its refunds/);
-    assert.deepEqual(await shop.records.debts.keys(), [debt(2)]);
+    assert.match((await shop.records.problems.get(debt(1))) ?? '', /wait a day.*its refunds/);
+    assert.deepEqual(await shop.records.debts.keys(), [debt(1)]);
   });
 }

@@ -6,7 +6,9 @@ import * as client from 'toystore-client';
 
 /** The build of the tests fails if one of these types, or of these fields, is missing. */
 export type Released = [
+  client.AdmissionCount,
   client.Answer<unknown>['body'],
+  client.AnyFeedEvent,
   client.Basket,
   client.CallOptions['signal'],
   client.Cancellation,
@@ -23,13 +25,17 @@ export type Released = [
   client.Pool,
   client.Product,
   client.ProductChange,
+  client.Refund,
+  client.RefundRequest,
   client.Refusal,
   client.RefusedError['refusal'],
   client.ReportQuery,
   client.Restore,
   client.SalesRow,
+  client.ScannedTicket,
   client.StoreError['details' | 'status'],
   client.StreamEvent,
+  client.Ticket,
   client.UnknownOutcomeError['key'],
   client.WriteOptions['key'],
   client.components,
@@ -43,7 +49,9 @@ const FUNCTIONS = `
 
 const METHODS = `
   awaitTurn buy cancel cancellations changeProducts checkout checkouts close confirm createCheckout
-  extend feed get getIfChanged list order pool pools post product products release report stream`;
+  extend feed get getIfChanged list order pool pools post product products release report stream
+  admissionCount admit allEvents checkoutTickets orderTickets refund refunds replaceTicket ticket
+  undoAdmission`;
 
 function missing(names: string, owner: object): string[] {
   return names

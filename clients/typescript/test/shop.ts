@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, suite, test } from 'node:test';
 import type { ProductChange } from 'toystore-client';
@@ -11,9 +12,10 @@ import { StandIn } from '../example/stand-in.js';
 import { connectToStripe } from '../example/stripe.js';
 import type { ExampleStore } from './example-store.js';
 import { ShopProcess } from './shop-process.js';
-import { until } from './support.js';
+import { readable, until } from './support.js';
 
 const POOL = 'Arena';
+const ADDRESS = { address: 'ada@example.org' };
 const PINS = Array.from({ length: 101 }, (_, i) => `Pin ${i}`);
 
 export function shopTests(example: ExampleStore): void {
@@ -69,7 +71,7 @@ export function shopTests(example: ExampleStore): void {
 
   async function pay(quantities: Record<string, number>, by = 'card') {
     const buyer = await reserve(quantities);
-    const { to, text } = await buyer.visit(`${buyer.basket}/pay`, {});
+    const { to, text } = await buyer.visit(`${buyer.basket}/pay`, ADDRESS);
     const session = standIn.sessions.get(to.split('/').at(-1) ?? '') ?? assert.fail(text);
     return { ...buyer, session, back: (await buyer.visit(to, { by })).to };
   }
@@ -123,7 +125,9 @@ export function shopTests(example: ExampleStore): void {
         { action: 'add-pool', name: POOL, quantity: 1000, queue: true },
         { action: 'add-pool', name: 'Terrace', quantity: 9, opens_at: '2099-07-01T08:00:00Z' },
         { action: 'add-pool', name: 'Lounge', quantity: 0 },
+        { action: 'add-pool', name: 'Matinee', quantity: 9 },
         add('Stall', '20.00'),
+        add('Noon', '0', inArenaAnd('Matinee')),
         add('Sticker', '0.49'),
         add('Guest', '0'),
         add('Throne', '600000.00'),
@@ -145,6 +149,8 @@ export function shopTests(example: ExampleStore): void {
         return fault ? fault(work) : work();
       };
       keys = await standIn.listen();
+      const evenings = [{ pool: 'Matinee', starts: '2020-01-08T11:00Z' }];
+      writeFileSync(`${data}.json`, JSON.stringify({ evenings }));
       env = {
         ...example.env,
         ...keys,
@@ -153,6 +159,7 @@ export function shopTests(example: ExampleStore): void {
         SHOP_ZONE: 'Europe/Berlin',
         SHOP_DATA: data,
         SHOP_POOL: POOL,
+        SHOP_PROGRAMME: `${data}.json`,
       };
       shop = new ShopProcess(env);
       await shop.start();
@@ -169,7 +176,7 @@ export function shopTests(example: ExampleStore): void {
         for (let i = 0; i < 25; i++)
           standIn.gate.pass('POST /v1/checkout/sessions', '', '', Object);
       });
-      assert.match((await visit(`${basket}/pay`, {})).to, /pay\/cs_test/);
+      assert.match((await visit(`${basket}/pay`, ADDRESS)).to, /pay\/cs_test/);
       assert.deepEqual(calls, Array<string>(26).fill('POST /v1/checkout/sessions'));
     });
 
@@ -220,15 +227,68 @@ export function shopTests(example: ExampleStore): void {
 
       test('lets only the buyer return tickets or give up a basket', async () => {
         const [bought, reserved, other] = [await tickets(), await reserve({ Stall: 1 }), browser()];
-        const back = `${bought.basket}/return?order=${bought.order}`;
-        assert.equal((await other(back, { key: randomUUID() })).status, 403);
+        const back = `${bought.basket}/return?ticket=${bought.order}-1`;
+        assert.equal((await other(back, {})).status, 403);
+        const copy = { key: randomUUID(), address: 'eve@example.org' };
+        assert.equal((await other(`${bought.basket}/mail`, copy)).status, 403);
+        assert.equal((await reserved.visit(`${reserved.basket}/mail`, copy)).status, 404);
         assert.equal((await fetch(origin + back)).status, 403);
         assert.equal((await other(`${reserved.basket}/abandon`, {})).status, 403);
-        assert.doesNotMatch((await other(bought.basket)).text, /Return one/);
+        assert.doesNotMatch((await other(bought.basket)).text, /Return this|ada@/);
         assert.doesNotMatch((await other(reserved.basket)).text, /Give up/);
         assert.deepEqual(await example.client.cancellations(bought.order), []);
-        assert.equal((await bought.visit(back, { key: randomUUID() })).status, 303);
+        assert.equal((await bought.visit(back, {})).status, 303);
         assert.equal((await reserved.visit(`${reserved.basket}/abandon`, {})).status, 303);
+      });
+
+      test('takes back only unused tickets, once, for what they are still worth', async () => {
+        const [store, bought] = [example.client, await tickets()];
+        const back = (unit: number) => `${bought.basket}/return?ticket=${bought.order}-${unit}`;
+        const [first, second] = (await store.orderTickets(bought.order)).map(({ code }) => code);
+        for (const code of [first, second]) await store.admit(code ?? '', POOL);
+        await store.undoAdmission(second ?? '', POOL);
+        for (const unit of [1, 2]) {
+          assert.match((await bought.visit(back(unit), {})).text, /has been used/);
+        }
+        assert.equal((await bought.visit(back(4), {})).status, 404);
+
+        await store.refund(bought.order, { quantity: 0, amount: '15.00' });
+        await bought.expect(1, [1500]);
+        assert.match((await bought.visit(back(3))).text, /get €15\.00/);
+        const clicks = await Promise.all([1, 2].map(() => bought.visit(back(3), {})));
+        assert.deepEqual([clicks[0]?.status, clicks[1]?.status], [303, 303]);
+        await bought.expect(2, [1500, 1500]);
+      });
+
+      test('takes no ticket back once its evening has begun', async () => {
+        const { visit, basket, id } = await reserve({ Noon: 1 });
+        await visit(`${basket}/pay`, ADDRESS);
+        const { text } = await visit(basket);
+        assert.match(text, /Wednesday, 8 January 2020 at 12:00/);
+        assert.doesNotMatch(text, /Return this/);
+        const order = (await example.client.checkout(id)).lines[0]?.order_number;
+        assert.match((await visit(`${basket}/return?ticket=${order}-1`, {})).text, /have ended/);
+      });
+
+      test('needs an address, mails a replaced code to it on request, and erases it', async () => {
+        const { visit, basket, id } = await reserve({ Guest: 1 });
+        const form = { address: `${randomUUID()}@example.org` };
+        const wrong = { address: `${form.address}\r\nBcc: eve@example.org` };
+        assert.equal((await visit(`${basket}/pay`, wrong)).status, 400);
+        await visit(`${basket}/pay`, form);
+        await visit(basket);
+        await until('they are mailed', () => records.mails.get(id));
+        const [old] = await example.client.checkoutTickets(id);
+        const { code } = await example.client.replaceTicket(old?.order_number ?? -1, 1);
+
+        await browser()('/lost', form);
+        const mails = async () => (await records.mails.keys()).filter((key) => key.startsWith(id));
+        const key = await until('they come again', async () => (await mails()).find((k) => k !== id));
+        assert.ok(readable((await records.mails.get(key)) ?? '').replaceAll('-', '').includes(code));
+
+        assert.equal((await visit('/erase', {})).status, 200);
+        assert.deepEqual([await records.addresses.get(id), await mails()], [undefined, []]);
+        assert.match((await visit(basket)).text, /<svg/);
       });
 
       test('refuses a total that Stripe would refuse, and keeps no places for it', async () => {
@@ -239,24 +299,26 @@ export function shopTests(example: ExampleStore): void {
             formOf({ [name]: quantity }),
           );
           assert.equal(status, 400);
-          assert.match(text, /from 0\.50/);
+          assert.match(text, /from €0\.50/);
           assert.equal((await example.client.checkouts({ customer }))[0]?.state, 'released');
         }
       });
 
       test('gives free tickets without Stripe', async () => {
         const { visit, basket, id } = await reserve({ Guest: 2 });
-        assert.equal((await visit(`${basket}/pay`, {})).to, basket);
-        assert.match((await visit(basket)).text, /2 × Guest/);
-        assert.ok(await records.confirmations.get(id));
+        assert.equal((await visit(`${basket}/pay`, ADDRESS)).to, basket);
+        assert.equal((await visit(basket)).text.match(/<b>Guest</g)?.length, 2);
+        await until('they are mailed', () => records.mails.get(id));
       });
 
       test('sells a basket with more lines than Stripe takes', async () => {
-        const { visit, basket, session } = await pay(
+        const { visit, basket, id, session } = await pay(
           Object.fromEntries(PINS.map((pin) => [pin, 1])),
         );
         assert.equal(session.amount_total, 10_100);
-        assert.equal((await visit(basket)).text.match(/Return one/g)?.length, 101);
+        assert.equal((await visit(basket)).text.match(/Return this/g)?.length, 101);
+        const mail = await until('they are mailed', () => records.mails.get(id));
+        assert.match(readable(mail), /your other 81:/);
       });
 
       test('frees the places after a failed transfer, and tells the buyer', async () => {
@@ -330,7 +392,7 @@ export function shopTests(example: ExampleStore): void {
 
     test('finds a payment whose callbacks never come', async (t) => {
       const { visit, basket, id } = await reserve({ Stall: 1 });
-      const { to } = await visit(`${basket}/pay`, {});
+      const { to } = await visit(`${basket}/pay`, ADDRESS);
       await shop.stop();
       await visit(to, { by: 'card' });
       const deaf = new ShopProcess({ ...env, STRIPE_WEBHOOK_SECRET: 'whsec_other' });

@@ -45,6 +45,13 @@ export async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
   return all;
 }
 
+/** Undoes quoted-printable in a whole mail, which is good enough for its ASCII texts. */
+export function readable(mail: string): string {
+  return mail
+    .replace(/=\r?\n/g, '')
+    .replace(/=([0-9A-F]{2})/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
+}
+
 export type Step = (response: ServerResponse, request: IncomingMessage) => void;
 
 export const reply =

@@ -1,0 +1,19 @@
+// Erases a buyer who has asked the seller for it, also while the shop runs:
+//
+//   SHOP_DATA=DIRECTORY node build/example/erase.js ada@example.org
+
+import { existsSync } from 'node:fs';
+import { basketsOf, erase, isAddress } from './buyers.js';
+import { recordsIn } from './records.js';
+
+const { SHOP_DATA = '' } = process.env;
+const [address = '', ...others] = process.argv.slice(2);
+if (!existsSync(SHOP_DATA) || !isAddress(address) || others.length > 0) {
+  console.error("erase needs one mail address, and the directory of the shop's records in SHOP_DATA");
+  process.exit(2);
+}
+
+const records = recordsIn(SHOP_DATA);
+const baskets = await basketsOf(records, address);
+for (const basket of baskets) await erase(records, basket);
+console.log(`Baskets that had this address: ${baskets.length}. Stripe has records of its own.`);
