@@ -2,7 +2,7 @@
 
 import type { Records } from './records.js';
 
-/** What a browser accepts in a field for an address. It has no room for a second one, or a header. */
+/** What a browser accepts in a field for an address. It cannot hide a second one, or a header. */
 export function isAddress(text: string): boolean {
   return text.length <= 254 && /^[\w.!#$%&'*+/=?^`{|}~-]+@[a-z\d-]+(\.[a-z\d-]+)*$/i.test(text);
 }

@@ -9,7 +9,7 @@ import { recordsIn } from './records.js';
 const { SHOP_DATA = '' } = process.env;
 const [address = '', ...others] = process.argv.slice(2);
 if (!existsSync(SHOP_DATA) || !isAddress(address) || others.length > 0) {
-  console.error("erase needs one mail address, and the directory of the shop's records in SHOP_DATA");
+  console.error("erase needs one mail address, and the shop's data directory in SHOP_DATA");
   process.exit(2);
 }
 

@@ -95,7 +95,8 @@ export class Mailer {
       messageId: `<${createHash('sha256').update(key).digest('base64url')}@${from.split('@')[1]}>`,
     };
     if (this.server) return void (await this.server.sendMail(mail));
-    const { message } = await createTransport({ streamTransport: true, buffer: true }).sendMail(mail);
+    const writer = createTransport({ streamTransport: true, buffer: true });
+    const { message } = await writer.sendMail(mail);
     await this.records.mails.set(key, (message as Buffer).toString());
   }
 }

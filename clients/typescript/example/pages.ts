@@ -82,9 +82,10 @@ export function front(
     </form>`;
     return cards.length > 0 && (action ? form : list);
   };
-  const links = baskets.map(
-    ({ id, total, state }) => html`<li><a href="baskets/${id}">${price(total)}</a>, ${state}</li>`,
-  );
+  const links = baskets.map(({ id, lines, state }) => {
+    const what = lines.map(({ name, quantity }) => `${quantity} × ${name}`).join(', ');
+    return html`<li><a href="baskets/${id}">${what}</a> (${state})</li>`;
+  });
   const own = html`<h2>Your baskets</h2>
     <form class="card" method="post" action="erase">
       <ul>${links}</ul><button class="quiet">Erase my mail address</button>

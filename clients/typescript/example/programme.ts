@@ -1,4 +1,4 @@
-// What the shop knows about the run, and the store does not: its title, and when each evening begins.
+// What the store does not know about the run: its title, and when each evening begins.
 
 export interface Evening {
   /** The pool at which its doors admit. */
@@ -24,7 +24,8 @@ export interface Programme {
  *      "evenings": [{"pool": "Friday", "starts": "2027-03-05T19:30+01:00", "title": "Haydn"}]}
  */
 export function parseProgramme(json: string, timeZone: string | undefined): Programme {
-  const dates = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeStyle: 'short', timeZone });
+  const format = { dateStyle: 'full', timeStyle: 'short', timeZone } as const;
+  const dates = new Intl.DateTimeFormat('en-GB', format);
   const all = JSON.parse(json) as unknown;
   const list = (all as { evenings?: unknown } | null)?.evenings ?? [];
   if (!Array.isArray(list)) throw new Error('evenings in the programme must be a list');

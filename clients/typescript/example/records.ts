@@ -36,7 +36,7 @@ export class Table {
     await rm(this.file(key), { force: true });
   }
 
-  /** Deletes all records whose keys begin like this, and the drafts that a crash has left of them. */
+  /** Deletes the records whose keys begin like this, and their drafts that a crash has left. */
   async purge(prefix: string): Promise<void> {
     const names = (await this.names()).filter((one) => one.startsWith(encodeURIComponent(prefix)));
     for (const name of names) await rm(join(this.directory, name), { force: true });

@@ -20,7 +20,7 @@ h3 + p { margin: 0.25rem 0 0.5rem; }
 a { color: var(--accent); }
 small, h3 + p { color: var(--faint); }
 .card, .ticket { margin: 1rem 0; padding: 1rem 1.25rem; border: 1px solid var(--line); border-radius: 0.75rem; background: var(--card); }
-.card > p:first-child { margin-top: 0; }
+.card > p:first-child, .card > ul { margin-top: 0; }
 table { width: 100%; border-collapse: collapse; }
 tr + tr { border-top: 1px solid var(--line); }
 th, td { padding: 0.5rem 0; text-align: left; }
@@ -45,7 +45,7 @@ button.quiet { background: none; color: var(--accent); }
 @media print {
   @page { margin: 12mm; }
   :root { color-scheme: light; font-size: 10.5pt; }
-  body { background: none; }
+  body { background: #fff; }
   header, .screen { display: none; }
   main { max-width: none; padding: 0; }
   .ticket { margin: 0 0 6mm; border-color: #000; }

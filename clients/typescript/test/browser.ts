@@ -35,7 +35,7 @@ async function scan(blank: Page, type: string, base64: string): Promise<string |
 export function browserTests(example: ExampleStore): void {
   const skip = !executablePath && 'needs Chromium';
 
-  test('a browser buys tickets and a pass, which get in, and returns a ticket', { skip }, async (t) => {
+  test('a browser buys tickets and a pass that gets in, and returns one', { skip }, async (t) => {
     const store = example.client;
     const uses = ['Friday', 'Run'].map((name) => ({ name, quantity: 1 }));
     await store.changeProducts('test', [
@@ -90,7 +90,8 @@ export function browserTests(example: ExampleStore): void {
     await page.emulateMedia({ media: 'print' });
     assert.equal(await page.locator('a:visible, button:visible').count(), 0);
     const blank = await browser.newPage();
-    const code = await scan(blank, 'png', (await pass.locator('svg').screenshot()).toString('base64'));
+    const printed = await pass.locator('svg').screenshot();
+    const code = await scan(blank, 'png', printed.toString('base64'));
     assert.match((await store.admit(code ?? '', 'Saturday')).name, /Pass/);
     await page.emulateMedia({ media: 'screen' });
 

@@ -169,7 +169,7 @@ async function refundAmounts(store: ToyStore, order: number) {
   await store.refund(order, { quantity: 1, restock: false, pay_back: false });
 }
 
-/** Compares the money at the stand-in with the orders and refunds in the feed, and with the mails. */
+/** Compares the money at the stand-in with the orders and refunds in the feed, and the mails. */
 async function audit(standIn: StandIn, events: AnyFeedEvent[], { mails }: Records) {
   const orders = events.flatMap((event) => (event.type === 'order.placed' ? event.data : []));
   const refunds = events.flatMap((event) =>

@@ -139,12 +139,14 @@ export function realClientTests(example: ExampleStore): void {
     assert.equal(much.reason === 'too_much' && much.remaining_amount, '999.60');
 
     const events = await collect(store.allEvents({ after, follow: false }));
+    const steps = ['ticket.admitted', 'ticket.undone', 'ticket.replaced'];
     assert.deepEqual(
       events.slice(-6).map((e) => (e.type === 'order.refunded' ? toCents(e.data.amount) : e.type)),
-      ['ticket.admitted', 'ticket.undone', 'ticket.replaced', 'order.cancelled', 30n, 'order.cancelled'],
+      [...steps, 'order.cancelled', 30n, 'order.cancelled'],
     );
     const streamed = [];
-    for await (const { data } of store.stream('/streams/events', { query: { after, view: 'all' } })) {
+    const stream = store.stream('/streams/events', { query: { after, view: 'all' } });
+    for await (const { data } of stream) {
       if (streamed.push(data) === events.length) break;
     }
     assert.deepEqual(streamed, events);

@@ -283,8 +283,9 @@ export function shopTests(example: ExampleStore): void {
 
         await browser()('/lost', form);
         const mails = async () => (await records.mails.keys()).filter((key) => key.startsWith(id));
-        const key = await until('they come again', async () => (await mails()).find((k) => k !== id));
-        assert.ok(readable((await records.mails.get(key)) ?? '').replaceAll('-', '').includes(code));
+        const key = await until('they come', async () => (await mails()).find((k) => k !== id));
+        const mail = readable((await records.mails.get(key)) ?? '');
+        assert.ok(mail.replaceAll('-', '').includes(code));
 
         assert.equal((await visit('/erase', {})).status, 200);
         assert.deepEqual([await records.addresses.get(id), await mails()], [undefined, []]);
