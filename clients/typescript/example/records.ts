@@ -5,7 +5,7 @@ import { link, mkdir, open, readdir, readFile, rename, rm, writeFile } from 'nod
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const [FIRST_PAUSE_MS, MAX_PAUSE_MS] = [2_000, 3_600_000];
+const [FIRST_PAUSE_MS, MAX_PAUSE_MS] = [1_000, 3_600_000];
 
 export class Table {
   constructor(
@@ -116,7 +116,7 @@ export async function report(records: Records, key: string, problem: string): Pr
  */
 export async function workOff(table: Table, work: (key: string) => Promise<void>): Promise<never> {
   const delays = new Map<string, { pauseMs: number; until: number }>();
-  for (; ; await sleep(500)) {
+  for (; ; await sleep(250)) {
     for (const key of await table.keys()) {
       const last = delays.get(key);
       if (last && last.until > performance.now()) continue;

@@ -8,7 +8,7 @@ import { hasBegun, numberOf, type SoldTicket } from './tickets.js';
 import { Html, html, type Page } from './web.js';
 
 /** Mail servers refuse large mails. The link leads to all tickets. */
-const MOST_IN_A_MAIL = 20;
+const MOST_IN_A_MAIL = 10;
 
 /** The QR code holds the bare code, which is short enough for large modules. */
 function qrOf({ code }: SoldTicket) {

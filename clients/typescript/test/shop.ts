@@ -319,7 +319,7 @@ export function shopTests(example: ExampleStore): void {
         assert.equal(session.amount_total, 10_100);
         assert.equal((await visit(basket)).text.match(/Return this/g)?.length, 101);
         const mail = await until('they are mailed', () => records.mails.get(id));
-        assert.match(readable(mail), /your other 81:/);
+        assert.match(readable(mail), /your other 91:/);
       });
 
       test('frees the places after a failed transfer, and tells the buyer', async () => {
