@@ -82,6 +82,7 @@ final class PageContent {
           "orders.js",
           "page.css",
           "place.js",
+          "places.js",
           "polling.js",
           "purchase.js",
           "queue.js",
