@@ -100,6 +100,7 @@ record FrontendRoutes(
         .get(READ, PageFiles.STORE, pages::store)
         .get(READ, PageFiles.CONSOLE, pages::file)
         .get(SELL, PageFiles.OFFICE, pages::file)
+        .get(ADMIT, PageFiles.DOOR, pages::file)
         .get(BROWSE, ApiPaths.ACCESS, new AccessRoute(config.security()))
         .get(SELL, ApiPaths.ORDER_REPORT, scans::orders)
         .get(SELL, ApiPaths.MINUTE_REPORT, scans::minutes)

@@ -40,6 +40,16 @@ final class PageContent {
           "controls.js",
           "currency.js",
           "customer.js",
+          "door/answers.js",
+          "door/camera.js",
+          "door/choice.js",
+          "door/chooser.js",
+          "door/codes.js",
+          "door/door.css",
+          "door/door.js",
+          "door/gate.js",
+          "door/screen.js",
+          "door/signals.js",
           "elements.js",
           "events.js",
           "format.js",
@@ -159,6 +169,11 @@ final class PageContent {
       contents.put("uplot.js", library("uplot", "dist/uPlot.iife.min.js"));
       contents.put("uplot.css", library("uplot", "dist/uPlot.min.css"));
       contents.put("pico.css", library("picocss__pico", "css/pico.min.css"));
+      // A build without npm has no QR reader (src/main/npm/install.sh), and the door then says so.
+      if (PageContent.class.getResource("/toystore/qr/decode.js") != null) {
+        contents.put("qr/decode.js", resource("/toystore/qr/decode.js"));
+        contents.put("qr/index.js", resource("/toystore/qr/index.js"));
+      }
       return new PageContent(
           contents,
           Map.of(
@@ -167,7 +182,9 @@ final class PageContent {
               PageFiles.CONSOLE,
               document("console.html", currency),
               PageFiles.OFFICE,
-              document("office.html", currency)));
+              document("office.html", currency),
+              PageFiles.DOOR,
+              document("door.html", currency)));
     } catch (IOException e) {
       throw new UncheckedIOException("the files of the page are incomplete", e);
     }

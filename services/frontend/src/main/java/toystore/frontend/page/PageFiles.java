@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The store's page ({@code /}), the console ({@code /console}), the box office ({@code /office}),
- * and the files that they need ({@code /page/VERSION/FILE}). Any HTTP server can serve these files.
+ * the door ({@code /door}), and the files that they need ({@code /page/VERSION/FILE}). Any HTTP
+ * server can serve these files.
  *
  * <p>Creating an instance costs nothing. The first request reads and compresses all files, so a
  * process whose page nobody opens does not pay for the page. Thread-safe.
@@ -15,6 +16,7 @@ public final class PageFiles {
   public static final String STORE = "/";
   public static final String CONSOLE = "/console";
   public static final String OFFICE = "/office";
+  public static final String DOOR = "/door";
 
   /** The folder of all other files. */
   public static final String FOLDER = "/page/";

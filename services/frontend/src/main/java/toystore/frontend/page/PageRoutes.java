@@ -10,7 +10,7 @@ import java.util.List;
 import toystore.node.http.ApiResponses;
 import toystore.protocol.api.ApiException;
 
-/** Serves the store's page, the console and the box office. */
+/** Serves the store's page, the console, the box office and the door. */
 public final class PageRoutes {
   private final PageFiles files;
 

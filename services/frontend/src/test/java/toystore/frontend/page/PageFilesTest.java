@@ -2,6 +2,7 @@ package toystore.frontend.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class PageFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PageFiles.STORE, PageFiles.CONSOLE, PageFiles.OFFICE})
+  @ValueSource(strings = {PageFiles.STORE, PageFiles.CONSOLE, PageFiles.OFFICE, PageFiles.DOOR})
   @DisplayName("A browser that opens a page for the first time transfers less than 150 kB")
   void firstLoadIsSmall(String document) {
     Set<String> paths = withReferences(document);
@@ -78,6 +79,25 @@ class PageFilesTest {
   @DisplayName("Each page that shows money knows the currency of the settings")
   void pagesKnowTheCurrency(String document) {
     assertThat(text(document)).contains("<meta name=\"currency\" content=\"EUR\">");
+  }
+
+  @Test
+  @DisplayName(
+      "The QR reader is served with all that it imports, and no page loads it at its start")
+  void qrReaderIsServed() {
+    assumeThat(PageFiles.class.getResource("/toystore/qr")).as("a build with npm").isNotNull();
+    String camera =
+        withReferences(PageFiles.DOOR).stream()
+            .filter(path -> path.endsWith("/camera.js"))
+            .findFirst()
+            .orElseThrow();
+    Set<String> reader = withReferences(URI.create(camera).resolve("../qr/decode.js").getPath());
+
+    assertThat(reader).hasSize(2);
+    for (String page :
+        List.of(PageFiles.STORE, PageFiles.CONSOLE, PageFiles.OFFICE, PageFiles.DOOR)) {
+      assertThat(withReferences(page)).doesNotContainAnyElementsOf(reader);
+    }
   }
 
   @Test

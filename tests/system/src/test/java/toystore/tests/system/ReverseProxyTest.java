@@ -264,4 +264,18 @@ class ReverseProxyTest {
       assertThat(browser.takeErrors()).isEmpty();
     }
   }
+
+  @Test
+  @DisplayName("The door works below the prefix")
+  void doorWorks() throws IOException {
+    FakeCamera camera = new FakeCamera(store.directory());
+    try (TestBrowser browser = camera.launch()) {
+      Page page = browser.signIn(plain + "door", token);
+      page.getByText("Tux", new Page.GetByTextOptions().setExact(true)).click();
+      page.waitForURL(plain + "door?at=Tux");
+
+      assertThat(new DoorPage(page, camera).scan("no ticket")).startsWith("Unknown code");
+      assertThat(page.locator(".count")).hasText("0 people in");
+    }
+  }
 }

@@ -1,0 +1,140 @@
+// Reads QR codes with the rear camera. No picture leaves the phone.
+
+const PAUSE_MS = 100;
+/** Enough for a code that fills a fifth of the frame, and little work for an old phone. */
+const MAX_PIXELS = 640;
+
+/** @type {Record<string, string | undefined>} */
+const PROBLEMS = {
+  NotAllowedError: 'This page may not use the camera. Allow it in the browser’s settings for this site.',
+  NotFoundError: 'This device has no camera.',
+  NotReadableError: 'Another app or tab is using the camera. Close it.',
+};
+
+/** @typedef {(picture: ImageData) => string} Decode throws if the picture has no code */
+
+export class Camera {
+  /** @type {'off' | 'starting' | 'on'} */
+  state = 'off';
+  /** Why it is off, unless staff have stopped it. */
+  problem = '';
+  /** @type {boolean | undefined} undefined if the camera has no light */
+  light;
+  video = Object.assign(document.createElement('video'), {muted: true, playsInline: true, ariaHidden: 'true'});
+
+  /** @type {MediaStreamTrack | undefined} */
+  #track;
+  #wanted = false;
+  #canvas = document.createElement('canvas');
+  #seen;
+  #changed;
+
+  /**
+   * @param {(text: string) => void} seen gets the text of each picture, which is empty without a code
+   * @param {() => void} changed
+   */
+  constructor(seen, changed) {
+    this.#seen = seen;
+    this.#changed = changed;
+    // A phone takes the camera from a page that is not shown, and may return a frozen picture.
+    document.addEventListener('visibilitychange', () => (document.hidden ? this.#release('') : this.#wanted && this.start()));
+  }
+
+  async start() {
+    if (this.state !== 'off') {
+      return;
+    }
+    if (!navigator.mediaDevices) {
+      this.#release('A browser offers its camera only to an address with https.');
+      return;
+    }
+    this.#wanted = true;
+    this.state = 'starting';
+    this.#changed();
+    /** @type {Decode | undefined} */
+    const decode = await import(new URL('../qr/decode.js', import.meta.url).href).then((reader) => reader.default, () => undefined);
+    try {
+      if (decode) {
+        await this.#open(decode);
+      } else {
+        this.#release('The QR reader did not load. Reload this page. If that does not help, the store was built without it.');
+      }
+    } catch (error) {
+      this.#release(PROBLEMS[/** @type {Error} */ (error).name] ?? 'The camera did not start.');
+    }
+  }
+
+  stop() {
+    this.#wanted = false;
+    this.#release('');
+  }
+
+  async switchLight() {
+    const torch = !this.light;
+    this.light = await this.#track?.applyConstraints({advanced: [/** @type {MediaTrackConstraintSet} */ ({torch})]}).then(() => torch, () => undefined);
+    this.#changed();
+  }
+
+  /** @param {Decode} decode */
+  async #open(decode) {
+    const stream = await navigator.mediaDevices.getUserMedia({video: {facingMode: 'environment', width: {ideal: 1280}, height: {ideal: 720}}});
+    const [track] = stream.getVideoTracks();
+    // The page was hidden in the meantime, or a later start was faster.
+    if (this.state !== 'starting') {
+      track.stop();
+      return;
+    }
+    this.#track = track;
+    track.addEventListener('ended', () => this.#release('The camera has stopped.'));
+    this.light = /** @type {{torch?: boolean}} */ (track.getCapabilities?.() ?? {}).torch ? false : undefined;
+    this.video.srcObject = stream;
+    this.state = 'on';
+    this.#changed();
+    this.#watch(track, decode);
+    // Releasing the camera also makes play fail.
+    await this.video.play().catch((error) => this.#track === track && Promise.reject(error));
+  }
+
+  /**
+   * @param {MediaStreamTrack} track
+   * @param {Decode} decode
+   */
+  async #watch(track, decode) {
+    while (this.#track === track) {
+      if (this.video.readyState >= this.video.HAVE_CURRENT_DATA) {
+        this.#seen(this.#read(decode));
+      }
+      await new Promise((wake) => setTimeout(wake, PAUSE_MS));
+    }
+  }
+
+  /**
+   * Reads only the square that the page shows, so that the next ticket on a sheet is not admitted unseen.
+   *
+   * @param {Decode} decode
+   */
+  #read(decode) {
+    const {videoWidth: width, videoHeight: height} = this.video;
+    const side = Math.min(width, height);
+    const pixels = Math.min(side, MAX_PIXELS);
+    if (this.#canvas.height !== pixels) {
+      Object.assign(this.#canvas, {width: pixels, height: pixels});
+    }
+    const context = /** @type {CanvasRenderingContext2D} */ (this.#canvas.getContext('2d', {willReadFrequently: true}));
+    try {
+      context.drawImage(this.video, (width - side) / 2, (height - side) / 2, side, side, 0, 0, pixels, pixels);
+      return decode(context.getImageData(0, 0, pixels, pixels));
+    } catch {
+      return '';
+    }
+  }
+
+  /** @param {string} problem */
+  #release(problem) {
+    this.#track?.stop();
+    this.#track = undefined;
+    this.video.srcObject = null;
+    Object.assign(this, {state: 'off', problem, light: undefined});
+    this.#changed();
+  }
+}

@@ -1,0 +1,110 @@
+// What an open door shows. Everything that staff press during the evening is at the bottom, within reach of a thumb.
+
+import {addressOf} from '../address.js';
+import {Button} from '../controls.js';
+import {h} from '../elements.js';
+import {counted} from '../format.js';
+import {doorPath} from '../places.js';
+import {numbersOf, people} from './answers.js';
+import {inGroups} from './codes.js';
+
+/**
+ * @typedef {object} Door
+ * @property {string} at
+ * @property {import('./gate.js').Gate} gate
+ * @property {import('./camera.js').Camera} camera
+ * @property {{tickets: number, places: number}} [count]
+ * @property {'offline' | 'signedOut'} [trouble]
+ */
+
+/** Lines in a square of 24, because not everybody can tell the colours apart. */
+const SIGNS = {
+  wait: 'M5 12h.1M12 12h.1M19 12h.1',
+  yes: 'M4 13l5.5 5.5L20 6',
+  no: 'M5 5l14 14M19 5L5 19',
+  unsure: 'M7.5 8a4.5 4.5 0 1 1 6.5 4c-1.3.8-2 1.5-2 3M12 20.5v.1',
+  note: 'M9 4L4 9l5 5M4 9h10a5.5 5.5 0 0 1 0 11h-3',
+};
+
+const field = () => /** @type {HTMLInputElement} */ (document.getElementById('code'));
+
+/** @type {Record<import('./answers.js').Action, [string, (gate: Door['gate']) => void]>} */
+const ACTIONS = {
+  next: ['Next', (gate) => gate.next()],
+  keep: ['No, keep it', (gate) => gate.next()],
+  setAside: ['Set it aside', (gate) => gate.next()],
+  retry: ['Try again', (gate) => gate.retry()],
+  askToUndo: ['Undo that admission', (gate) => gate.askToUndo()],
+  undo: ['Yes, undo', (gate) => gate.undo()],
+  signIn: ['Sign in', () => location.reload()],
+  correct: ['Correct the code', (gate) => {
+    field().value = inGroups(gate.answer?.code ?? '');
+    gate.next();
+    field().focus();
+  }],
+};
+
+/** @param {Door} door */
+function FullScreen({at, gate}) {
+  const {answer} = gate;
+  // A screen reader announces only changes of an element that was there before.
+  return h('section', {class: 'answer', 'aria-label': 'Answer', 'data-tone': answer?.tone, tabIndex: -1},
+    h('div', {class: 'said', role: 'alert'}, answer && [
+      h('svg', {viewBox: '0 0 24 24', 'aria-hidden': 'true'}, h('path', {d: SIGNS[answer.tone]})),
+      h('h2', {}, answer.word),
+      answer.detail && h('p', {class: 'detail'}, answer.detail),
+      answer.ticket && h('p', {class: 'ticket'}, h('strong', {}, h('bdi', {}, answer.ticket.name)), ' ', numbersOf(answer.ticket)),
+      answer.advice && h('p', {}, answer.advice),
+      gate.skipped && h('p', {class: 'skipped'}, 'This is about the first code. Scan the second one again afterwards.'),
+    ]),
+    answer && h('p', {class: 'where'}, h('bdi', {}, at)),
+    answer && h('div', {class: 'actions'}, answer.actions.map((action) =>
+      h(Button, {key: action, onPress: () => ACTIONS[action][1](gate)}, ACTIONS[action][0]))));
+}
+
+/** @param {Door} door */
+const Head = ({at, count, trouble}) => h('header', {},
+  h('h1', {}, h('bdi', {}, at)),
+  h('a', {href: addressOf(doorPath(''))}, 'Change'),
+  h('p', {class: 'count number'}, count ? [h('strong', {}, people(count.places)), ' in', count.tickets !== count.places && `, with ${counted(count.tickets, 'ticket')}`] : 'Counting…'),
+  h('p', {class: 'trouble', role: 'status'},
+    trouble === 'offline' && 'No connection to the store. Trying again…',
+    trouble === 'signedOut' && ['You are signed out. ', h(Button, {onPress: () => location.reload()}, 'Sign in')]));
+
+/** @param {Door} door */
+const Finder = ({camera}) => h('div', {class: 'finder', 'data-camera': camera.state},
+  h('div', {class: 'picture', ref: (/** @type {Element | null} */ frame) => frame && !camera.video.isConnected && frame.append(camera.video)}),
+  camera.state !== 'on' && h('p', {role: 'status'},
+    camera.state === 'starting' ? 'Starting the camera…' : [camera.problem || 'The camera is off.', h('br'), 'You can also use a scanner, or type the code.']));
+
+/** @param {Door} door */
+function Controls({gate, camera}) {
+  const ticket = gate.last?.ticket;
+  /** @param {SubmitEvent} event */
+  const submit = (event) => {
+    event.preventDefault();
+    const {value} = field();
+    field().value = '';
+    gate.scan(value);
+  };
+  return [
+    h('div', {class: 'last'},
+      ticket ? h('p', {}, h('strong', {}, 'Last in: ', h('bdi', {}, ticket.name)), ' ', numbersOf(ticket)) : h('p', {}, 'Nothing to undo'),
+      h(Button, {class: 'quiet', disabled: !ticket, onPress: () => gate.askToUndo()}, 'Undo')),
+    h('form', {onSubmit: submit},
+      h('input', {
+        id: 'code', 'aria-label': 'Code', placeholder: 'Type a code', required: true,
+        autocomplete: 'off', autocapitalize: 'characters', autocorrect: false, spellcheck: false, enterkeyhint: 'go',
+      }),
+      h('button', {type: 'submit', class: 'quiet'}, 'Admit')),
+    h('div', {class: 'switches'},
+      camera.state === 'on' ? h(Button, {key: 'stop', class: 'quiet', onPress: () => camera.stop()}, 'Stop the camera')
+        : h(Button, {key: 'start', disabled: camera.state === 'starting', onPress: () => camera.start()}, 'Start the camera'),
+      camera.light !== undefined && h(Button, {class: 'quiet', onPress: () => camera.switchLight()}, camera.light ? 'Light off' : 'Light on')),
+  ];
+}
+
+/** @param {Door} door */
+export const Screen = (door) => h('main', {},
+  h('div', {class: 'door', inert: door.gate.answer !== null}, h(Head, {...door}), h(Finder, {...door}), h(Controls, {...door})),
+  h(FullScreen, {...door}));

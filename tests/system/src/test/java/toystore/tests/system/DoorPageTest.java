@@ -1,0 +1,283 @@
+package toystore.tests.system;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import toystore.client.ApiHttpClient;
+import toystore.client.StoreAccess;
+import toystore.protocol.codec.Json;
+
+/**
+ * The door in a real browser, at two front ends with certificates. Each test admits at an evening
+ * of its own.
+ */
+@Tag("long")
+@ResourceLock(ToyctlInTest.CERTIFICATE)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(600)
+class DoorPageTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  private static final String CATALOG =
+      """
+      name,is_pool,price,quantity,uses,closes_at,queue
+      Run,yes,,1000,,,yes
+      Friday,yes,,200,,2099-03-06T20:00+01:00,
+      Friday public,yes,,180,,,
+      Saturday,yes,,200,,2099-03-07T20:00+01:00,
+      Sun & Moon,yes,,200,,2099-03-08T18:00+01:00,
+      Friday family,no,90,40,Friday=4 + Friday public=4 + Run=4,,
+      Friday guest,no,0,20,Friday,,
+      Saturday ticket,no,35,200,Saturday + Run,,
+      Sunday ticket,no,30,200,Sun & Moon + Run,,
+      Pass,no,75,50,Friday + Friday public + Saturday + Sun & Moon + Run,,
+      Poster,no,5,100,,,
+      """;
+
+  /**
+   * Lists the keys that the page sends, and counts its notes and the pictures that it reads. While
+   * {@code losing} is set, the store executes each scan, but the page gets no answer.
+   */
+  private static final String WATCH =
+      """
+      () => {
+        Object.assign(window, {sentKeys: [], losing: false, notes: 0, pictures: 0});
+        const send = fetch;
+        window.fetch = async (url, options) => {
+          const isScan = options.method === 'POST';
+          if (isScan) {
+            sentKeys.push(options.headers['Idempotency-Key']);
+          }
+          const answer = await send(url, options);
+          if (isScan && losing) {
+            window.counted ||= answer.ok;
+            throw new TypeError('lost');
+          }
+          return answer;
+        };
+        for (const [type, method, counter] of [[OscillatorNode, 'start', 'notes'], [CanvasRenderingContext2D, 'getImageData', 'pictures']]) {
+          const original = type.prototype[method];
+          type.prototype[method] = function (...given) {
+            window[counter]++;
+            return original.apply(this, given);
+          };
+        }
+      }
+      """;
+
+  /** All at once, because a busy machine could pause for longer than any scanner. */
+  private static final String SCANNER =
+      """
+      (text) => [...text, 'Enter'].forEach((key) =>
+          document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true})))
+      """;
+
+  private final TestStore store = TestStore.prepare();
+  private FakeCamera camera;
+  private TestBrowser browser;
+  private ApiHttpClient seller;
+  private String north;
+  private String south;
+
+  @BeforeAll
+  void start() throws IOException {
+    camera = new FakeCamera(store.directory());
+    browser = camera.launch();
+    Path certificates = store.directory().resolve("certificates");
+    Files.writeString(
+        store.directory().resolve("store.yaml"),
+        "frontends: 2\nsecurity: {certificates: '" + certificates + "'}");
+    Path catalog = Files.writeString(store.directory().resolve("catalog.csv"), CATALOG);
+    toyctl("certs init");
+    toyctl("up --skip-cache --catalog " + catalog);
+    seller =
+        new ApiHttpClient(
+            new StoreAccess(certificates.resolve("ca.pem"), toyctl("token create s --role sell")));
+    north = toyctl("token create door-north --role door");
+    south = toyctl("token create door-south --role door");
+    try (var door = new ApiHttpClient(new StoreAccess(certificates.resolve("ca.pem"), south))) {
+      await()
+          .until(
+              () -> door.get(url(1, "/door"), LIMIT).ok() && door.get(url(2, "/door"), LIMIT).ok());
+    }
+  }
+
+  @AfterAll
+  void stop() {
+    // Both are null if the tests were skipped.
+    if (browser != null) {
+      browser.close();
+    }
+    if (seller != null) {
+      seller.close();
+    }
+    store.close();
+  }
+
+  @AfterEach
+  void closePages() throws IOException {
+    List<String> errors = browser.takeErrors();
+    browser.closePages();
+    camera.clear();
+    assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
+  }
+
+  private String toyctl(String command) {
+    String options = " --config " + store.directory().resolve("store.yaml");
+    return store.toyctl().run((command + options).split(" ", -1)).succeeded().out().strip();
+  }
+
+  private String url(int frontEnd, String path) {
+    return store.frontEnd(frontEnd).replace("http:", "https:") + path;
+  }
+
+  /** Sends JSON with single quotes, or a GET for an empty body, until the status is not 503. */
+  private JsonNode data(String path, String body) throws IOException {
+    byte[] json = body.replace('\'', '"').getBytes(UTF_8);
+    String key = UUID.randomUUID().toString();
+    ApiHttpClient.Response answer =
+        await()
+            .until(
+                () ->
+                    body.isEmpty()
+                        ? seller.get(url(1, path), LIMIT)
+                        : seller.post(url(1, path), json, key, LIMIT),
+                sent -> sent.status() != 503);
+    assertThat(answer.status()).as(new String(answer.body(), UTF_8)).isEqualTo(200);
+    return Json.tree(answer.body()).get("data");
+  }
+
+  /** Returns the code of a new ticket. */
+  private String sell(String name) throws IOException {
+    String basket = "{'lines':[{'name':'" + name + "','quantity':1}],'confirm':true}";
+    String id = data("/checkouts", basket).get("id").asText();
+    return data("/checkouts/" + id + "/tickets", "").at("/0/code").asText();
+  }
+
+  private static void look(Page page, String name) {
+    TestBrowser.screenshot(page, "door-" + name);
+    TestBrowser.checkAccessibility(page);
+  }
+
+  @Test
+  @DisplayName(
+      "The camera admits a ticket once, another front end refuses its copy, and an undo frees it")
+  void ticketGetsInOnce() throws IOException {
+    String family = sell("Friday family");
+    DoorPage first = DoorPage.open(browser, camera, url(1, "/door?at=Friday"), north);
+    Page page = first.page();
+    page.evaluate(WATCH);
+    first.startCamera();
+    camera.hold(family);
+    assertThat(first.answer()).startsWith("Admitted | 4 people | Friday family Order ");
+    TestBrowser.screenshot(page, "door-admitted");
+    assertThat(page.locator(".answer[data-tone]")).hasCount(0);
+    // More pictures than the page needs to forget a code that has left.
+    page.evaluate("pictures = 0");
+    page.waitForFunction("() => pictures > 35");
+    assertThat(page.evaluate("[new Set(sentKeys).size, notes > 0]")).isEqualTo(List.of(1, true));
+    first.awaitCount("4 people in, with 1 ticket");
+    look(page, "camera");
+    camera.clear();
+    first.press("Stop the camera");
+
+    DoorPage second = DoorPage.open(browser, camera, url(2, "/door?at=Friday"), south);
+    assertThat(second.scan(family))
+        .containsPattern("^Already in \\| Admitted .*\\d\\d:\\d\\d at door-north");
+    assertThat(second.scan(sell("Pass"))).startsWith("Admitted | 1 person | Pass");
+    first.awaitCount("5 people in, with 2 tickets");
+
+    assertThat(first.undo()).startsWith("Undone | This ticket can get in again | Friday family");
+    second.awaitCount("1 person in");
+    assertThat(second.type(family)).startsWith("Admitted | 4 people");
+
+    first.enter(family);
+    assertThat(first.answer()).contains(" at door-south");
+    look(page, "copy");
+    first.press("Undo that admission");
+    look(page, "undo");
+    first.press("Yes, undo");
+    assertThat(first.answer()).startsWith("Undone");
+    second.awaitCount("1 person in");
+  }
+
+  @Test
+  @DisplayName("Without an answer, the door says that it does not know, and repeats the same key")
+  void lostAnswerIsRepeated() throws IOException {
+    DoorPage door = DoorPage.open(browser, camera, url(1, "/door?at=Saturday"), north);
+    Page page = door.page();
+    page.evaluate(WATCH);
+    page.evaluate("losing = true");
+    door.enter(sell("Saturday ticket"));
+    page.waitForFunction("() => window.counted && sentKeys.length > 1");
+    assertThat(page.locator(".said")).containsText("does not know whether the ticket is good");
+    look(page, "unknown");
+    page.evaluate("losing = false");
+    assertThat(door.answer()).startsWith("Admitted | 1 person");
+    assertThat(page.evaluate("new Set(sentKeys).size")).isEqualTo(1);
+    door.next();
+
+    String pass = sell("Pass");
+    page.evaluate("losing = true; counted = false");
+    door.enter(pass);
+    page.waitForFunction("() => counted");
+    door.press("Set it aside");
+    page.reload();
+    door = new DoorPage(page, camera);
+    assertThat(door.type(pass)).startsWith("Counted earlier");
+    door.awaitCount("2 people in");
+  }
+
+  @Test
+  @DisplayName("Staff choose among the evenings once, and a scanner may type any text")
+  void staffChooseThePlace() throws IOException {
+    Page page = browser.signIn(url(1, "/door?at=Friday%20public"), north);
+    page.setViewportSize(390, 664);
+    assertThat(page.locator(".caution")).containsText("a copy could get in");
+    assertThat(page.locator("li strong")).hasText(new String[] {"Friday"});
+    look(page, "doubtful");
+    page.navigate(url(1, "/door?at=Monday"));
+    assertThat(page.locator(".caution")).containsText("there is no such place");
+    page.navigate(url(1, "/door"));
+    assertThat(page.locator("li strong"))
+        .hasText(new String[] {"Friday", "Saturday", "Sun & Moon", "Poster"});
+    look(page, "chooser");
+    page.getByText("Sun & Moon").click();
+    assertThat(page).hasTitle("Door: Sun & Moon");
+    page.navigate(url(1, "/door"));
+    DoorPage door = new DoorPage(page, camera);
+    assertThat(page.locator("h1")).hasText("Sun & Moon");
+    look(page, "start");
+
+    page.evaluate(SCANNER, "https://example.org/<b>\u00fc?" + "x".repeat(3000));
+    assertThat(door.answer()).startsWith("Unknown code");
+    look(page, "no-ticket");
+    page.evaluate(SCANNER, sell("Saturday ticket"));
+    assertThat(door.answer())
+        .startsWith("Wrong place | Not valid for Sun & Moon | Saturday ticket");
+    door.next();
+    String typed = sell("Sunday ticket").toLowerCase(Locale.ROOT).replaceAll("....", "$0-");
+    assertThat(door.type(typed + "x")).startsWith("Unknown code");
+    assertThat(door.type(typed)).startsWith("Admitted");
+  }
+}
