@@ -76,11 +76,11 @@ test('A product without pools is a place, and a pool without products is none', 
 });
 
 test('Any other pool or product leads to the places of its tickets', () => {
-  const [uses, ...pools] = run({pass: false});
+  const [uses, ...pools] = run({});
   const products = selling(uses);
   const places = placesOf(products, pools);
-  assert.deepEqual(['Sat', 'Sat public', 'Sat guest', 'Run', 'Mon'].map((name) => placesFor(name, products, places).map((place) => place.name)),
-    [['Sat'], ['Sat'], ['Sat'], DAYS, []]);
+  assert.deepEqual(['Sat', 'Sat public', 'Sat guest', 'Pass', 'Run', 'Mon'].map((name) => placesFor(name, products, places).map((place) => place.name)),
+    [['Sat'], ['Sat'], ['Sat'], DAYS, DAYS, []]);
 });
 
 test('The link to a door carries any name', () => {

@@ -90,7 +90,11 @@ export function placesOf(products, pools) {
 export function placesFor(name, products, places) {
   const own = places.filter((place) => place.name === name);
   const sold = new Set(products.filter((product) => product.name === name || product.uses?.some((use) => use.name === name)).map((product) => product.name));
-  return own.length > 0 ? own : places.filter((place) => place.products.some((product) => sold.has(product)));
+  const shared = (/** @type {Place} */ place) => place.products.filter((product) => sold.has(product)).length;
+  const some = places.filter((place) => shared(place) > 0);
+  // A share belongs to the evening that has all its products, not to the other evenings of a pass.
+  const all = some.filter((place) => shared(place) === sold.size);
+  return [own, all].find((found) => found.length > 0) ?? some;
 }
 
 /**

@@ -15,6 +15,16 @@ const PAUSE_MS = 3000;
 const MAX_SHOWN = 12;
 const MAX_NAMED = 3;
 
+/** @type {unknown[]} */
+let shown = [];
+const Page = () => h('main', {class: 'chooser'}, ...shown);
+
+/** @type {(title: string, ...content: unknown[]) => void} */
+function show(title, ...content) {
+  shown = [h('h1', {}, title), ...content];
+  draw(Page);
+}
+
 /**
  * @param {string} path
  * @param {Record<string, string>} [query]
@@ -59,8 +69,6 @@ function option({name, kind, closes_at, products}) {
  * @param {() => void} accept opens the door for that name
  */
 export async function choose(at, accept) {
-  /** @type {(title: string, ...content: unknown[]) => void} */
-  const show = (title, ...content) => draw(() => h('main', {class: 'chooser'}, h('h1', {}, title), ...content));
   show('Door', h('p', {role: 'status'}, 'Reading the places…'));
   /** @type {import('./choice.js').Choice} */
   let choice;

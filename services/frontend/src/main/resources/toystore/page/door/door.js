@@ -80,12 +80,14 @@ function open(at) {
   const saved = `toystore.door ${at}`;
   const gate = new Gate(at, {post, newKey, storeNow, changed, save: (state) => remember(saved, JSON.stringify(state))});
   const door = {at, gate, camera: new Camera((text) => gate.see(text, performance.now()), changed)};
+  // With a new function for each drawing, Preact would replace all elements, and lose what staff are typing.
+  const Page = () => Screen(door);
   /** @type {{word?: string, skipped?: boolean}} */
   let shown = {};
 
   function changed() {
     const {answer, skipped} = gate;
-    draw(() => Screen(door));
+    draw(Page);
     if (answer && answer.word !== shown.word) {
       signal(answer.tone);
       // This also closes the keyboard of a phone.

@@ -200,12 +200,14 @@ class DoorPageTest {
     look(page, "camera");
     camera.clear();
     first.press("Stop the camera");
+    page.locator("#code").fill("half a code");
 
     DoorPage second = DoorPage.open(browser, camera, url(2, "/door?at=Friday"), south);
     assertThat(second.scan(family))
         .containsPattern("^Already in \\| Admitted .*\\d\\d:\\d\\d at door-north");
     assertThat(second.scan(sell("Pass"))).startsWith("Admitted | 1 person | Pass");
     first.awaitCount("5 people in, with 2 tickets");
+    assertThat(page.locator("#code")).hasValue("half a code");
 
     assertThat(first.undo()).startsWith("Undone | This ticket can get in again | Friday family");
     second.awaitCount("1 person in");
