@@ -45,14 +45,15 @@ export function Receipts({pending}) {
 function Bought(receipt) {
   const {lines, total, time, origin, attempts, ms, replayed} = receipt;
   const first = lines[0].order_number;
-  const refunded = lines.reduce((sum, line) => sum + (line.cancelled ?? 0) * (line.unit_price ?? 0), 0);
+  // A refund can have any amount, which only a seller may read.
+  const refunded = lines.some((line) => line.cancelled);
   return [
     h('div', {class: 'line'},
       h('strong', {}, lines.length === 1 ? `Order ${first}` : `Orders ${first} to ${lines.at(-1)?.order_number}`),
       h('time', {class: 'note number', dateTime: new Date(time).toISOString()}, dateAndTime(time))),
     lines.map(BoughtLine),
-    lines.length > 1 && h('div', {class: 'line total'}, refunded ? 'Total after refunds' : 'Total',
-      h('span', {class: 'number'}, price(Math.max(0, Number(total) - refunded)))),
+    lines.length > 1 && h('div', {class: 'line total'}, refunded ? 'Total before refunds' : 'Total',
+      h('span', {class: 'number'}, price(Number(total)))),
     attempts && h('dl', {class: 'facts'},
       origin?.leader && [h('dt', {}, 'placed by'), h('dd', {}, origin.leader)],
       origin?.log_index && [h('dt', {}, 'log index'), h('dd', {class: 'number'}, origin.log_index)],
@@ -66,11 +67,10 @@ function Bought(receipt) {
 /** @param {Line} line */
 function BoughtLine(line) {
   const {name, quantity: bought, unit_price: each, cancelled = 0} = line;
-  /** @type {(sign: string, units: number) => unknown} */
-  const amount = (sign, units) => each !== undefined && h('span', {class: 'number'}, sign + price(each * units));
+  const amount = each !== undefined && h('span', {class: 'number'}, price(each * bought));
   return [
-    h('div', {class: 'line', 'data-refunded': cancelled === bought}, `${quantity(bought)} × ${name}`, amount('', bought)),
-    cancelled > 0 && h('div', {class: 'line refund'}, refund(line), amount('−', cancelled)),
+    h('div', {class: 'line', 'data-refunded': cancelled === bought}, `${quantity(bought)} × ${name}`, amount),
+    cancelled > 0 && h('div', {class: 'line refund'}, refund(line)),
   ];
 }
 

@@ -1,4 +1,4 @@
-// Reads the public API, and notices when the store no longer accepts the user's sign-in.
+// Calls the public API, and notices when the store no longer accepts the user's sign-in.
 
 import {ask} from '../requests.js';
 
@@ -16,12 +16,20 @@ import {ask} from '../requests.js';
  * @typedef {{id: string, state: string, customer?: string, reference?: string, expires_in?: number, ahead?: number,
  *     total: string, lines: Line[]}} Checkout
  * @typedef {{day?: string, name: string, sold: number, cancelled: number, revenue: string, refunded: string, net: string}} Row
- * @typedef {{message?: string, reason?: string, remaining?: number, requested?: string, first_day?: string, last_day?: string}} Details
+ * @typedef {{quantity: number, remaining: number, restock: boolean, amount: string, pay_back: boolean, units?: number[], reason?: string,
+ *     once?: string, time?: string, by?: string}} Refund
+ * @typedef {{code: string, order_number: number, unit: number, name: string, state: string, admissions: {at: string, time: string, by?: string}[]}} Ticket
+ * @typedef {{message?: string, reason?: string, remaining?: number, remaining_amount?: string, total?: string, ticket?: Ticket, requested?: string,
+ *     first_day?: string, last_day?: string}} Details
  * @typedef {Record<string, string | string[] | number | undefined>} Query
  */
 
 /** Inside a JSON text, a quote has a backslash before it. So this finds only the store's own fields. */
-const MONEY = /"(price|unit_price|total|revenue|refunded|net)":(-?[\d.]+)/g;
+const MONEY = /"(price|unit_price|total|revenue|refunded|net|amount|remaining_amount)":(-?[\d.]+)/g;
+const SENT_MONEY = /"(amount|expected_total)":"([\d.]+)"/g;
+const LONGEST_PAGE = 1000;
+/** A browser has six connections to a front end, and the page needs some of them. */
+const AT_ONCE = 4;
 /** A report over many orders can take longer than other requests. */
 const MAX_WAIT_MS = 60_000;
 
@@ -57,7 +65,7 @@ export function queryOf(query) {
  * @return {Promise<{data: any, next: string | undefined}>} `next` is the parameter `after` of the next page
  * @throws {Failure}
  */
-export async function request(path, options = {}) {
+async function request(path, options = {}) {
   let response;
   let body;
   try {
@@ -90,6 +98,55 @@ export const readPage = (path, query = {}) =>
  * @param {Query} [query]
  */
 export const read = async (path, query) => (await readPage(path, query)).data;
+
+/**
+ * @param {string} path
+ * @param {Query} query
+ * @return {Promise<any[]>} all pages of a list
+ */
+export async function readAll(path, query = {}) {
+  const items = [];
+  let page;
+  do {
+    page = await readPage(path, {limit: LONGEST_PAGE, ...query, after: page?.next ?? query.after});
+    items.push(...page.data);
+  } while (page.next !== undefined);
+  return items;
+}
+
+/**
+ * @param {string} path
+ * @param {unknown} body its `amount` and `expected_total` are texts, and become numbers without any rounding
+ * @param {string} key
+ */
+export const post = async (path, body, key) => (await request(path, {
+  method: 'POST', headers: {'Content-Type': 'application/json', 'Idempotency-Key': key}, body: JSON.stringify(body).replace(SENT_MONEY, '"$1":$2'),
+})).data;
+
+/**
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => Promise<unknown>} act after its first error, no further item begins
+ */
+export async function forEach(items, act) {
+  const left = items.toReversed();
+  const workers = await Promise.allSettled(Array.from({length: AT_ONCE}, async () => {
+    try {
+      while (left.length > 0) {
+        await act(/** @type {T} */ (left.pop()));
+      }
+    } finally {
+      left.length = 0;
+    }
+  }));
+  const failed = workers.find((worker) => worker.status === 'rejected');
+  if (failed) {
+    throw failed.reason;
+  }
+}
+
+/** @param {unknown} error is tested for the answer to a new kind of request during a rolling upgrade, which only its message tells from a busy store */
+export const isNotUpgraded = (error) => error instanceof Failure && error.status === 503 && error.message.includes('needs all replicas upgraded');
 
 /**
  * @param {number[]} statuses

@@ -1,4 +1,4 @@
-// The door list: who has how many units, without the refunded ones.
+// The door list: which tickets of each order are valid.
 
 import {Button} from '../controls.js';
 import {h} from '../elements.js';
@@ -6,13 +6,19 @@ import {counted, dateAndTime, quantity} from '../format.js';
 import {matcher, orderNumberIn} from '../search.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {localTime} from './dates.js';
+import {doorLinks} from './doors.js';
 import {isWhole, readGuests} from './guests.js';
 import {live, liveAt, ONCE} from './live.js';
-import {actionLink, empty, loaded, orderLink, paged, searchField, table, Title, userText} from './parts.js';
+import {actionLink, Choice, empty, loaded, orderLink, paged, progress, searchField, table, Title, userText} from './parts.js';
+import {inWords, unpacked} from './units.js';
 import {isPrinting, kept, linkTo, MAX_PRINTED, show} from './view.js';
 
 const PAGE = 50;
 const CHOICES = 12;
+/** An order with up to this many tickets gets a box to tick for each. */
+const MAX_BOXES = 20;
+
+const alphabet = new Intl.Collator('en', {numeric: true});
 
 /** @typedef {import('./guests.js').GuestList} GuestList */
 
@@ -41,38 +47,46 @@ function Chooser() {
  * @param {import('./csv.js').Form} form
  */
 const save = (name, {guests, gap, timeMs}, form) => saveCsv(`door list ${name} ${localTime(timeMs)}${gap ? ' incomplete' : ''}`, [
-  ['customer', 'reference', 'order', 'product', 'units'],
-  ...guests.map((guest) => [guest.customer, guest.reference, guest.number, guest.name, guest.units]),
-  ...gap ? [[gap, undefined, undefined, undefined, undefined]] : [],
+  ['customer', 'reference', 'order', 'product', 'units', 'tickets'],
+  ...guests.map((guest) => [guest.customer, guest.reference, guest.number, guest.name, guest.units, inWords(guest.tickets)]),
+  ...gap ? [[gap, undefined, undefined, undefined, undefined, undefined]] : [],
 ], form);
 
+/** @param {import('./guests.js').Guest} guest */
+const boxes = ({units, tickets}) => (units > MAX_BOXES ? inWords(tickets) : unpacked(tickets).map((unit) => [h('span', {class: 'unit'}, unit), ' ']));
+
 /** @param {{list: GuestList}} props */
-function Guests({list: {guests, units, timeMs, gap}}) {
+function Guests({list: {guests: inOrder, units, timeMs, gap}}) {
+  const sorting = kept('sorting', () => ({byCustomer: false}));
+  const guests = sorting.byCustomer ? kept(`sorted ${timeMs}`, () => inOrder.toSorted((a, b) => alphabet.compare(a.customer ?? '', b.customer ?? ''))) : inOrder;
   const filter = kept('filter', () => ({typed: '', search: ''}));
   const {search} = filter;
   const [matches, order] = [matcher(search), orderNumberIn(search)];
-  const found = !search || isPrinting() ? guests : kept(`found ${timeMs} ${search}`, () => guests.filter(({customer, reference, number, name}) =>
+  const found = !search || isPrinting() ? guests : kept(`found ${timeMs} ${sorting.byCustomer} ${search}`, () => guests.filter(({customer, reference, number, name}) =>
     String(number) === order || matches([customer, reference, number, name].join(' '))));
   const [rows, pager] = paged('the door list', found, PAGE);
   return h('section', {class: 'card door', 'aria-label': 'Guests'},
     h('div', {class: 'panel-head'},
       h('p', {role: 'status'}, h('strong', {}, `${counted(units, 'unit')} in ${counted(guests.length, 'order')}`), `, as of ${dateAndTime(timeMs)}`),
+      // Sorting a list that is too long for paper would stop the page for seconds.
+      guests.length > 1 && guests.length <= MAX_PRINTED
+        && h(Choice, {label: 'Sort by customer', checked: sorting.byCustomer, onChange: () => Object.assign(sorting, {byCustomer: !sorting.byCustomer}) && show()}),
       guests.length > 0 && searchField('Find in this list', filter)),
     gap && h('p', {class: 'caution'}, gap),
-    guests.length > MAX_PRINTED && h('p', {class: 'note'}, `More than ${quantity(MAX_PRINTED)} orders are not sorted by customer, and can be saved but not printed.`),
+    guests.length > MAX_PRINTED && h('p', {class: 'note'}, `More than ${quantity(MAX_PRINTED)} orders can be saved, but not sorted or printed.`),
     found.length > 0 ? table('Door list', [
+      {title: 'Order', cell: (guest) => orderLink(guest.number)},
+      {title: 'Tickets', cell: boxes},
+      {title: 'Product', cell: (guest) => userText(guest.name)},
       {title: 'Customer', cell: (guest) => userText(guest.customer) ?? '–'},
       {title: 'Reference', cell: (guest) => userText(guest.reference) ?? '–'},
-      {title: 'Order', cell: (guest) => orderLink(guest.number)},
-      {title: 'Product', cell: (guest) => userText(guest.name)},
       {title: 'Units', number: true, cell: (guest) => quantity(guest.units)},
     ], rows) : empty(guests.length === 0 ? 'Nobody is on this list.' : `Nobody on this list matches “${filter.search}”.`),
     pager);
 }
 
 /** @param {GuestList} list */
-const progress = ({first, after, last}) => h('div', {class: 'card', 'data-loading': true},
-  h('label', {for: 'progress'}, `Looking through ${counted(last - first + 1, 'order')}…`), h('progress', {id: 'progress', value: after - first + 1, max: last - first + 1}));
+const looking = ({first, after, last}) => progress(`Looking through ${counted(last - first + 1, 'order')}…`, after - first + 1, last - first + 1);
 
 /** @param {import('./office.js').ViewProps} props */
 export function Door({query: {product, pool, all}}) {
@@ -90,10 +104,11 @@ export function Door({query: {product, pool, all}}) {
   };
   return [
     h(Title, {title: ['Door list: ', userText(name)], note: 'Refunded units are left out.'},
+      !all && doorLinks(name),
       h(Button, {class: 'quiet', onPress: update}, 'Update'),
       csvButtons((form) => whole && save(name, whole, form), !whole),
       h(Button, {disabled: !whole || whole.guests.length > MAX_PRINTED, onPress: () => print()}, 'Print')),
-    loaded(reading, (list) => (whole ? h(Guests, {list}) : progress(list)), {
+    loaded(reading, (list) => (whole ? h(Guests, {list}) : looking(list)), {
       404: `There is no ${pool ? 'pool' : 'product'} with this name.`, 410: 'Orders were archived while the list was read. Please choose Update.',
     }),
   ];

@@ -8,6 +8,7 @@ import {momentsAt, offsetName, ZONE_PHRASE} from '../zone.js';
 import {whyMissing} from './item.js';
 import {readItem} from './items.js';
 import {live, liveAt, ONCE} from './live.js';
+import {AMOUNT} from './money.js';
 import {actionLink, Choice, empty, Field, loaded, REASON, Submit, Title, userText} from './parts.js';
 import {saving} from './save.js';
 import {differing, settingsOf, valuesOf, WORDS} from './settings.js';
@@ -26,7 +27,7 @@ const MAX_PACE = 1_000_000;
  */
 
 /** @type {(legend: string, note: string, ...fields: unknown[]) => unknown} */
-const group = (legend, note, ...fields) => h('fieldset', {}, h('legend', {}, legend), note && h('p', {class: 'note'}, note), h('div', {class: 'fields'}, ...fields));
+export const group = (legend, note, ...fields) => h('fieldset', {}, h('legend', {}, legend), note && h('p', {class: 'note'}, note), h('div', {class: 'fields'}, ...fields));
 
 /** @param {Values} first */
 function poolFields(first) {
@@ -47,7 +48,7 @@ function poolFields(first) {
  *
  * @param {{label: string, name: string, hint?: string, first: Values, typed: Values}} props
  */
-function TimeField({label, name, hint, first, typed}) {
+export function TimeField({label, name, hint, first, typed}) {
   const moments = momentsAt(typed[name]);
   const options = moments.map((ms, i) => [String(ms), `${i ? 'After' : 'Before'} they go back (${offsetName(ms)})`]);
   return h('div', {class: 'time'},
@@ -96,8 +97,8 @@ function form(props, item) {
     (!item || isProduct) && group(isProduct ? 'Product' : 'Pool', '',
       !item && h(Field, {label: 'Name', name: 'name', required: true, pattern: '(?=.*\\S).{1,64}', title: '1 to 64 characters', hint: 'It cannot be changed later.'}),
       isProduct && h(Field, {
-        label: CURRENCY ? `Price in ${CURRENCY}` : 'Price', name: 'price', required: true, inputMode: 'decimal', defaultValue: first.price,
-        pattern: ' *\\d{1,8}([.,]\\d{1,2})? *', title: 'A price such as 39.50', hint: item ? 'Reservations keep their price.' : 'Such as 39.50',
+        label: CURRENCY ? `Price in ${CURRENCY}` : 'Price', name: 'price', required: true, defaultValue: first.price,
+        ...AMOUNT, title: 'A price such as 39.50', hint: item ? 'Reservations keep their price.' : 'Such as 39.50',
       })),
     group('Stock', item ? `${item.uses?.length ? 'Apart from its pools, it' : 'It'} has ${quantity(item.own_quantity ?? item.quantity)} free. Sales go on while you type, and no change takes sold or reserved units.` : '',
       item ? [
@@ -121,7 +122,7 @@ function form(props, item) {
   question];
 }
 
-const NOT_ALLOWED = 'To add or change products and pools, you need a sign-in with the role “operate”.';
+export const NOT_ALLOWED = 'To add or change products and pools, you need a sign-in with the role “operate”.';
 
 /** @param {Props} props */
 export const Add = (props) => [h(Title, {title: `Add a ${props.kind}`}), props.mayChange ? form(props, undefined) : empty(NOT_ALLOWED)];

@@ -1,13 +1,16 @@
-// Finds checkouts and orders with one field. Without a search, it shows the newest orders.
+// Finds checkouts, orders and tickets with one field. Without a search, it shows the newest orders.
 
 import {h} from '../elements.js';
 import {countdown, counted, quantity} from '../format.js';
 import {orderNumberIn} from '../search.js';
-import {ignoring, read, readOrders, readPage, unitsLeft} from './api.js';
+import {Failure, ignoring, isNotUpgraded, read, readOrders, readPage, unitsLeft} from './api.js';
+import {paymentOf} from './counter.js';
 import {moment} from './dates.js';
 import {live} from './live.js';
 import {money, worth} from './money.js';
 import {badge, empty, facts, Field, loaded, orderLink, storePager, Submit, table, Title, userText} from './parts.js';
+import {admissionsOf, ticketState} from './tickets.js';
+import {codeIn} from './units.js';
 import {kept, linkTo} from './view.js';
 
 const NEWEST = 20;
@@ -32,7 +35,7 @@ const orderTable = (orders) => table('Orders', [
   {title: 'Customer', cell: (order) => userText(order.customer) ?? '–'},
   {title: 'Time', cell: (order) => moment(order.placed_at)},
   {title: 'Units left', number: true, cell: (order) => `${quantity(unitsLeft(order))} of ${quantity(order.quantity)}`},
-  {title: 'Paid', number: true, cell: (order) => worth(order.quantity, order.unit_price)},
+  {title: 'Before refunds', number: true, cell: (order) => (paymentOf(order) === 'free' ? 'Free' : worth(order.quantity, order.unit_price))},
 ], orders, (order) => order.number);
 
 /** @param {Checkout} checkout */
@@ -49,7 +52,7 @@ function stateOf({state, expires_in: seconds, ahead}) {
 const cards = ({checkouts, refunded, lines}) => checkouts.map((checkout) => h('article', {class: 'checkout', key: checkout.id},
   facts([
     ['Status', stateOf(checkout)], ['Customer', userText(checkout.customer)], ['Reference', userText(checkout.reference)],
-    ['Total', money(checkout.total)], ['Checkout', h('a', {class: 'id', href: linkTo('orders', {find: checkout.id})}, checkout.id)],
+    ['Total before refunds', money(checkout.total)], ['Checkout', h('a', {class: 'id', href: linkTo('orders', {find: checkout.id})}, checkout.id)],
   ]),
   table('Lines', [
     {title: 'Product', cell: (line) => userText(line.name)},
@@ -113,11 +116,35 @@ function byNumber(number) {
   return {title: 'Order with this number', result, count: result.data?.length ?? 0, content: () => loaded(result, orderTable, {410: 'This order is archived.'})};
 }
 
+/**
+ * @param {string} code
+ * @return {Search}
+ */
+function byCode(code) {
+  const result = live(`ticket ${code}`, () => read(`/tickets/${code}`).then((ticket) => [ticket], (error) => {
+    if (error instanceof Failure && (error.details.ticket || error.status === 404 || isNotUpgraded(error))) {
+      return error.details.ticket ? [{...error.details.ticket, replaced: true}] : [];
+    }
+    throw error;
+  }));
+  /** @param {(import('./api.js').Ticket & {replaced?: boolean})[]} tickets */
+  const present = (tickets) => table('Tickets', [
+    {title: 'Order', cell: (ticket) => orderLink(ticket.order_number)},
+    {title: 'Ticket', cell: (ticket) => ticket.unit},
+    {title: 'Product', cell: (ticket) => userText(ticket.name)},
+    {title: 'Status', cell: (ticket) => (ticket.replaced ? badge('late', 'This code was replaced') : ticketState(ticket))},
+    {title: 'Admissions', cell: admissionsOf},
+  ], tickets);
+  return {title: 'Ticket with this code', result, count: result.data?.length ?? 0, content: () => loaded(result, present, {410: 'The order of this ticket is archived.'})};
+}
+
 /** @param {string} typed */
 function results(typed) {
   const text = typed.trim();
   const number = orderNumberIn(text);
+  const code = codeIn(text);
   const searches = [
+    ...code ? [byCode(code)] : [],
     ...number ? [byNumber(number)] : [],
     ...CHECKOUT_ID.test(text) ? [byId(text.toLowerCase())] : [],
     // Blanks at the ends usually come from copying, but they can be a part of the text.
@@ -138,7 +165,7 @@ function results(typed) {
 export const Find = ({query: {find = ''}}) => [
   h(Title, {title: 'Orders'}),
   h('form', {class: 'inline', role: 'search'},
-    h(Field, {label: 'Customer, reference, order number or checkout id', name: 'find', type: 'search', maxLength: 256, autocapitalize: 'off', defaultValue: find}),
+    h(Field, {label: 'Ticket code, order number, customer, reference or checkout id', name: 'find', type: 'search', maxLength: 256, autocapitalize: 'off', defaultValue: find}),
     h(Submit, {onValues: (/** @type {import('./parts.js').Values} */ values) => location.assign(linkTo('orders', values))}, 'Find')),
   find.trim() ? results(find) : h('section', {class: 'card', 'aria-labelledby': 'newest'},
     h('h2', {id: 'newest'}, 'Newest orders'),

@@ -1,13 +1,12 @@
 // Reads the orders for a door list, step by step.
 
-import {Failure, ignoring, newestOrder, oldestOrder, read, readPage, unitsLeft} from './api.js';
+import {readRefunds} from './account.js';
+import {Failure, forEach, ignoring, isNotUpgraded, newestOrder, oldestOrder, read, readAll, readPage, unitsLeft} from './api.js';
 import {moment, now} from './dates.js';
-import {MAX_PRINTED} from './view.js';
-
-const alphabet = new Intl.Collator('en', {numeric: true});
+import {packed} from './units.js';
 
 /**
- * @typedef {{number: number, name: string, units: number, customer?: string, reference?: string}} Guest
+ * @typedef {{number: number, name: string, units: number, tickets: string, customer?: string, reference?: string}} Guest `tickets` is such as 1-3,5
  * @typedef {object} GuestList
  * @property {Guest[]} guests
  * @property {number} units
@@ -22,7 +21,7 @@ const alphabet = new Intl.Collator('en', {numeric: true});
  * @param {import('./api.js').Query} filter
  * @return {Promise<GuestList>}
  */
-async function begin(filter) {
+export async function beginList(filter) {
   // An unknown name would give an empty list that looks right. A retired one still has its guests.
   for (const kind of Object.keys(filter).filter((name) => filter[name])) {
     await read(`/${kind}s/${encodeURIComponent(String(filter[kind]))}`).catch(ignoring(410));
@@ -43,6 +42,30 @@ async function begin(filter) {
   return {...list, last: -1, gap: archived ? 'This list may be incomplete: all orders are archived, and not in it.' : undefined};
 }
 
+/**
+ * @param {import('./api.js').Order} order
+ * @return {Promise<number[] | undefined>} its valid tickets, unless these are simply the first ones
+ */
+async function readValid({number, quantity, cancelled}) {
+  if (!cancelled) {
+    return undefined;
+  }
+  try {
+    const refunds = await readRefunds(number);
+    if (refunds.some((refund) => refund.quantity > 0 && !refund.units)) {
+      return (await readAll(`/orders/${number}/tickets`)).filter(({state}) => state === 'valid').map(({unit}) => unit);
+    }
+    const gone = new Set(refunds.flatMap(({units = []}) => units));
+    return Array.from({length: quantity}, (_, i) => i + 1).filter((unit) => !gone.has(unit));
+  } catch (error) {
+    // Until the upgrade, each cancellation takes the highest numbers.
+    if (isNotUpgraded(error)) {
+      return undefined;
+    }
+    throw error;
+  }
+}
+
 /** @param {GuestList} list */
 export const isWhole = ({after, last}) => after >= last;
 
@@ -52,22 +75,24 @@ export const isWhole = ({after, last}) => after >= last;
  * @return {Promise<GuestList>} the list after one more step
  */
 export async function readGuests(filter, before) {
-  const list = before ?? await begin(filter);
+  const list = before ?? await beginList(filter);
   if (isWhole(list)) {
     return list;
   }
   const {data, next} = await readPage('/reports/orders', {...filter, after: list.after});
-  for (const order of /** @type {import('./api.js').Order[]} */ (data)) {
+  const orders = /** @type {import('./api.js').Order[]} */ (data).filter((order) => order.number <= list.last && unitsLeft(order) > 0);
+  /** @type {Map<number, number[] | undefined>} */
+  const valid = new Map();
+  await forEach(orders, async (order) => valid.set(order.number, await readValid(order)));
+  for (const order of orders) {
     const {number, name, customer, reference} = order;
-    if (number <= list.last && unitsLeft(order) > 0) {
-      list.guests.push({number, name, units: unitsLeft(order), customer, reference});
-      list.units += unitsLeft(order);
+    const chosen = valid.get(number);
+    const units = chosen?.length ?? unitsLeft(order);
+    if (units > 0) {
+      list.guests.push({number, name, units, tickets: chosen ? packed(chosen) : units > 1 ? `1-${units}` : '1', customer, reference});
+      list.units += units;
     }
   }
   list.after = next === undefined ? list.last : Number(next);
-  // Sorting a list that is too long for paper would stop the page for seconds.
-  if (isWhole(list) && list.guests.length <= MAX_PRINTED) {
-    list.guests.sort((a, b) => alphabet.compare(a.customer ?? '', b.customer ?? ''));
-  }
   return list;
 }

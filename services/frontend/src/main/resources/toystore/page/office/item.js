@@ -5,6 +5,7 @@ import {h} from '../elements.js';
 import {counted, quantity, saleTime} from '../format.js';
 import {ZONE} from '../zone.js';
 import {dayName} from './dates.js';
+import {doorLinks} from './doors.js';
 import {obstacles} from './effects.js';
 import {readItem, readPools} from './items.js';
 import {live} from './live.js';
@@ -92,7 +93,9 @@ export function Item({kind, query: {name = ''}, mayChange}) {
   return [
     h(Title, {title: userText(name), note: kind === 'pool' ? 'A pool: places that products share' : 'A product'},
       actionLink(linkTo('door', {[kind]: name}), 'Door list'),
-      mayChange && found && actionLink(linkTo(`change-${kind}`, {name}), 'Change')),
+      found && doorLinks(name),
+      mayChange && found && actionLink(linkTo(`change-${kind}`, {name}), 'Change'),
+      kind === 'pool' && actionLink(linkTo('call-off', {pool: name}), 'Call off')),
     content,
   ];
 }

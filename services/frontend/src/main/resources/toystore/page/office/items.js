@@ -54,7 +54,7 @@ export async function readPools(products, known = []) {
  * @param {import('./api.js').Query} query
  * @return {Promise<List>}
  */
-async function readList(path, query) {
+export async function readList(path, query) {
   // One more row shows whether a page follows.
   const all = await read(path, {...query, limit: PAGE + 1});
   return {rows: all.slice(0, PAGE), next: all.length > PAGE ? all[PAGE - 1].name : undefined};

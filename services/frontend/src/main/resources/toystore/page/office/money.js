@@ -2,6 +2,18 @@
 
 import {inCurrency} from '../currency.js';
 
+/** The attributes of a field for money. */
+export const AMOUNT = {inputMode: 'decimal', pattern: ' *\\d{1,8}([.,]\\d{1,2})? *', title: 'An amount such as 39.50'};
+
+/** @param {string} typed */
+export const isAmount = (typed) => new RegExp(`^${AMOUNT.pattern}$`).test(typed);
+
+/** @param {bigint[]} amounts */
+export const sum = (amounts) => amounts.reduce((all, amount) => all + amount, 0n);
+
+/** @type {(a: bigint, b: bigint) => bigint} */
+export const least = (a, b) => (a < b ? a : b);
+
 /** @param {string} text such as 39.50, 39,5 or -4 */
 export function cents(text) {
   const [whole, fraction = ''] = text.trim().split(/[.,]/);

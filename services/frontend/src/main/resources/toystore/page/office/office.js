@@ -2,15 +2,20 @@
 
 import {h, PageHead} from '../elements.js';
 import {isSignedOut} from './api.js';
+import {CallOff} from './call-off.js';
 import {Door} from './door.js';
 import {Add, Change} from './edit.js';
+import {AddEvent} from './event.js';
+import {ExchangeView, NewExchange} from './exchange.js';
 import {Find} from './find.js';
 import {Item} from './item.js';
 import {beginDrawing, isLagging, isOffline, liveAt} from './live.js';
 import {OrderView} from './order.js';
 import {Overview} from './overview.js';
+import {Reprint} from './paper.js';
 import {empty, loaded, Title, userText} from './parts.js';
 import {Report} from './report.js';
+import {Sale, Sell} from './sell.js';
 import {linkTo, route, start} from './view.js';
 import {isWriting, Outcome, resume} from './writes.js';
 
@@ -18,13 +23,20 @@ const ACCESS_PAUSE_MS = 15_000;
 
 /** @typedef {{query: Record<string, string | undefined>, user: import('./api.js').Access, mayChange: boolean}} ViewProps */
 
-const TABS = [['', 'Overview'], ['orders', 'Orders'], ['door', 'Door list'], ['report', 'Report']];
+const TABS = [['', 'Overview'], ['sell', 'Sell'], ['orders', 'Orders'], ['door', 'Door list'], ['report', 'Report']];
 
 /** @type {Map<string, {View: (props: any) => unknown, tab: string, kind?: string}>} */
 const VIEWS = new Map([
   ['', {View: Overview, tab: ''}],
+  ['add-event', {View: AddEvent, tab: ''}],
+  ['call-off', {View: CallOff, tab: ''}],
+  ['sell', {View: Sell, tab: 'sell'}],
+  ['sale', {View: Sale, tab: 'sell'}],
   ['orders', {View: Find, tab: 'orders'}],
   ['order', {View: OrderView, tab: 'orders'}],
+  ['tickets', {View: Reprint, tab: 'orders'}],
+  ['new-exchange', {View: NewExchange, tab: 'orders'}],
+  ['exchange', {View: ExchangeView, tab: 'orders'}],
   ['door', {View: Door, tab: 'door'}],
   ['report', {View: Report, tab: 'report'}],
 ]);

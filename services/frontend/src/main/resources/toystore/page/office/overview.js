@@ -9,6 +9,7 @@ import {money} from './money.js';
 import {actionLink, loaded, searchField, tiles, Title} from './parts.js';
 import {liveLists, poolTable, productTable} from './stock.js';
 import {liveTakings, NOTHING} from './takings.js';
+import {Unfinished} from './unfinished.js';
 import {linkTo} from './view.js';
 
 /** Older sums say when they were counted. */
@@ -40,7 +41,8 @@ export function Overview({mayChange}) {
   const lists = liveLists({search});
   return [
     h(Title, {title: 'Overview', note: dayZone() === ZONE ? `Days and times are in ${ZONE_PHRASE}.` : `Days are in ${dayZonePhrase()}. Times are in your zone.`},
-      mayChange && [actionLink(linkTo('add-product'), 'Add a product'), actionLink(linkTo('add-pool'), 'Add a pool')]),
+      mayChange && [actionLink(linkTo('add-event'), 'Add an event'), actionLink(linkTo('add-product'), 'Add a product'), actionLink(linkTo('add-pool'), 'Add a pool')]),
+    h(Unfinished),
     h(Takings),
     h(SalesChart),
     h('section', {class: 'card', 'aria-labelledby': 'stock'},
@@ -49,6 +51,6 @@ export function Overview({mayChange}) {
         poolTable(lists, search ? `No pool matches “${search}”.` : 'There are no pools. A pool holds places that several products share, such as those of a hall.'),
         productTable(lists, search ? `No product matches “${search}”.` : 'Nothing is for sale yet.'),
       ]),
-      !mayChange && h('p', {class: 'note'}, 'To add products, or to change prices, stock and times, you need a sign-in with the role “operate”.')),
+      !mayChange && h('p', {class: 'note'}, 'To add events and products, or to change prices, stock and times, you need a sign-in with the role “operate”.')),
   ];
 }

@@ -4,6 +4,7 @@ import {Button} from '../controls.js';
 import {h} from '../elements.js';
 import {quantity, sentence, timeOfDay} from '../format.js';
 import {isValid} from '../numbers.js';
+import {Mistake} from './settings.js';
 import {isPrinting, kept, linkTo, MAX_PRINTED, show} from './view.js';
 
 const TYPING_MS = 250;
@@ -58,6 +59,10 @@ export function loaded({data, failure, readMs}, present, refusals = {}) {
   return h('p', {class: 'caution', role: 'alert'},
     failure.passing ? 'The store is busy or does not answer. This page keeps trying.' : refusals[failure.status] ?? sentence(failure.message));
 }
+
+/** @type {(label: string, value: number, max: number) => unknown} */
+export const progress = (label, value, max) => h('div', {class: 'card', 'data-loading': true},
+  h('label', {for: 'progress'}, label), h('progress', {id: 'progress', value, max: max || 1}));
 
 /** @param {[string, unknown, unknown?][]} figures each has a label, a value, and perhaps a note */
 export const tiles = (figures) => h('dl', {class: 'tiles'}, figures.map(([label, value, note]) =>
@@ -164,6 +169,21 @@ export const Submit = ({onValues, ...button}) => h(Button, {
   onPress: (/** @type {{form: HTMLFormElement}} */ {form}) =>
     isValid(form) && onValues(/** @type {Values} */ (Object.fromEntries(new FormData(form))), form),
 });
+
+/**
+ * Shows a mistake at its field, and throws any other error again.
+ *
+ * @param {HTMLFormElement} form
+ * @param {unknown} error
+ */
+export function pointAt(form, error) {
+  if (!(error instanceof Mistake)) {
+    throw error;
+  }
+  const field = /** @type {HTMLInputElement | null} */ (form.querySelector(`[name=${error.field}]`));
+  field?.setCustomValidity(error.message);
+  field?.reportValidity();
+}
 
 /**
  * A field that searches when the user pauses.

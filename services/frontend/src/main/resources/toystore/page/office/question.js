@@ -2,6 +2,7 @@
 
 import {Button} from '../controls.js';
 import {h} from '../elements.js';
+import {kept, show} from './view.js';
 
 /** @param {HTMLDialogElement | null} dialog */
 function openModally(dialog) {
@@ -23,4 +24,20 @@ export function Question({title, effects, yes, disabled, onYes, onClose}) {
     h('div', {class: 'actions'},
       h('button', {type: 'button', class: 'quiet', autofocus: true, onClick: (/** @type {MouseEvent} */ {detail}) => detail < 2 && closeDialog()}, 'Go back'),
       h(Button, {class: 'danger', onPress: confirm, disabled}, yes))));
+}
+
+/**
+ * @typedef {{title: unknown, effects: unknown[], yes: string, onYes: () => void}} Asked
+ * @param {string} name tells the questions of one view apart
+ * @return {{ask: (asked: Asked) => void, question: unknown}} the view draws `question`, which stays as it was asked
+ */
+export function asking(name) {
+  const state = kept(`question ${name}`, () => /** @type {{asked?: Asked}} */ ({}));
+  const {asked} = state;
+  /** @param {Asked | undefined} next */
+  const ask = (next) => {
+    state.asked = next;
+    show();
+  };
+  return {ask, question: asked && h(Question, {...asked, onClose: () => state.asked === asked && ask(undefined)})};
 }

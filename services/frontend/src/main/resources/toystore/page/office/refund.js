@@ -1,68 +1,98 @@
-// Refunds units of an order, after a confirmation that says what will happen.
+// Refunds tickets or an amount, after a confirmation that says what will happen.
 
 import {h} from '../elements.js';
 import {counted, quantity} from '../format.js';
 import {wholeNumber} from '../numbers.js';
-import {unitsLeft} from './api.js';
-import {worth} from './money.js';
-import {Choice, empty, Field, REASON, Submit, userText} from './parts.js';
+import {amountLeft, cancelledUnits, ticketsLeft} from './account.js';
+import {allowsAmounts, liveOptions, whyNot} from './amounts.js';
+import {paymentOf} from './counter.js';
+import {AMOUNT, money} from './money.js';
+import {Choice, empty, Field, loaded, pointAt, Submit, userText} from './parts.js';
 import {Question} from './question.js';
+import {wishIn} from './refund-plan.js';
+import {ticked} from './tickets.js';
+import {ticketsNamed} from './units.js';
 import {kept, show} from './view.js';
 import {isWriting, write} from './writes.js';
 
+/** The journal keeps a reason for ever, so nobody may type a name into it. */
+const REASONS = ['returned', 'sold by mistake', 'event changed', 'complaint', 'damaged', 'other'];
+
 /**
- * @typedef {{quantity: number, restock: boolean, reason: string | undefined}} Wish
- * @typedef {{order: import('./api.js').Order, user: import('./api.js').Access}} Props
+ * @typedef {import('./refund-plan.js').Wish} Wish
+ * @typedef {{account: import('./account.js').Account, user: import('./api.js').Access}} Props
  */
 
+export const usedChoice = () => h(Choice, {name: 'used', label: 'Also if a ticket was used', hint: 'Otherwise the store refuses a ticket that was ever admitted.'});
+
 /** @param {Props & {wish: Wish, form: HTMLFormElement, close: () => void}} props */
-function Confirmation({order, user, wish, form, close}) {
-  const units = counted(wish.quantity, 'unit');
-  const amount = worth(wish.quantity, order.unit_price);
-  const left = unitsLeft(order) - wish.quantity;
+function Confirmation({account, user, wish, form, close}) {
+  const {order} = account;
+  const amount = money(wish.amount);
+  const part = wish.units.length > 0 ? ticketsNamed(wish.units) : wish.quantity > 0 ? counted(wish.quantity, 'unit') : amount;
+  const overtaken = account.refunds.length !== wish.seen;
+  const payment = wish.amount === 0n ? 'There is nothing to pay back.'
+    : wish.payBack ? `Pay back ${amount} with your payment provider, unless your shop does that itself.` : `Hand over ${amount} yourself: the shop pays nothing.`;
   const confirm = async () => {
     const made = await write({
-      path: `/orders/${order.number}/cancellations`, body: wish, order: {number: order.number, placedAt: order.placed_at},
-      what: `the refund of ${units} of order ${order.number}`,
-      done: `The refund of ${units} of order ${order.number} is recorded. Pay back ${amount} with your payment provider, unless your shop does that itself.`,
+      path: `/orders/${order.number}/cancellations`, body: wish.body, order: {number: order.number, placedAt: order.placed_at},
+      what: `the refund of ${part} of order ${order.number}`, done: `The refund of ${part} of order ${order.number} is recorded. ${payment}`,
     }, user);
     if (made) {
       form.reset();
     }
   };
   return h(Question, {
-    title: [`Refund ${units} of `, userText(order.name), '?'],
-    effects: [
-      left < 0 ? 'Another refund came first, so the order no longer has this many units.'
-        : [`Order ${order.number}`, order.customer && [' of ', userText(order.customer)], ` will have ${quantity(left)} of ${counted(order.quantity, 'unit')} left.`],
-      wish.restock ? 'The refunded units go back on sale. If people wait in a queue, they come first.' : 'The refunded units do not go back on sale.',
-      [h('strong', {}, amount), ' counts as refunded. The store moves no money itself: you or your shop must pay it back.'],
+    title: [`Refund ${part} of `, userText(order.name), '?'],
+    effects: overtaken ? ['Another refund of this order came first. Please go back and look at it.'] : [
+      [`Order ${order.number}`, order.customer && [' of ', userText(order.customer)],
+        ` will have ${quantity(ticketsLeft(account) - wish.quantity)} of ${counted(order.quantity, 'unit')} left.`],
+      wish.quantity === 0 ? 'No ticket is cancelled.'
+        : wish.restock ? 'The refunded units go back on sale. If people wait in a queue, they come first.' : 'The refunded units do not go back on sale.',
+      [h('strong', {}, amount), ` counts as refunded. The store moves no money itself. ${payment}`],
       'This cannot be undone.',
     ],
-    yes: `Refund ${amount}`, disabled: left < 0, onYes: confirm, onClose: close,
+    yes: `Refund ${amount}`, disabled: overtaken, onYes: confirm, onClose: close,
   });
 }
 
 /** @param {Props} props */
-export function Refund({order, user}) {
+export function Refund({account, user}) {
   const state = kept('refund', () => /** @type {{asked?: {wish: Wish, form: HTMLFormElement}}} */ ({}));
-  const left = unitsLeft(order);
+  cancelledUnits(account).forEach((unit) => ticked().delete(unit));
+  const [left, units, amounts] = [ticketsLeft(account), [...ticked()], allowsAmounts()];
+  const atCounter = Boolean(paymentOf(account.order));
   /** @param {typeof state.asked} asked */
   const ask = (asked) => {
     state.asked = asked;
     show();
   };
   /** @type {(values: import('./parts.js').Values, form: HTMLFormElement) => void} */
-  const review = ({units, restock, reason}, form) =>
-    ask({form, wish: {quantity: Number(units), restock: restock === 'yes', reason: reason.trim() || undefined}});
+  const review = (values, form) => {
+    try {
+      ask({form, wish: wishIn(values, units, account, amounts)});
+    } catch (error) {
+      pointAt(form, error);
+    }
+  };
+  const form = () => h('form', {class: 'form'},
+    units.length > 0 ? h('p', {}, h('strong', {}, `You have ticked ${ticketsNamed(units)}.`)) : h(Field, {
+      label: 'Units to refund', name: 'units', ...wholeNumber(amounts ? 0 : 1, left), required: true, defaultValue: left > 0 ? '1' : '0',
+      hint: `At most ${quantity(left)}.${account.upgraded ? ' Unused ones go first, unless you tick tickets above.' : ''}${amounts ? ' With 0, you refund only an amount.' : ''}`,
+    }),
+    amounts && h(Field, {label: 'Amount (optional)', name: 'amount', ...AMOUNT, hint: `Leave it empty for the price of these units. At most ${money(amountLeft(account))}.`}),
+    h('fieldset', {}, h('legend', {}, 'Where do the units go?'),
+      h(Choice, {type: 'radio', name: 'restock', value: 'yes', label: 'Back on sale', defaultChecked: true}),
+      h(Choice, {type: 'radio', name: 'restock', value: 'no', label: 'Nowhere: nobody can buy them again'})),
+    amounts && h('fieldset', {}, h('legend', {}, 'Who pays the buyer?'),
+      h(Choice, {type: 'radio', name: 'payer', value: 'shop', label: 'The shop or the payment provider', defaultChecked: !atCounter}),
+      h(Choice, {type: 'radio', name: 'payer', value: 'counter', label: 'I do, at the counter', defaultChecked: atCounter})),
+    h(Field, {label: 'Reason', name: 'reason', options: REASONS.map((reason) => [reason, reason[0].toUpperCase() + reason.slice(1)])}),
+    account.upgraded && usedChoice(),
+    h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: isWriting()}, 'Review the refund')),
+    whyNot('Amounts, refunds at the counter and exchanges'));
   return h('section', {class: 'card refund', tabIndex: -1, 'aria-labelledby': 'refund'},
     h('h2', {id: 'refund'}, 'Refund'),
-    left === 0 ? empty('All units of this order are refunded.') : h('form', {class: 'form'},
-      h(Field, {label: 'Units to refund', name: 'units', ...wholeNumber(1, left), required: true, defaultValue: '1', hint: `At most ${quantity(left)}`}),
-      h('fieldset', {}, h('legend', {}, 'Where do the units go?'),
-        h(Choice, {type: 'radio', name: 'restock', value: 'yes', label: 'Back on sale', defaultChecked: true}),
-        h(Choice, {type: 'radio', name: 'restock', value: 'no', label: 'Nowhere: nobody can buy them again'})),
-      h(Field, {...REASON, hint: 'It is kept for ever, so enter no personal details.'}),
-      h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: isWriting()}, 'Review the refund'))),
-    state.asked && h(Confirmation, {order, user, ...state.asked, close: () => ask(undefined)}));
+    loaded(liveOptions(), () => (left > 0 || (amounts && amountLeft(account) > 0n) ? form() : empty('All units of this order are refunded.'))),
+    state.asked && h(Confirmation, {account, user, ...state.asked, close: () => ask(undefined)}));
 }

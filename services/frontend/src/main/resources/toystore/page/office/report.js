@@ -56,7 +56,7 @@ export function Report({query: {by = 'product', from, to}}) {
   };
 
   return [
-    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in ${dayZonePhrase()}.`}),
+    h(Title, {title: 'Report', note: `Sales and refunds count on the day on which they happened in ${dayZonePhrase()}. Free tickets and the credit of an exchange count as revenue and as refunded.`}),
     h('form', {class: 'inline'},
       h(Field, {label: 'Rows', name: 'by', options: [['product', 'By product'], ['day', 'By day']], defaultValue: by}),
       h(Field, {label: 'First day', name: 'from', ...DAY, defaultValue: from}),

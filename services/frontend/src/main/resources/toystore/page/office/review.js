@@ -1,13 +1,11 @@
 // Holds a form against the store as it is now, just before the form is saved.
 
-import {Failure, readPage} from './api.js';
+import {Failure, readAll} from './api.js';
 import {addition, differences} from './changes.js';
 import {now} from './dates.js';
 import {changed, lastingEffects, warnings} from './effects.js';
 import {readItem, readPools, withUses} from './items.js';
 import {differing, nameIn, settingsOf} from './settings.js';
-
-const PAGE = 1000;
 
 /**
  * @typedef {import('./parts.js').Values} Values
@@ -16,16 +14,19 @@ const PAGE = 1000;
  */
 
 /** @param {string} pool */
-async function readUsers(pool) {
-  /** @type {Item[]} */
-  const products = [];
-  let page;
-  do {
-    page = await readPage('/products', {pool, view: 'full', limit: PAGE, after: page?.next});
-    products.push(...page.data.map(withUses));
-  } while (page.next !== undefined);
-  return products;
-}
+const readUsers = async (pool) => (await readAll('/products', {pool, view: 'full'})).map(withUses);
+
+/**
+ * @param {import('./item.js').Kind} kind
+ * @param {string} name
+ * @return {Promise<'present' | 'retired' | undefined>} undefined for a new name
+ */
+export const pastOf = (kind, name) => readItem(kind, name).then(() => 'present', (error) => {
+  if (error instanceof Failure && !error.passing) {
+    return error.status === 410 ? 'retired' : undefined;
+  }
+  throw error;
+});
 
 /**
  * @param {Item | undefined} before
@@ -45,13 +46,7 @@ async function review(before, after, {changes, notes}, users = []) {
  */
 export async function reviewAddition(kind, values) {
   const name = nameIn(values.name);
-  const retired = await readItem(kind, name).then(() => false, (error) => {
-    if (error instanceof Failure && !error.passing) {
-      return error.status === 410;
-    }
-    throw error;
-  });
-  const plan = addition(kind, values, retired);
+  const plan = addition(kind, values, await pastOf(kind, name) === 'retired');
   const blank = {name, quantity: 0, reserved: 0, sold: 0, limit: 0, uses: kind === 'product' ? [] : undefined};
   return review(undefined, changed(blank, plan, now()), plan);
 }

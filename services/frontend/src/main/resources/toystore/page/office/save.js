@@ -1,17 +1,19 @@
-// Saves the form of a product or pool, after a question if the user must know something first.
+// Saves a form that changes products or pools, after a question if the user must know something first.
 
 import {announce} from '../controls.js';
 import {h} from '../elements.js';
 import {sentence} from '../format.js';
 import {Failure} from './api.js';
+import {pointAt} from './parts.js';
 import {Question} from './question.js';
 import {reviewAddition, reviewChange} from './review.js';
-import {Mistake} from './settings.js';
 import {kept, linkTo, show} from './view.js';
 import {ignoreSecondClick, isWriting, write} from './writes.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
+ * @typedef {{changes: object[], effects: string[], what: string, done: string, then: string}} Reviewed the user must agree to the effects
+ * @typedef {{save: (values: Values, form: HTMLFormElement) => void, busy: boolean, problem: unknown, question: unknown}} Saving
  * @typedef {{checking?: boolean, problem?: string, asked?: {effects: string[], onYes: () => void}}} State
  */
 
@@ -22,9 +24,23 @@ const gist = (effect) => effect.replace(/with [\d,]+ checkouts?/, '');
  * @param {import('./edit.js').Props} props
  * @param {string | undefined} existing the name of what is changed, or undefined for a new one
  * @param {import('./settings.js').Settings} first what the form had at first
- * @return {{save: (values: Values, form: HTMLFormElement) => void, busy: boolean, problem: unknown, question: unknown}}
+ * @return {Saving}
  */
-export function saving({kind, user}, existing, first) {
+export const saving = ({kind, user}, existing, first) => reviewing(user, async (values) => {
+  const {name, ...review} = await (existing ? reviewChange(kind, existing, first, values) : reviewAddition(kind, values));
+  return {
+    ...review, then: linkTo(kind, {name}),
+    what: existing ? `the change of “${name}”` : `the new ${kind} “${name}”`, done: existing ? 'Your changes are saved.' : `The ${kind} is added.`,
+  };
+}, existing ? {title: 'Change the sale now?', yes: 'Change it now'} : {title: `Add this ${kind}?`, yes: 'Add it now'});
+
+/**
+ * @param {import('./api.js').Access} user
+ * @param {(values: Values) => Promise<Reviewed>} review
+ * @param {{title: string, yes: string}} wording of the question
+ * @return {Saving}
+ */
+export function reviewing(user, review, wording) {
   const state = kept('saving', () => /** @type {State} */ ({}));
   /** @param {State} news */
   const set = (news) => {
@@ -37,7 +53,7 @@ export function saving({kind, user}, existing, first) {
     ignoreSecondClick();
     set({checking: true, problem: undefined, asked: undefined});
     try {
-      const {name, changes, effects} = await (existing ? reviewChange(kind, existing, first, values) : reviewAddition(kind, values));
+      const {changes, effects, ...words} = await review(values);
       if (!form.isConnected) {
         return;
       }
@@ -47,20 +63,13 @@ export function saving({kind, user}, existing, first) {
         // The store can change again while the question is open, so the answer leads to a new review.
         state.asked = {effects, onYes: () => save(values, form, effects.map(gist))};
       } else {
-        write({
-          path: '/product-changes', body: {user: user.name ?? 'box office', changes}, then: linkTo(kind, {name}),
-          what: existing ? `the change of “${name}”` : `the new ${kind} “${name}”`, done: existing ? 'Your changes are saved.' : `The ${kind} is added.`,
-        }, user);
+        write({path: '/product-changes', body: {user: user.name ?? 'box office', changes}, ...words}, user);
       }
     } catch (error) {
-      if (error instanceof Mistake) {
-        const field = /** @type {HTMLInputElement | null} */ (form.querySelector(`[name=${error.field}]`));
-        field?.setCustomValidity(error.message);
-        field?.reportValidity();
-      } else if (error instanceof Failure) {
+      if (error instanceof Failure) {
         state.problem = `Nothing is saved. ${error.passing ? 'The store is busy or does not answer. Please try again.' : sentence(error.message)}`;
       } else {
-        throw error;
+        pointAt(form, error);
       }
     } finally {
       set({checking: false});
@@ -70,7 +79,6 @@ export function saving({kind, user}, existing, first) {
   const {asked} = state;
   // A dialog reports its end only at the next frame, when the next question can be open already.
   const onClose = () => state.asked === asked && set({asked: undefined});
-  const wording = existing ? {title: 'Change the sale now?', yes: 'Change it now'} : {title: `Add this ${kind}?`, yes: 'Add it now'};
   return {
     save, busy: Boolean(state.checking) || isWriting(),
     problem: state.problem && h('p', {class: 'caution', role: 'alert'}, state.problem),

@@ -64,10 +64,10 @@ export const valuesOf = ({price, limit, pace, queue, restock, opens_at: opens, c
 
 /**
  * @param {Values} values
- * @param {'opens_at' | 'closes_at'} field
- * @param {Settings} first
+ * @param {string} field
+ * @param {string} first the time that the form had at first
  */
-function timeIn(values, field, first) {
+export function timeIn(values, field, first = 'none') {
   if (!values[field]) {
     return 'none';
   }
@@ -79,8 +79,8 @@ function timeIn(values, field, first) {
       : new Mistake(`${field}-which`, 'The clocks go back, so they show this time twice. Please choose one.');
   }
   // The field has no fractions of a second.
-  if (ms / 1000 === Math.floor(Date.parse(first[field]) / 1000)) {
-    return first[field];
+  if (ms / 1000 === Math.floor(Date.parse(first) / 1000)) {
+    return first;
   }
   if (values[field] < '1971') {
     throw new Mistake(field, 'Please check the year.');
@@ -125,7 +125,7 @@ export function settingsIn(values, first) {
   }
   return {
     price: priceIn(values.price), limit: Number(values.limit ?? 0), pace: Number(values.pace ?? 0), queue: Boolean(values.queue),
-    restock: values.refills ? 'auto' : 'never', opens_at: timeIn(values, 'opens_at', first), closes_at: timeIn(values, 'closes_at', first), uses,
+    restock: values.refills ? 'auto' : 'never', opens_at: timeIn(values, 'opens_at', first.opens_at), closes_at: timeIn(values, 'closes_at', first.closes_at), uses,
   };
 }
 

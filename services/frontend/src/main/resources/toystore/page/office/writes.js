@@ -1,17 +1,23 @@
 // Sends one change at a time until its outcome is known, and says what became of it. The tab keeps
-// the change with its key, so a reload continues it. The store makes it at most once.
+// the change with its key, so a reload continues it. The store makes it at most once. The browser
+// keeps a copy, which the next tab offers to send if this one is closed before the answer.
 
 import {Button} from '../controls.js';
 import {h} from '../elements.js';
 import {quantity, sentence} from '../format.js';
 import {newKey} from '../purchase.js';
 import {restMs} from '../requests.js';
+import {forget, loadAll, save} from '../saved.js';
 import {recall, remember} from '../storage.js';
-import {Failure, isSignedOut, read, request} from './api.js';
+import {Failure, ignoring, isSignedOut, post, read} from './api.js';
+import {writeOffs} from './counter.js';
+import {stepsOf, termsOf} from './exchange-state.js';
 import {refresh} from './live.js';
-import {show, showAndFocus} from './view.js';
+import {money} from './money.js';
+import {linkTo, show, showAndFocus} from './view.js';
 
 const SAVED = 'toystore.office-write';
+const COPY = 'office-write.';
 const FIRST_PAUSE_MS = 300;
 const MAX_PAUSE_MS = 5000;
 /** After this time, somebody may have done the job in another way, so a person must decide. */
@@ -19,19 +25,22 @@ const PATIENCE_MS = 600_000;
 const DOUBLE_CLICK_MS = 1000;
 
 /**
- * @typedef {object} Change
- * @property {string} path
- * @property {unknown} body
+ * @typedef {{path: string, body: unknown, doneIf?: string}} Step a refusal with the reason `doneIf` means that it is not needed any more
+ * @typedef {object} Task
  * @property {string} what such as "the refund of 2 units of order 17"
  * @property {string} done the sentences after a success
  * @property {{number: number, placedAt: string}} [order] the order that it concerns
+ * @property {string} [checkout] the id of the checkout that it concerns
  * @property {string} [then] the view after a success
- * @typedef {Change & {key: string, by: string | undefined, from: string, sinceMs: number}} Write
+ * @property {Step[]} [rest] the steps after this one
+ * @property {'sale' | 'exchange'} [opens] the view of the checkout that this step creates. The rest follows from that checkout
+ * @typedef {Step & Task} Change
+ * @typedef {Change & {id: string, key: string, by: string | undefined, from: string, sinceMs: number, begun?: boolean}} Write
  */
 
 /** @type {Write | null} */
 let pending = JSON.parse(recall(SAVED) ?? 'null');
-/** @type {'sending' | 'repeating' | 'halted' | 'foreign' | 'restored'} */
+/** @type {'sending' | 'repeating' | 'halted' | 'abandoned' | 'foreign' | 'restored'} */
 let phase = 'sending';
 /** @type {{kind: 'done' | 'refused', text: string, at: string} | null} */
 let outcome = null;
@@ -54,6 +63,12 @@ export const isWriting = () => pending !== null;
 
 /** @param {Write | null} write */
 function keep(write) {
+  // Once a task has its checkout, the store tells every colleague that it is unfinished.
+  if (write && !write.checkout) {
+    save(COPY + write.id, write);
+  } else if (pending) {
+    forget(COPY + pending.id);
+  }
   pending = write;
   remember(SAVED, JSON.stringify(write));
 }
@@ -65,15 +80,26 @@ function keep(write) {
  */
 export async function write(change, user) {
   ignoreSecondClick();
-  return !pending && send({...change, key: newKey(), by: user.name, from: location.hash, sinceMs: Date.now()}, false);
+  return !pending && send({...change, id: newKey(), key: newKey(), by: user.name, from: location.hash, sinceMs: Date.now()}, false);
 }
 
-/** Continues the write that a reload has interrupted. */
-export const resume = () => pending && send(pending, true);
+/** @type {(steps: Step[], task: Task, user: import('./api.js').Access) => Promise<boolean>} */
+export const writeSteps = ([first, ...rest], task, user) => write({...task, ...first, rest}, user);
+
+/** Continues the write that a reload has interrupted, or asks about one that another tab has left. */
+export function resume() {
+  if (pending) {
+    send(pending, true);
+  } else {
+    pending = /** @type {Write[]} */ (loadAll(COPY))[0] ?? null;
+    halt('abandoned');
+  }
+}
 
 /**
  * @param {Write} write
  * @param {boolean} repeated whether an earlier attempt may have made the change
+ * @return {Promise<boolean>}
  */
 async function send(write, repeated) {
   keep(write);
@@ -86,11 +112,13 @@ async function send(write, repeated) {
       if (obstacle) {
         return halt(obstacle);
       }
-      await request(write.path, {
-        method: 'POST', headers: {'Content-Type': 'application/json', 'Idempotency-Key': write.key}, body: JSON.stringify(write.body),
-      });
-      return finish(write, undefined);
+      return proceed(write, await post(write.path, write.body, write.key));
     } catch (error) {
+      if (error instanceof Failure && write.doneIf && error.details.reason === write.doneIf) {
+        // The store answers a repeated key with a success, so this refund was somebody else's.
+        const isTheirs = write.doneIf === 'already_refunded' && !write.rest?.length;
+        return proceed(isTheirs ? {...write, done: `Somebody else has just finished ${write.what}. Please ask them before any money changes hands.`} : write);
+      }
       // A lost permission says nothing about an earlier attempt.
       if (error instanceof Failure && !error.passing && !(phase === 'repeating' && [401, 403].includes(error.status))) {
         return finish(write, error);
@@ -104,24 +132,47 @@ async function send(write, repeated) {
 }
 
 /**
+ * Sends the step after one that has succeeded.
+ *
+ * @param {Write} write
+ * @param {import('./api.js').Checkout} [answer] only matters if the write `opens` it
+ */
+function proceed(write, answer) {
+  let task = write;
+  if (write.opens && answer) {
+    const {id} = answer;
+    const terms = termsOf(answer);
+    task = {...write, opens: undefined, checkout: id, then: linkTo(write.opens, {id}), rest: terms ? stepsOf(id, terms) : writeOffs(answer)};
+    // A repeated key shows the checkout as it is now. If it has ended since, the old tickets must stay valid.
+    if (['released', 'expired'].includes(answer.state)) {
+      return finish({...task, begun: true}, new Failure(409, {message: 'the new tickets are no longer reserved'}));
+    }
+  }
+  const [next, ...rest] = task.rest ?? [];
+  return next ? send({...task, doneIf: undefined, ...next, rest, key: newKey(), begun: true}, false) : finish(task, undefined);
+}
+
+/**
  * @param {Write} write
  * @return {Promise<'foreign' | 'restored' | undefined>} why a repetition would not be the same change
  * @throws {Failure} a passing one, because no error of these reads is an answer to the write
  */
-async function obstacleTo({by, order}) {
+async function obstacleTo({by, order, checkout}) {
   try {
     // A key belongs to one user. Under another name, the store would make the change again.
     if ((await read('/access')).name !== by) {
       return 'foreign';
     }
     // After a restore, the number can be that of another sale.
-    return order && (await read(`/orders/${order.number}`, {view: 'full'})).placed_at !== order.placedAt ? 'restored' : undefined;
+    const lost = (order && (await read(`/orders/${order.number}`, {view: 'full'})).placed_at !== order.placedAt)
+      || (checkout && !await read(`/checkouts/${checkout}`).catch(ignoring(404)));
+    return lost ? 'restored' : undefined;
   } catch {
     throw new Failure(0);
   }
 }
 
-/** @param {'halted' | 'foreign' | 'restored'} why */
+/** @param {'halted' | 'abandoned' | 'foreign' | 'restored'} why */
 function halt(why) {
   phase = why;
   show();
@@ -134,11 +185,12 @@ function halt(why) {
  */
 function finish(write, refusal) {
   keep(null);
-  if (!refusal && write.then && location.hash === write.from) {
+  if ((!refusal || write.begun) && write.then && location.hash === write.from) {
     location.replace(write.then);
   }
+  const refused = write.begun ? `The store refused a step of ${write.what}, so it is not finished.` : `The store refused ${write.what}, so nothing has changed.`;
   outcome = refusal
-    ? {kind: 'refused', text: `The store refused ${write.what}, so nothing has changed. ${sentence(explain(refusal))}`, at: location.hash}
+    ? {kind: 'refused', text: `${refused} ${sentence(explain(refusal))}`, at: location.hash}
     : {kind: 'done', text: write.done, at: location.hash};
   showAndFocus('.outcome');
   refresh();
@@ -146,9 +198,18 @@ function finish(write, refusal) {
 }
 
 /** @param {Failure} refusal */
-function explain({status, message, details: {reason, remaining, requested}}) {
-  if (reason === 'too_many') {
+function explain({status, message, details: {reason, remaining, remaining_amount: amountLeft, total, requested}}) {
+  if (reason === 'too_many' && remaining !== undefined) {
     return `another refund came first, and the units left are now ${quantity(remaining)}`;
+  }
+  if (reason === 'already_refunded' || amountLeft) {
+    return `another refund of this order came first${amountLeft ? `, and only ${money(amountLeft)} is left` : ''}. Please look at it before you try again`;
+  }
+  if (reason === 'already_admitted') {
+    return `${message}. To take it back all the same, begin again and tick “Also if a ticket was used”`;
+  }
+  if (total) {
+    return `a price has changed, and the total is now ${money(total)}`;
   }
   if (status === 404 && requested) {
     return `${message}: “${requested}”`;
@@ -172,12 +233,13 @@ export function Outcome() {
     sending: `Sending ${write.what}…`,
     repeating: `No answer yet to ${write.what}. Please do not enter it again: this page keeps asking, and it will count only once.`,
     halted: `It is not known whether the store has made ${write.what}. If you send it again here, it will count only once.`,
+    abandoned: `Another tab, which may be closed, got no answer to ${write.what}. If you send it again here, it will count only once.`,
     foreign: `It is not known whether the store has made ${write.what}, which was sent under the sign-in “${write.by}”. Please look before you enter it again.`,
     restored: `The store was restored from a backup, and that order number now belongs to another sale. So this page has stopped sending ${write.what}.`,
   }[phase];
   return h('div', {class: 'outcome', role: 'status', tabIndex: -1, 'data-kind': write ? phase : outcome?.kind},
     text && h('p', {}, text),
     undecided && !isSignedOut() && h('div', {class: 'actions'},
-      phase === 'halted' && h(Button, {onPress: () => send({...write, sinceMs: Date.now()}, true)}, 'Send it again'),
+      ['halted', 'abandoned'].includes(phase) && h(Button, {onPress: () => send({...write, from: location.hash, sinceMs: Date.now()}, true)}, 'Send it again'),
       h(Button, {class: 'quiet', onPress: dismiss}, 'I will check it myself')));
 }

@@ -1,0 +1,26 @@
+// Links to the page /door.
+
+import {addressOf} from '../address.js';
+import {h} from '../elements.js';
+import {doorPath, placesFor, placesOf} from '../places.js';
+import {readAll} from './api.js';
+import {live} from './live.js';
+import {userText} from './parts.js';
+
+const PAUSE_MS = 60_000;
+const MAX_LINKS = 8;
+
+/** Which pools are places follows from all products and pools. */
+export async function readPlaces() {
+  /** @type {import('./api.js').Product[]} */
+  const products = await readAll('/products', {view: 'full'});
+  return {products, places: placesOf(products, await readAll('/pools'))};
+}
+
+/** @param {string} name a pool or a product. A pool that is no place gets the doors at which its tickets are admitted */
+export function doorLinks(name) {
+  const {data} = live('places', readPlaces, {keep: true, pause: () => PAUSE_MS});
+  const places = data ? placesFor(name, data.products, data.places) : [];
+  return places.length <= MAX_LINKS && places.map((place) => h('a', {class: 'action', href: addressOf(doorPath(place.name))},
+    place.name === name ? 'Open the door' : ['Door of ', userText(place.name)]));
+}

@@ -1,0 +1,48 @@
+// Tickets to print. Each has its order and its unit, which the door list has too.
+
+import {Button} from '../controls.js';
+import {h} from '../elements.js';
+import {readPage} from './api.js';
+import {live} from './live.js';
+import {actionLink, empty, loaded, storePager, Title, userText} from './parts.js';
+import {qrCode} from './qr.js';
+import {grouped} from './units.js';
+import {kept, linkTo} from './view.js';
+
+const PAGE = 100;
+
+/** @param {import('./api.js').Ticket} ticket */
+function paperTicket({code, name, order_number: order, unit}) {
+  const {size, path} = kept(`qr ${code}`, () => qrCode(code));
+  return h('li', {class: 'ticket', key: code},
+    h('svg', {viewBox: `0 0 ${size} ${size}`, role: 'img', 'aria-label': 'QR code', 'shape-rendering': 'crispEdges'},
+      h('rect', {width: size, height: size, fill: '#fff'}), h('path', {d: path, fill: '#000'})),
+    h('div', {}, h('h3', {}, userText(name)), h('p', {}, `Order ${order}, ticket ${unit}`), h('p', {class: 'code'}, grouped(code))));
+}
+
+/**
+ * @param {string} owner the path of a checkout or an order
+ * @param {import('./api.js').Query} part selects some of its tickets
+ */
+export function paperTickets(owner, part = {}) {
+  const cursors = kept('paper', () => /** @type {string[]} */ ([]));
+  const after = cursors.at(-1);
+  const page = live(`paper ${after} ${location.hash}`, () => readPage(`${owner}/tickets`, {after, limit: PAGE, ...part}));
+  /** @type {import('./api.js').Ticket[]} */
+  const valid = page.data?.data.filter((/** @type {import('./api.js').Ticket} */ {state}) => state === 'valid') ?? [];
+  const pager = !part.limit && storePager('tickets', cursors, page.data?.next);
+  return h('section', {class: 'card paper', 'aria-labelledby': 'paper'},
+    h('div', {class: 'panel-head'},
+      h('h2', {id: 'paper'}, 'Tickets'), h(Button, {disabled: valid.length === 0, onPress: () => print()}, pager ? 'Print this page' : 'Print')),
+    loaded(page, () => (valid.length > 0 ? h('ul', {}, valid.map(paperTicket)) : empty('There is no valid ticket to print here.')),
+      {404: 'There is no order with this number.', 410: 'This order is archived, so it has no tickets.'}),
+    pager);
+}
+
+/** @param {import('./office.js').ViewProps} props */
+export const Reprint = ({query: {number = '', unit = ''}}) => [
+  h(Title, {title: `${unit ? `Ticket ${unit}` : 'Tickets'} of order ${number}`, note: 'A second print has the same code, so only one of them gets in.'},
+    actionLink(linkTo('order', {number}), 'Back to the order')),
+  /^\d{1,15}$/.test(number) && /^([1-9]\d{0,6})?$/.test(unit)
+    ? paperTickets(`/orders/${number}`, unit ? {after: `${number}-${Number(unit) - 1}`, limit: 1} : {}) : empty('There is no such ticket.'),
+];

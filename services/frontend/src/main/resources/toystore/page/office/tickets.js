@@ -1,0 +1,71 @@
+// The tickets of an order, with their admissions. The seller ticks those for a refund or an exchange.
+
+import {announce, Button} from '../controls.js';
+import {h} from '../elements.js';
+import {allowsAmounts} from './amounts.js';
+import {readPage} from './api.js';
+import {moment} from './dates.js';
+import {live} from './live.js';
+import {actionLink, badge, Choice, loaded, storePager, table, userText} from './parts.js';
+import {asking} from './question.js';
+import {grouped, MAX_NAMED, packed} from './units.js';
+import {kept, linkTo, show} from './view.js';
+import {isWriting, write} from './writes.js';
+
+const PAGE = 50;
+
+/** @typedef {import('./api.js').Ticket} Ticket */
+
+/** @return {Set<number>} */
+export const ticked = () => kept('ticked', () => new Set());
+
+/** @param {Ticket} ticket */
+export const ticketState = ({state, admissions}) =>
+  (state === 'cancelled' ? badge('off', 'Cancelled') : admissions.length > 0 ? badge('soon', 'Admitted') : badge('good', 'Valid'));
+
+/** @param {Ticket} ticket */
+export const admissionsOf = ({admissions}) => (admissions.length === 0 ? '–'
+  : admissions.map(({at, time, by}) => h('p', {}, userText(at), h('span', {class: 'note'}, ` ${moment(time)}`, by && [' by ', userText(by)]))));
+
+/** @param {number} unit */
+function tick(unit) {
+  if (!ticked().delete(unit) && ticked().size < MAX_NAMED) {
+    ticked().add(unit);
+  }
+  show();
+}
+
+/** @param {{order: import('./api.js').Order, user: import('./api.js').Access}} props */
+export function Tickets({order, user}) {
+  const {number} = order;
+  const cursors = kept('tickets', () => /** @type {string[]} */ ([]));
+  const after = cursors.at(-1);
+  const page = live(`tickets ${number} ${after}`, () => readPage(`/orders/${number}/tickets`, {after, limit: PAGE}));
+  const {ask, question} = asking('replacement');
+  /** @param {Ticket} ticket */
+  const replace = ({unit, code}) => ask({
+    title: `Replace the code of ticket ${unit}?`, yes: 'Replace the code',
+    effects: [`The code ${grouped(code)} stops working at once, on paper and in the buyer’s mail.`, 'The ticket keeps its admissions.', 'This cannot be undone.'],
+    onYes: () => write({
+      path: `/orders/${number}/tickets/${unit}/replace`, body: {}, order: {number, placedAt: order.placed_at}, then: linkTo('tickets', {number, unit}),
+      what: `the new code for ticket ${unit} of order ${number}`, done: `Ticket ${unit} of order ${number} has a new code. Print it for its holder.`,
+    }, user),
+  });
+  const exchange = () => (ticked().size === 0 ? announce('Please tick the tickets that the buyer gives back.', true)
+    : location.assign(linkTo('new-exchange', {number, units: packed([...ticked()])})));
+  return h('section', {class: 'card tickets', 'aria-labelledby': 'tickets'},
+    h('div', {class: 'panel-head'}, h('h2', {id: 'tickets'}, 'Tickets'), h('div', {class: 'actions'},
+      allowsAmounts() && h(Button, {class: 'quiet', onPress: exchange}, 'Exchange ticked tickets'), actionLink(linkTo('tickets', {number}), 'Print all'))),
+    loaded(page, ({data}) => table('Tickets', [
+      {title: 'Ticket', cell: (/** @type {Ticket} */ {unit, state}) =>
+        h(Choice, {label: `Ticket ${unit}`, disabled: state !== 'valid', checked: ticked().has(unit), onChange: () => tick(unit)})},
+      {title: 'Status', cell: ticketState},
+      {title: 'Code', cell: ({code}) => h('span', {class: 'code'}, grouped(code))},
+      {title: 'Admissions', cell: admissionsOf},
+      {title: 'Actions', cell: (ticket) => ticket.state === 'valid' && h('div', {class: 'actions'},
+        h('a', {class: 'action', href: linkTo('tickets', {number, unit: ticket.unit}), 'aria-label': `Print ticket ${ticket.unit}`}, 'Print'),
+        h(Button, {class: 'quiet', 'aria-label': `New code for ticket ${ticket.unit}`, disabled: isWriting(), onPress: () => replace(ticket)}, 'New code'))},
+    ], data, ({unit}) => unit)),
+    storePager('tickets', cursors, page.data?.next),
+    question);
+}
