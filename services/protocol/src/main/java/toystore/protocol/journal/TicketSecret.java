@@ -4,7 +4,7 @@ import java.util.UUID;
 import toystore.protocol.codec.CborTag;
 
 /** The 256 random bits from which the codes of all tickets are derived. A store has one. */
-@CborTag(5)
+@CborTag(9)
 public record TicketSecret(UUID first, UUID second) implements JournalEntry {
   @Override
   public String toString() {
