@@ -16,3 +16,13 @@ export const product = (uses, fields) => ({
 });
 
 export const byName = (...pools) => new Map(pools.map((one) => [one.name, one]));
+
+/** An order of three tickets at 30.00. Each refund needs only the fields that matter. */
+export function account(fields = {}, ...refunds) {
+  const order = {number: 41, name: 'Ticket', quantity: 3, unit_price: '30.00', ...fields};
+  let remaining = order.quantity;
+  return {
+    order, upgraded: true,
+    refunds: refunds.map(({units = [], ...refund}) => ({quantity: units.length, units, remaining: remaining -= units.length, pay_back: true, ...refund})),
+  };
+}

@@ -2,7 +2,6 @@ package toystore.tests.system;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Download;
@@ -12,20 +11,14 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Media;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -90,9 +83,9 @@ abstract class OfficeSuite {
   private final ToyctlProcess toyctl;
   private final CertificateFiles files;
   private final String store;
-  private final String api;
+  private final String apiUrl;
   private TestBrowser browser;
-  private HttpClient http;
+  private TokenApi api;
   private String clerk;
   private String manager;
 
@@ -101,20 +94,16 @@ abstract class OfficeSuite {
     this.toyctl = toyctl;
     this.files = files;
     this.store = "https://127.0.0.1:" + port;
-    this.api = "https://" + host + ":" + port;
+    this.apiUrl = "https://" + host + ":" + port;
   }
 
   @BeforeAll
   void start() throws Exception {
     // The browser does not know the store's authority.
     browser = TestBrowser.launch("--ignore-certificate-errors");
-    http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(TlsProbe.withoutCertificate(files))
-            .build();
-    clerk = token("clerk", "sell");
-    manager = token("manager", "operate");
+    api = new TokenApi(toyctl, files, apiUrl);
+    clerk = api.token("clerk", "sell");
+    manager = api.token("manager", "operate");
     List<Object> changes = new ArrayList<>();
     changes.add(Map.of("action", "add-pool", "name", "Hall", "quantity", 500, "queue", true));
     changes.add(Map.of("action", "add-pool", "name", "Stalls", "quantity", 500));
@@ -132,8 +121,8 @@ abstract class OfficeSuite {
     if (browser != null) {
       browser.close();
     }
-    if (http != null) {
-      http.close();
+    if (api != null) {
+      api.close();
     }
   }
 
@@ -142,12 +131,6 @@ abstract class OfficeSuite {
     List<String> errors = browser.takeErrors();
     browser.closePages();
     assertThat(errors).allMatch(error -> error.startsWith("Failed to load resource"));
-  }
-
-  private String token(String name, String role) {
-    String secret = toyctl.run("token", "create", name, "--role", role).succeeded().out().strip();
-    await().until(() -> send(request("/access", secret)).statusCode() == 200);
-    return secret;
   }
 
   private static Map<String, Object> product(String name, String price, int quantity, String pool) {
@@ -164,37 +147,12 @@ abstract class OfficeSuite {
         List.of(Map.of("name", pool, "quantity", 1)));
   }
 
-  private HttpRequest.Builder request(String path, String secret) {
-    return HttpRequest.newBuilder(URI.create(api + path))
-        .header("Authorization", "Bearer " + secret);
-  }
-
-  private HttpResponse<byte[]> send(HttpRequest.Builder request) throws Exception {
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-  }
-
-  /** Repeats a request while a busy machine makes the store answer with status 503. */
-  private JsonNode data(HttpRequest.Builder request) throws IOException {
-    HttpResponse<byte[]> answer =
-        await()
-            .pollDelay(Duration.ZERO)
-            .until(() -> send(request), sent -> sent.statusCode() != 503);
-    assertThat(answer.statusCode())
-        .as(new String(answer.body(), StandardCharsets.UTF_8))
-        .isEqualTo(200);
-    return Json.tree(answer.body()).get("data");
-  }
-
   private JsonNode get(String path) throws IOException {
-    return data(request(path, manager));
+    return api.get(manager, path);
   }
 
   private JsonNode post(String path, Object body) throws IOException {
-    return data(
-        request(path, manager)
-            .headers(
-                "Content-Type", "application/json", "Idempotency-Key", UUID.randomUUID().toString())
-            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.toJson(body))));
+    return api.post(manager, path, body);
   }
 
   private JsonNode checkout(String customer, String option, int quantity, String... names)
@@ -218,12 +176,11 @@ abstract class OfficeSuite {
 
   /** The sum of a column of the report, as the page shows money. */
   private String reported(String column) throws IOException {
-    BigDecimal sum =
-        get("/reports/sales")
-            .valueStream()
-            .map(row -> row.get(column).decimalValue())
-            .reduce(BigDecimal.ZERO, BigDecimal::add);
-    return String.format(Locale.ROOT, "\u20ac%,.2f", sum);
+    return euros(api.reported(manager, column));
+  }
+
+  static String euros(BigDecimal amount) {
+    return String.format(Locale.ROOT, "\u20ac%,.2f", amount);
   }
 
   private Page open(String secret, String view) {
@@ -234,19 +191,19 @@ abstract class OfficeSuite {
     page.navigate(store + "/office#/" + view);
   }
 
-  private static Locator button(Page page, String name) {
+  static Locator button(Page page, String name) {
     return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
   }
 
-  private static Locator link(Page page, String name) {
+  static Locator link(Page page, String name) {
     return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
   }
 
-  private static Locator row(Page page, String text) {
+  static Locator row(Page page, String text) {
     return page.locator("tbody tr", new Page.LocatorOptions().setHasText(text));
   }
 
-  private static Locator tile(Page page, String label) {
+  static Locator tile(Page page, String label) {
     return page.locator(".tiles dt:text-is('" + label + "') + dd");
   }
 
@@ -273,23 +230,29 @@ abstract class OfficeSuite {
    * Returns the requests that change something. The store executes them, but the page gets no
    * answer.
    */
-  private static List<String> loseAnswers(Page page) {
+  static List<String> loseAnswers(Page page) {
+    return loseAnswers(page, "");
+  }
+
+  /** Does the same only for the paths with this ending. */
+  static List<String> loseAnswers(Page page, String ending) {
     List<String> writes = new CopyOnWriteArrayList<>();
     page.exposeFunction("sent", request -> writes.add(request[0].toString()));
     page.evaluate(
         """
-        () => {
+        (ending) => {
           const send = fetch;
           window.fetch = async (url, options) => {
             const answer = await send(url, options);
-            if (options.method === 'POST') {
+            if (options.method === 'POST' && url.endsWith(ending)) {
               await sent(`${options.headers['Idempotency-Key']} ${options.body}`);
               throw new TypeError('lost');
             }
             return answer;
           };
         }
-        """);
+        """,
+        ending);
     return writes;
   }
 
@@ -346,7 +309,7 @@ abstract class OfficeSuite {
   private static void tabTo(Page page, Locator control) {
     assertThat(control).isEnabled();
     for (int i = 0;
-        i < 20 && !(Boolean) control.evaluate("e => e === document.activeElement");
+        i < 40 && !(Boolean) control.evaluate("e => e === document.activeElement");
         i++) {
       page.keyboard().press("Tab");
     }
@@ -366,7 +329,7 @@ abstract class OfficeSuite {
     assertThat(page.locator("h1:focus")).hasText("Order " + order);
     tabTo(page, page.getByLabel("Units to refund"));
     page.keyboard().type("2");
-    page.keyboard().press("Tab");
+    tabTo(page, page.getByLabel("Back on sale"));
     page.keyboard().press("ArrowDown");
     page.keyboard().press("Enter");
 
@@ -652,10 +615,10 @@ abstract class OfficeSuite {
     String safe = "=1+1,\"\"Zo\u00eb\"\"\n'@x";
     assertThat(csv(page))
         .isEqualTo(
-            "\ufeff\"customer\",\"reference\",\"order\",\"product\",\"units\"\r\n\"'%s\",\"cart %s\",%d,\"%s\",2\r\n"
+            "\ufeff\"customer\",\"reference\",\"order\",\"product\",\"units\",\"tickets\"\r\n\"'%s\",\"cart %s\",%d,\"%s\",2,\"1 to 2\"\r\n"
                 .formatted(safe, safe, order, MARKUP));
     assertThat(csv(page, "CSV with semicolons"))
-        .endsWith(";\"cart %s\";%d;\"%s\";2\r\n".formatted(safe, order, MARKUP));
+        .endsWith(";\"cart %s\";%d;\"%s\";2;\"1 to 2\"\r\n".formatted(safe, order, MARKUP));
     assertThat(page.locator("img")).hasCount(0);
 
     go(page, "door?pool=Stalls");
@@ -730,7 +693,7 @@ abstract class OfficeSuite {
   @DisplayName(
       "The page says when the store does not answer, and shows nothing after a token is revoked")
   void pageNoticesLosses() throws IOException {
-    Page page = open(token("temp", "sell"), "pool?name=Hall");
+    Page page = open(api.token("temp", "sell"), "pool?name=Hall");
     assertThat(tile(page, "Sold")).isVisible();
     page.context().setOffline(true);
     assertThat(page.locator(".caution").first()).containsText("This is how it was at");

@@ -750,13 +750,15 @@ class WebPagesTest {
     String cancellations = "/orders/" + number + "/cancellations";
     store.post(cancellations, "{\"quantity\":1,\"restock\":true}");
     page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
-    assertThat(receipt).containsText(Pattern.compile("1 of 3 refunded *−1.10"));
+    assertThat(receipt).containsText("1 of 3 refunded");
+    // A refund can have any amount, so the receipt must not compute one.
+    assertThat(receipt).not().containsText("1.10");
     assertThat(announcement(page)).containsText("1 of 3 refunded");
     assertThat(bar).hasAttribute("width", "50");
 
     store.post(cancellations, "{\"quantity\":2,\"restock\":false}");
     page.reload();
-    assertThat(receipt).containsText(Pattern.compile("Refunded *−3.30"));
+    assertThat(receipt).containsText("Refunded");
     page.getByLabel("Order number").fill(number);
     button(page, "Find").click();
     assertThat(page.getByLabel("Find an order")).containsText("3 × Balcony. Refunded.");
