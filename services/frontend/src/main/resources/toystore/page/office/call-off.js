@@ -129,7 +129,8 @@ function Choices({name, survey, amounts, user, mayChange}) {
   const [rows, pager] = paged('products', products, PAGE);
   return [
     finished && h('p', {class: 'outcome', 'data-kind': 'done', role: 'status'},
-      `The pool is closed, and nothing is left to do. The call-off has refunded ${money(done.amount)} for ${inShort(done)}.`),
+      `The pool is closed, and nothing is left to do. The call-off has refunded ${money(done.amount)} for ${inShort(done)}.`,
+      open.orders > 0 && ` It leaves out ${inShort(open)}.`),
     gap && h('p', {class: 'caution'}, `${gap} They get no refund.`),
     !sells && reservations === 0 && Boolean(pool?.reserved) && h('p', {class: 'caution'},
       `${counted(Number(pool?.reserved), 'place')} of this pool may still be reserved through a product that has left it. Choose Update later, to see whether they were bought.`),
@@ -165,15 +166,17 @@ export function CallOff({query: {pool = ''}, user, mayChange}) {
     show();
   };
   const running = run && !run.ended;
-  // The orders are not read during a run, so they are read anew after it.
-  const reading = !running && live(`call-off ${readings.count} ${name}`, (/** @type {Survey | undefined} */ before) => readSurvey(name, before),
-    {pause: (tookMs, {list}) => (isWhole(list) ? Infinity : tookMs / 10)});
   const options = liveOptions();
+  const upgrading = options.data?.upgrading;
+  // The orders are not read during a run, so they are read anew after it.
+  const reading = !running && !upgrading && live(`call-off ${readings.count} ${name}`, (/** @type {Survey | undefined} */ before) => readSurvey(name, before),
+    {pause: (tookMs, {list}) => (isWhole(list) ? Infinity : tookMs / 10)});
   return [
     h(Title, {title: ['Call off ', userText(name)], note: 'Anybody can repeat a call-off. No order is refunded twice.'},
       !running && h(Button, {class: 'quiet', onPress: update}, 'Update'), actionLink(linkTo('pool', {name}), 'Back to the pool')),
     run?.failure && h('p', {class: 'outcome', 'data-kind': 'refused', role: 'alert'},
       `The call-off has stopped before its end. ${sentence(run.failure.message)} The figures below show what is done. Please repeat it.`),
+    upgrading && whyNot('Call-offs'),
     running && [
       progress(`${run.step}${run.of ? `: ${quantity(run.done)} of ${quantity(run.of)}` : ''}…`, run.done, run.of),
       h('p', {class: 'note'}, 'Please keep this tab open. If it closes, you or a colleague can continue on this page.'),

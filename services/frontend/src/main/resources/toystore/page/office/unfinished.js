@@ -81,8 +81,12 @@ export async function readTask(id) {
 export async function readUnfinished() {
   const restores = JSON.stringify(await read('/restores'));
   const saved = known();
-  // A request that was repeated much later can have an old number, so each day begins anew.
-  const before = saved?.restores === restores && Math.abs(Date.now() - saved.sinceMs) < DAY_MS ? saved : {restores, sinceMs: Date.now(), exchanges: 0, open: []};
+  /** @type {Known} */
+  const before = saved?.restores === restores ? saved : {restores, sinceMs: 0, exchanges: 0, open: []};
+  // A request that was repeated much later can have an old number, so the numbers are read anew each day.
+  if (Math.abs(Date.now() - before.sinceMs) > DAY_MS) {
+    Object.assign(before, {sinceMs: Date.now(), exchanges: 0});
+  }
   let {exchanges} = before;
   const found = exchanges > 0 ? await exchangesOf(exchanges) : [];
   const free = await readPage('/checkouts', {reference: FREE_REFERENCE, after: before.lastFree, limit: STEP}).catch(ignoring(404));
@@ -95,9 +99,12 @@ export async function readUnfinished() {
     found.push(...next);
   }
   const tasks = [];
-  for (const id of new Set([...before.open, ...[...found, ...free.data].map((checkout) => checkout.id)])) {
+  /** @type {Map<string, Checkout>} */
+  const listed = new Map([...found, ...free.data].map((checkout) => [checkout.id, checkout]));
+  for (const id of new Set([...before.open, ...listed.keys()])) {
+    const checkout = listed.get(id);
     // Nothing can be done about an archived order.
-    const task = await readTask(id).catch(ignoring(404, 410));
+    const task = await (checkout ? taskOf(checkout) : readTask(id)).catch(ignoring(404, 410));
     if (task && (task.exchange ? UNFINISHED.includes(task.exchange.stage) : task.writeOffs.length > 0)) {
       tasks.push(task);
     }
