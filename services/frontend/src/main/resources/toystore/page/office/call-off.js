@@ -3,15 +3,16 @@
 import {announce, Button} from '../controls.js';
 import {h} from '../elements.js';
 import {counted, listed, quantity, sentence} from '../format.js';
-import {readRefunds} from './account.js';
+import {readRefunds, refundWith} from './account.js';
 import {liveOptions, whyNot} from './amounts.js';
 import {Failure, forEach, readPage} from './api.js';
 import {earlierChoice, isComplete, labelOf, planOf, usualChoice} from './call-off-plan.js';
 import {callOff, forgetWish, readPool, readReservations, runOf, savedWish} from './call-off-run.js';
+import {csvButtons, saveCsv} from './csv.js';
 import {readPlaces} from './doors.js';
 import {beginList, isWhole} from './guests.js';
 import {live} from './live.js';
-import {AMOUNT, money} from './money.js';
+import {AMOUNT, cents, money} from './money.js';
 import {actionLink, empty, loaded, paged, progress, Submit, table, tiles, Title, userText} from './parts.js';
 import {asking} from './question.js';
 import {nameIn} from './settings.js';
@@ -73,6 +74,18 @@ async function readSurvey(name, before) {
 /** @param {import('./call-off-plan.js').Part} part */
 const inShort = ({orders, tickets}) => `${counted(tickets, 'ticket')} in ${counted(orders, 'order')}`;
 
+/** @type {(name: string, survey: Survey, form: import('./csv.js').Form) => void} */
+function save(name, {products, label}, form) {
+  const accounts = [...products.values()].flatMap((product) => product.accounts).sort((a, b) => a.order.number - b.order.number);
+  saveCsv(`refunds of the call-off ${name}`, [
+    ['order', 'product', 'customer', 'reference', 'cancelled', 'refunded'],
+    ...accounts.flatMap((account) => {
+      const [{order}, made] = [account, refundWith(account, label)];
+      return made ? [[order.number, order.name, order.customer, order.reference, made.quantity, cents(made.amount)]] : [];
+    }),
+  ], form);
+}
+
 /** @type {(product: Product, choice: Choice, amounts: boolean, choose: (choice: Choice) => void) => unknown} */
 const chooser = ({name}, choice, amounts, choose) => h('div', {class: 'chooser'},
   h('select', {
@@ -116,7 +129,7 @@ function Choices({name, survey, amounts, user, mayChange}) {
       title: ['Call off ', userText(name), '?'], yes: 'Call it off now', onYes: () => callOff({pool: name, label, choices: [...choices]}, user),
       effects: [
         sells && `The sale of all its products closes now${pool?.waiting ? `, and ${counted(pool.waiting, 'waiting checkout')} will end` : ''}.`,
-        `Open reservations are released with all their lines. Now there ${reservations === 1 ? 'is' : 'are'} ${quantity(reservations)}.`,
+        (sells || reservations > 0) && `Open reservations (now ${quantity(reservations)}) are released with all their lines, also those of unfinished exchanges.`,
         namesWith('cancel').length > 0 && `The tickets of ${some(namesWith('cancel'))} are cancelled, also used ones.`,
         namesWith('amount').length > 0 && `The tickets of ${some(namesWith('amount'))} get an amount back, and stay valid.`,
         namesWith('keep').length > 0 && `The buyers of ${some(namesWith('keep'))} get nothing.`,
@@ -130,15 +143,16 @@ function Choices({name, survey, amounts, user, mayChange}) {
   return [
     finished && h('p', {class: 'outcome', 'data-kind': 'done', role: 'status'},
       `The pool is closed, and nothing is left to do. The call-off has refunded ${money(done.amount)} for ${inShort(done)}.`,
-      open.orders > 0 && ` It leaves out ${inShort(open)}.`),
+      open.orders > 0 && ` It gave nothing for ${inShort(open)}, which you chose to leave, or which had no money left.`),
     gap && h('p', {class: 'caution'}, `${gap} They get no refund.`),
     !sells && reservations === 0 && Boolean(pool?.reserved) && h('p', {class: 'caution'},
       `${counted(Number(pool?.reserved), 'place')} of this pool may still be reserved through a product that has left it. Choose Update later, to see whether they were bought.`),
     pool && !survey.isPlace && h('p', {class: 'caution'}, 'No door admits at this pool. To call off one evening with all its tickets, choose the pool of that evening.'),
     tiles([['Still to refund', money(due.amount), inShort(due)], ['Refunded so far', money(done.amount), inShort(done)], ['Open reservations', quantity(reservations)]]),
-    byHand > 0n && h('p', {class: 'caution'}, `${money(byHand)} of these refunds is for tickets from the counter or from an exchange. Your shop may have no payment for them, so pay them back yourself.`),
-    h('form', {class: 'card choices-form', 'aria-labelledby': 'choices'},
-      h('h2', {id: 'choices'}, 'What happens to each product?'),
+    byHand > 0n && h('p', {class: 'caution'}, `${money(byHand)} of these refunds is for tickets from the counter or from an exchange. Your shop may have no payment for them, so pay them back yourself. The CSV of the refunds names them.`),
+    h('form', {class: 'card call-off', 'aria-labelledby': 'choices'},
+      h('div', {class: 'panel-head'},
+        h('h2', {id: 'choices'}, 'What happens to each product?'), done.orders > 0 && h('div', {class: 'actions'}, csvButtons((form) => save(name, survey, form)))),
       products.length === 0 ? empty('No product uses this pool.') : table('Choices', [
         {title: 'Product', cell: ({product}) => [userText(product.name), product.places.length > 1 && h('p', {class: 'note'}, `Valid at ${product.places.length} doors`)]},
         {title: 'Choice', cell: ({product}) => chooser(product, choiceOf(product.name), amounts, (choice) => chosen.set(product.name, choice) && show())},

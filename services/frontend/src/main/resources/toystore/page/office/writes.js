@@ -208,6 +208,9 @@ function explain({status, message, details: {reason, remaining, remaining_amount
   if (reason === 'already_admitted') {
     return `${message}. To take it back all the same, begin again and tick “Also if a ticket was used”`;
   }
+  if (reason === 'released' || reason === 'expired') {
+    return reason === 'released' ? 'somebody has given up the new tickets' : 'the new tickets are no longer reserved, and cannot be taken again';
+  }
   if (total) {
     return `a price has changed, and the total is now ${money(total)}`;
   }
