@@ -159,7 +159,7 @@ export function ExchangeView({query: {id = ''}, user}) {
           ['New tickets', money(checkout.total)], ['Credit for the old ones', money(exchange.credit)],
           exchange.stage === 'finished' ? ['Difference', money(amount), exchange.difference < 0n ? 'for the buyer' : 'from the buyer'] : [label, money(amount)],
         ]),
-        h('section', {class: 'card', 'aria-label': 'Details'}, facts([
+        h('section', {class: 'card swap', 'aria-label': 'Details'}, facts([
           ['Old', [userText(old?.name), `, ${ticketsNamed(exchange.units)} of order `, orderLink(exchange.order)]],
           ['New', checkout.lines.map((line) => h('p', {}, `${quantity(line.quantity)} × `, userText(line.name),
             line.order_number !== undefined && [', order ', orderLink(line.order_number)]))],

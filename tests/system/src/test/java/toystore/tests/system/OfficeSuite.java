@@ -217,7 +217,7 @@ abstract class OfficeSuite {
     post("/product-changes", Json.tree(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static String csv(Page page) throws IOException {
+  static String csv(Page page) throws IOException {
     return csv(page, "Save as CSV");
   }
 

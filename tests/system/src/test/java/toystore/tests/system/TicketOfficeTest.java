@@ -3,6 +3,7 @@ package toystore.tests.system;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static toystore.tests.system.OfficeSuite.button;
+import static toystore.tests.system.OfficeSuite.csv;
 import static toystore.tests.system.OfficeSuite.euros;
 import static toystore.tests.system.OfficeSuite.link;
 import static toystore.tests.system.OfficeSuite.loseAnswers;
@@ -310,6 +311,8 @@ class TicketOfficeTest {
     assertThat(refunded).isEqualTo("\u20ac160.50");
     shown = shown.subtract(new BigDecimal(refunded.substring(1)));
 
+    assertThat(csv(boss)).contains("\"counter:card\",3,90.00", "\"counter:card\",0,52.00");
+
     button(page, "Update").click();
     assertThat(field(page, "Amount for each ticket of Hamlet: Pass")).hasValue("26.00");
     button(page, "Repeat the call-off").click();
@@ -350,7 +353,7 @@ class TicketOfficeTest {
     field(page, "Ticket 1").check();
     button(page, "Review the refund").click();
     button(page, "Refund \u20ac25.00").click();
-    assertThat(page.locator(".outcome")).containsText("ticket 1 of the order has been used");
+    assertThat(page.locator(".outcome")).containsText("Ticket 1 of the order has been used");
     page.getByLabel("Also if a ticket was used").check();
     page.getByLabel("Amount").fill("20");
     field(page, "Reason").selectOption("complaint");
