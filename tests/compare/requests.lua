@@ -1,7 +1,9 @@
 -- The requests that wrk sends. Arguments: the seconds for connecting, the workload, and the names of the products.
+-- The workload "list" takes a file instead, and sends each of its lines once: a path, a space, and a body.
 -- Prints one line of JSON, in which only the expected answers count as done.
 local workload, products, run
 local sent, reserved = 0, {}
+local list, promised = nil, 0
 -- Global, so that done() can read them.
 completed, failed, refused, connect_ms = 0, 0, 0, 0
 -- The times of the first and the last expected answer, and the number of them in each second.
@@ -18,6 +20,9 @@ local function now_ms()
 end
 
 function delay()
+  promised = promised + 1
+  -- wrk asks for one request that it never sends.
+  if list and promised >= #list then return 1e9 end
   return completed + failed > 0 and 0 or math.max(0, begin_ms - now_ms())
 end
 
@@ -71,6 +76,10 @@ local requests = {
     local key = new_key()
     return post("/checkouts", string.format('{"lines":[%s],"customer":"%s","wait":true}', line(any_product()), key), key)
   end,
+  list = function()
+    local path, body = list[sent]:match("(%S+) (.*)")
+    return post(path, body, body ~= "" and new_key() or nil)
+  end,
   -- etcd expects keys and values in base64.
   put = function()
     return post("/v3/kv/put", '{"key":"' .. any_product() .. '","value":"VHV4LDE="}')
@@ -79,6 +88,10 @@ local requests = {
 
 function init(args)
   connect_ms, workload, products = 1000 * args[1], args[2], { unpack(args, 3) }
+  if workload == "list" then
+    list = {}
+    for each in io.lines(products[1]) do table.insert(list, each) end
+  end
   run = io.open("/proc/sys/kernel/random/uuid"):read():sub(1, 18)
   begin_ms = now_ms() + connect_ms
   -- With this function, wrk sets a timer for each request, which is slow with many connections.

@@ -100,7 +100,11 @@ class CheckoutProtocolTest {
             PlantedFault.in(RULES, "checkout.deadlineMs() <= writer.timeMs()", "true"), "early"),
         Arguments.of(PlantedFault.in(RULES, "available < each.units()", "available < 0"), "limit"),
         Arguments.of(
-            PlantedFault.in(RULES, "cancel.quantity() > remaining", "false"), "exists twice"),
+            PlantedFault.in(
+                "order/ticket/RefundRules.java",
+                "cancel.quantity() > tickets.remaining()",
+                "false"),
+            "exists twice"),
         Arguments.of(
             PlantedFault.in(RULES, "new RequestKey(checkout.id(), held.holdId())", "null"),
             "exists twice"),

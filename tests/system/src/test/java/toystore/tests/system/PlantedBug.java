@@ -58,7 +58,28 @@ enum PlantedBug {
       PlantedFault.in("order/queue/DrawOrder.java", "order[at] = index;", "order[i] = i;")),
 
   /** Units can be taken before the opening. */
-  IGNORED_OPENING(PlantedFault.in("protocol/checkout/Demand.java", "return last;", "return null;"));
+  IGNORED_OPENING(PlantedFault.in("protocol/checkout/Demand.java", "return last;", "return null;")),
+
+  /** The first code of a ticket still gets in after its replacement. */
+  OLD_CODE_ADMITS(
+      PlantedFault.in(
+          "order/ticket/TicketCodes.java",
+          "return 0;",
+          "return new OrderTickets(journal, order.number(), order.quantity()).ticket(unit).replacements().size();")),
+
+  /** A copy of a ticket gets in too. */
+  COPY_ADMITS(
+      PlantedFault.in(
+          "order/ticket/TicketRules.java",
+          "scan != null && ticket.isAdmitted(scan.at())",
+          "false")),
+
+  /** The report counts the price of the cancelled units, whatever was refunded. */
+  AMOUNT_NOT_REPORTED(
+      PlantedFault.in(
+          "order/log/report/UnitCounter.java",
+          "made.cents() == order.unitPriceCents() * units",
+          "true"));
 
   @SuppressWarnings("ImmutableEnumChecker") // A PlantedFault is immutable.
   private final PlantedFault fault;

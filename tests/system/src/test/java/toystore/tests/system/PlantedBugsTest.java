@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import toystore.config.Role;
 import toystore.lab.chaos.ChaosExperiment;
 import toystore.lab.chaos.PromiseReport;
+import toystore.lab.check.RandomDoors;
 import toystore.lab.check.RandomEvents;
 import toystore.lab.check.Violations;
 import toystore.lab.check.WorkloadProfile;
@@ -163,6 +164,25 @@ class PlantedBugsTest {
     try (ThrowawayStore store = ThrowawayStore.start(plan);
         RandomEvents events = new RandomEvents(store.frontEnds(), violations, plan.seed())) {
       var _ = events.finish();
+    }
+    assertThat(violations.first()).anyMatch(found -> found.contains(finding));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OLD_CODE_ADMITS, the rules give Refused[reason=replaced]",
+    "COPY_ADMITS, the rules give Refused[reason=already_admitted]",
+    "AMOUNT_NOT_REPORTED, refunded cents of"
+  })
+  @DisplayName("The checkers find a door that admits too many, and a report with wrong refunds")
+  void findsAWrongTicket(PlantedBug bug, String finding) throws Exception {
+    ThrowawayStorePlan plan = plan().withOverridingClasses(List.of(bug.plant(temp)));
+    System.out.println("seed " + plan.seed());
+    Violations violations = new Violations();
+    try (ThrowawayStore store = ThrowawayStore.start(plan);
+        RandomDoors doors = new RandomDoors(store.frontEnds(), violations)) {
+      doors.start(CLIENTS, plan.seed());
+      var _ = doors.finish(48);
     }
     assertThat(violations.first()).anyMatch(found -> found.contains(finding));
   }

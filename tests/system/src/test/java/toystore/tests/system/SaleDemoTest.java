@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SaleDemoTest {
   @Test
   @DisplayName(
-      "A short sale sells exactly its places, in the order of its draw, while the order leader and the catalog are killed")
+      "A short sale sells exactly its places, in the order of its draw, and admits each ticket once, while the order leader and the catalog are killed")
   void sellsExactlyItsTickets(@TempDir Path directory) {
     Path page = directory.resolve("sale.html");
     JsonNode report =
@@ -34,7 +34,12 @@ class SaleDemoTest {
         .contains("not_open", "limit_exceeded", "already_waiting");
     assertThat(report.at("/proof/sales/events/checkout.expired").asInt()).isPositive();
     assertThat(report.at("/draw/verdict").asText()).isEqualTo("followed");
-    assertThat(report.get("kills_ms")).hasSizeGreaterThanOrEqualTo(2);
+    JsonNode samples = report.get("samples");
+    assertThat(samples.get(samples.size() - 1).get("admitted").asInt()).isEqualTo(50);
+    assertThat(report.at("/proof/tickets/refusals").fieldNames())
+        .toIterable()
+        .contains("already_admitted", "replaced");
+    assertThat(report.get("kills_ms")).hasSizeGreaterThanOrEqualTo(3);
     assertThat(page).content().contains("All promises held", "data-plot", "<h2>Queue</h2>");
   }
 }

@@ -11,7 +11,9 @@ import toystore.lab.check.AcknowledgementTimes;
 import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.CheckoutLedger;
 import toystore.lab.check.PoolLedger;
+import toystore.lab.check.RandomDoors;
 import toystore.lab.check.RandomEvents;
+import toystore.lab.check.TicketLedger;
 import toystore.lab.check.WorkloadMonitor;
 import toystore.lab.check.WorkloadProfile;
 import toystore.lab.report.ChartScale;
@@ -118,13 +120,17 @@ public final class ChaosRun {
         CheckoutChecker sales =
             new CheckoutChecker(store.frontEnds(), experiment.monitor().violations());
         RandomEvents events =
-            new RandomEvents(store.frontEnds(), experiment.monitor().violations(), seed)) {
+            new RandomEvents(store.frontEnds(), experiment.monitor().violations(), seed);
+        RandomDoors doors = new RandomDoors(store.frontEnds(), experiment.monitor().violations())) {
       sales.startRandom(clients, IN_BASKETS, seed);
+      doors.start(Math.ceilDiv(clients, 3), seed);
       ChaosRun chaos = new ChaosRun(experiment, randomFaults);
       chaos.injectUntil(Deadline.in(length.duration), length.faults);
       CheckoutLedger.Totals checkouts = sales.finish();
       PoolLedger.Totals pools = events.finish();
-      PromiseReport proof = experiment.finish().with(checkouts).withPools(pools);
+      TicketLedger.Totals tickets = doors.finish(0);
+      PromiseReport proof =
+          experiment.finish().with(checkouts).withPools(pools).withTickets(tickets);
       WorkloadMonitor monitor = experiment.monitor();
       return new ChaosReport(
           seed,

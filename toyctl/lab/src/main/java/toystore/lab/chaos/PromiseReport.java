@@ -13,6 +13,7 @@ import toystore.config.StoreConfig;
 import toystore.lab.check.AcknowledgedOrders;
 import toystore.lab.check.CheckoutLedger;
 import toystore.lab.check.PoolLedger;
+import toystore.lab.check.TicketLedger;
 import toystore.lab.check.WorkloadMonitor;
 import toystore.protocol.codec.Added;
 import toystore.protocol.message.LoggedOrder;
@@ -32,6 +33,7 @@ import toystore.toyctl.cluster.verify.VerifyReport;
  * @param findingCount the number of all violations
  * @param sales the checkouts with which promises P9 to P11 were checked, or null
  * @param pools the pools and queues with which promises P12 and P13 were checked, or null
+ * @param tickets the admissions and refunds with which promise P14 was checked, or null
  */
 public record PromiseReport(
     AcknowledgedOrders.Result ledger,
@@ -40,7 +42,8 @@ public record PromiseReport(
     List<String> findings,
     long findingCount,
     @Added CheckoutLedger.@Nullable Totals sales,
-    @Added PoolLedger.@Nullable Totals pools) {
+    @Added PoolLedger.@Nullable Totals pools,
+    @Added TicketLedger.@Nullable Totals tickets) {
   public PromiseReport {
     findings = List.copyOf(findings);
   }
@@ -52,17 +55,22 @@ public record PromiseReport(
       boolean stockExact,
       List<String> findings,
       long findingCount) {
-    this(ledger, replicasEqual, stockExact, findings, findingCount, null, null);
+    this(ledger, replicasEqual, stockExact, findings, findingCount, null, null, null);
   }
 
   public PromiseReport with(CheckoutLedger.@Nullable Totals checked) {
     return new PromiseReport(
-        ledger, replicasEqual, stockExact, findings, findingCount, checked, pools);
+        ledger, replicasEqual, stockExact, findings, findingCount, checked, pools, tickets);
   }
 
   public PromiseReport withPools(PoolLedger.Totals checked) {
     return new PromiseReport(
-        ledger, replicasEqual, stockExact, findings, findingCount, sales, checked);
+        ledger, replicasEqual, stockExact, findings, findingCount, sales, checked, tickets);
+  }
+
+  public PromiseReport withTickets(TicketLedger.Totals checked) {
+    return new PromiseReport(
+        ledger, replicasEqual, stockExact, findings, findingCount, sales, pools, checked);
   }
 
   /** Whether all promises held. */
@@ -141,6 +149,7 @@ public record PromiseReport(
         + (pools == null
             ? ""
             : "checked for P12 shared stock and P13 fair turns:\n" + pools.text().indent(2))
+        + (tickets == null ? "" : "checked for P14 in once:\n" + tickets.text().indent(2))
         + String.format(
             Locale.ROOT,
             "orders: acknowledged %d, found %d, lost %d, duplicated %d, wrong %d, missing numbers %d\n"

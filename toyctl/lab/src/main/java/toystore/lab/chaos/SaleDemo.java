@@ -14,8 +14,10 @@ import toystore.client.Deadline;
 import toystore.config.Role;
 import toystore.lab.check.CheckoutChecker;
 import toystore.lab.check.CheckoutLedger;
+import toystore.lab.check.Evening;
 import toystore.lab.check.PoolLedger;
 import toystore.lab.check.Promoter;
+import toystore.lab.check.TicketLedger;
 import toystore.lab.check.Venue;
 import toystore.lab.check.Violations;
 import toystore.lab.check.WorkloadMonitor;
@@ -24,21 +26,25 @@ import toystore.protocol.api.FeedEvent;
 import toystore.toyctl.cluster.verify.DrawCheck;
 
 /**
- * Lets buyers queue for a tenth as many places, while the leaders of both groups are killed. Each
- * step waits for the one before it, so a slow machine sees the same event.
+ * Lets buyers queue for a tenth as many places, and then come to the doors, while the leaders of
+ * both groups are killed. Each step waits for the one before it, so a slow machine sees the same
+ * event.
  */
 public final class SaleDemo {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration COUNTDOWN = Duration.ofSeconds(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** A smaller sale is over too soon for kills besides those at the opening. */
+  /**
+   * A smaller sale is over too soon for kills besides those at the opening and one at the doors.
+   */
   private static final int BUYERS_FOR_MORE_KILLS = 2_000;
 
   private final ThrowawayStore store;
   private final int buyers;
   private final CheckoutChecker check;
   private final PoolLedger ledger;
+  private final TicketLedger tickets;
   private final SaleCrowd crowd;
   private final FaultTimeline timeline;
   private final List<SaleReport.Sample> samples = new CopyOnWriteArrayList<>();
@@ -51,11 +57,13 @@ public final class SaleDemo {
       long seed,
       CheckoutChecker check,
       PoolLedger ledger,
+      TicketLedger tickets,
       FaultTimeline timeline) {
     this.store = store;
     this.buyers = buyers;
     this.check = check;
     this.ledger = ledger;
+    this.tickets = tickets;
     this.crowd = new SaleCrowd(check, ledger, places(buyers), seed);
     this.timeline = timeline;
   }
@@ -76,10 +84,12 @@ public final class SaleDemo {
     Violations violations = monitor.violations();
     Venue venue = SaleCrowd.venue(places(buyers));
     PoolLedger ledger = new PoolLedger(venue, violations);
+    TicketLedger tickets = new TicketLedger(venue, violations);
     DrawCheck draw = new DrawCheck(SaleCrowd.HALL, venue.uses());
     Consumer<FeedEvent> readers =
         event -> {
           ledger.saw(event);
+          tickets.saw(event);
           draw.accept(event);
         };
     try (CheckoutChecker check = new CheckoutChecker(store.frontEnds(), violations, readers);
@@ -93,6 +103,7 @@ public final class SaleDemo {
               seed,
               check,
               ledger,
+              tickets,
               new FaultTimeline(event -> listener.accept(event.text())));
       var _ = sampler.scheduleAtFixedRate(demo::sample, 0, 250, TimeUnit.MILLISECONDS);
       demo.fillQueue();
@@ -103,9 +114,10 @@ public final class SaleDemo {
       promoter.awaitClose();
       CheckoutLedger.Totals checkouts = check.finish();
       PoolLedger.Totals hall = ledger.finish();
+      demo.requireSoldOut(hall, violations);
+      TicketLedger.Totals evening = demo.admit(violations, seed);
       sampler.shutdown();
       demo.sample();
-      demo.requireSoldOut(hall, violations);
       DrawCheck.Report turns = draw.report();
       turns.findings().forEach(violations::add);
       if (turns.draws().isEmpty()) {
@@ -121,7 +133,8 @@ public final class SaleDemo {
                       hall.reserved(),
                       hall.sold(),
                       hall.mostPerCustomer()))
-              .withPools(hall);
+              .withPools(hall)
+              .withTickets(evening);
       return new SaleReport(
           seed,
           buyers,
@@ -137,8 +150,12 @@ public final class SaleDemo {
 
   private synchronized void sample() {
     PoolLedger.Totals now = ledger.totals();
-    samples.add(new SaleReport.Sample(nowMs(), now.reserved(), now.sold(), now.waiting()));
-    if (samples.size() % 12 == 0) {
+    long admitted = tickets.admittedAt(SaleCrowd.HALL);
+    samples.add(
+        new SaleReport.Sample(nowMs(), now.reserved(), now.sold(), now.waiting(), admitted));
+    if (samples.size() % 12 == 0 && admitted > 0) {
+      timeline.add(admitted + " of " + now.sold() + " people are admitted");
+    } else if (samples.size() % 12 == 0) {
       timeline.add(
           crowd.arrived()
               + " of "
@@ -224,8 +241,35 @@ public final class SaleDemo {
     }
   }
 
+  /** Each leader is found first, so that it dies in the middle of the scans. */
+  private TicketLedger.Totals admit(Violations violations, long seed)
+      throws IOException, InterruptedException {
+    List<Role> kills =
+        buyers >= BUYERS_FOR_MORE_KILLS
+            ? List.of(Role.ORDER, Role.CATALOG, Role.ORDER)
+            : List.of(Role.ORDER);
+    try (Evening evening = new Evening(store.frontEnds(), tickets, violations)) {
+      int scans = evening.prepare(seed);
+      timeline.add("the evening begins: " + Evening.DOORS + " doors scan " + scans + " codes");
+      for (int part = 0; part < kills.size(); part++) {
+        String leader = store.awaitLeaderOf(kills.get(part), TIMEOUT);
+        evening.letCome(part, kills.size());
+        killAndRestart(kills.get(part), leader);
+      }
+      TicketLedger.Totals totals = evening.finish();
+      long admitted = tickets.admittedAt(SaleCrowd.HALL);
+      if (admitted != places(buyers)) {
+        violations.add(admitted + " people are admitted to " + places(buyers) + " places");
+      }
+      return totals;
+    }
+  }
+
   private void killAndRestart(Role role) throws IOException, InterruptedException {
-    String leader = store.awaitLeaderOf(role, TIMEOUT);
+    killAndRestart(role, store.awaitLeaderOf(role, TIMEOUT));
+  }
+
+  private void killAndRestart(Role role, String leader) throws IOException, InterruptedException {
     store.kill(List.of(leader));
     killsMs.add(nowMs());
     timeline.add("kill -9 " + leader + (role == Role.ORDER ? ", the order leader" : ""));

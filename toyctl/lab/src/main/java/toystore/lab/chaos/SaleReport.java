@@ -34,7 +34,7 @@ public record SaleReport(
     DrawCheck.Report draw)
     implements FaultReport {
   /** The places and the length of the queue at one moment, as the feed had told them. */
-  public record Sample(long ms, long reserved, long sold, long waiting) {}
+  public record Sample(long ms, long reserved, long sold, long waiting, long admitted) {}
 
   public SaleReport {
     killsMs = List.copyOf(killsMs);
@@ -61,6 +61,7 @@ public record SaleReport(
             + seed,
         totals.text(),
         requireNonNull(proof.pools()).text(),
+        requireNonNull(proof.tickets()).text(),
         "seed of the draw: "
             + draw.draws().stream().map(Draw::seed).collect(Collectors.joining(", ")),
         "sold: "
@@ -74,7 +75,7 @@ public record SaleReport(
             + ")",
         proof.holds()
             ? "Nothing was sold early, and the turns followed the draw. Everybody who was told yes has their tickets.\n"
-                + "The replicas are equal, and the stock is exact."
+                + "Each valid ticket got in exactly once. The replicas are equal, and the stock is exact."
             : "A PROMISE IS BROKEN: " + proof.findingCount() + " violations");
   }
 
@@ -86,11 +87,12 @@ public record SaleReport(
         new StringBuilder(
             String.format(
                 Locale.ROOT,
-                "%7s%-50s %5s %7s\n",
+                "%7s%-50s %5s %7s %8s\n",
                 "",
                 "# sold   + reserved   . free",
                 "sold",
-                "waiting"));
+                "waiting",
+                "admitted"));
     for (int row = 1; row <= rows; row++) {
       Sample sample = samples.get((samples.size() - 1) * row / rows);
       int sold = Math.clamp(sample.sold() * width / tickets, 0, width);
@@ -98,13 +100,14 @@ public record SaleReport(
       chart.append(
           String.format(
               Locale.ROOT,
-              "%3d s  %s%s%s %5d %7d\n",
+              "%3d s  %s%s%s %5d %7d %8d\n",
               sample.ms() / 1000,
               "#".repeat(sold),
               "+".repeat(taken - sold),
               ".".repeat(width - taken),
               sample.sold(),
-              sample.waiting()));
+              sample.waiting(),
+              sample.admitted()));
     }
     return chart + "\n" + String.join("\n", conclusions());
   }
@@ -114,7 +117,8 @@ public record SaleReport(
     List<LineChart.Line> lines =
         List.of(
             line("sold or reserved", sample -> sample.sold() + sample.reserved()),
-            line("sold", Sample::sold));
+            line("sold", Sample::sold),
+            line("admitted", Sample::admitted));
     return new ReportPage(
         "A sale with crashes",
         proof.holds(),

@@ -10,7 +10,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import toystore.client.ApiHttpClient;
 import toystore.client.Sales;
 import toystore.client.StoreClient;
@@ -35,7 +34,8 @@ public final class CheckoutChecker implements AutoCloseable {
   private final List<String> frontEnds;
   private final Violations violations;
   private final CheckoutLedger ledger;
-  private final @Nullable Consumer<FeedEvent> fullFeed;
+  private final View view;
+  private final Consumer<FeedEvent> reader;
   private final Lock reading = new ReentrantLock(true);
   private final String start;
   private final List<Integer> sequence = new ArrayList<>();
@@ -44,6 +44,12 @@ public final class CheckoutChecker implements AutoCloseable {
   private String lastRead;
   private volatile boolean shopping = true;
   private volatile boolean following = true;
+
+  /** Reads one view of the feed. */
+  @FunctionalInterface
+  interface View {
+    List<FeedEvent> events(Sales sales, String after, int limit) throws InterruptedException;
+  }
 
   /** What one thread does. */
   @FunctionalInterface
@@ -54,18 +60,20 @@ public final class CheckoutChecker implements AutoCloseable {
   /** Begins to follow the feed of a store. */
   public CheckoutChecker(List<String> frontEnds, Violations violations)
       throws InterruptedException {
-    this(frontEnds, violations, null);
+    this(frontEnds, violations, Sales::events, _ -> {});
   }
 
-  /**
-   * Begins to follow the feed of a store.
-   *
-   * @param fullFeed gets each event of the full view; null for a store that may not know this view
-   */
-  public CheckoutChecker(
-      List<String> frontEnds, Violations violations, @Nullable Consumer<FeedEvent> fullFeed)
+  /** Begins to follow the full view of the feed, and passes each event to a reader. */
+  public CheckoutChecker(List<String> frontEnds, Violations violations, Consumer<FeedEvent> reader)
       throws InterruptedException {
-    this.fullFeed = fullFeed;
+    this(frontEnds, violations, Sales::fullEvents, reader);
+  }
+
+  CheckoutChecker(
+      List<String> frontEnds, Violations violations, View view, Consumer<FeedEvent> reader)
+      throws InterruptedException {
+    this.view = view;
+    this.reader = reader;
     this.frontEnds = List.copyOf(frontEnds);
     this.violations = violations;
     this.ledger =
@@ -169,12 +177,10 @@ public final class CheckoutChecker implements AutoCloseable {
   private int readPage(int turn) throws InterruptedException {
     reading.lockInterruptibly();
     try {
-      List<FeedEvent> events = events(sales(turn), lastRead, FeedEvent.MAX_PAGE);
+      List<FeedEvent> events = view.events(sales(turn), lastRead, FeedEvent.MAX_PAGE);
       for (FeedEvent event : events) {
         ledger.saw(event);
-        if (fullFeed != null) {
-          fullFeed.accept(event);
-        }
+        reader.accept(event);
         sequence.add(event.hashCode());
         lastRead = event.id();
       }
@@ -182,10 +188,6 @@ public final class CheckoutChecker implements AutoCloseable {
     } finally {
       reading.unlock();
     }
-  }
-
-  private List<FeedEvent> events(Sales sales, String after, int limit) throws InterruptedException {
-    return fullFeed == null ? sales.events(after, limit) : sales.fullEvents(after, limit);
   }
 
   /** Waits until all shoppers so far have ended. */
@@ -213,7 +215,7 @@ public final class CheckoutChecker implements AutoCloseable {
     String place = start;
     for (int read = 0; read < sequence.size(); ) {
       List<FeedEvent> events =
-          events(sales, place, Math.min(FeedEvent.MAX_PAGE, sequence.size() - read));
+          view.events(sales, place, Math.min(FeedEvent.MAX_PAGE, sequence.size() - read));
       if (events.isEmpty()
           || !events.stream()
               .map(FeedEvent::hashCode)

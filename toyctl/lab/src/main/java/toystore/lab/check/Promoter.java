@@ -31,6 +31,16 @@ public record Promoter(StoreClient store, PoolLedger ledger) {
   /** Adds the pools and the products. Checkouts can wait from now on. */
   public void announce() throws InterruptedException {
     Venue venue = ledger.venue();
+    add();
+    setTimes(SOME_DAY, SaleTimes.NONE);
+    send(
+        List.of(
+            Map.of("action", "set", "name", venue.hall(), "queue", true, "pace", venue.pace())));
+  }
+
+  /** Adds the pools and the products, which are for sale at once. */
+  void add() throws InterruptedException {
+    Venue venue = ledger.venue();
     List<Map<String, Object>> changes = new ArrayList<>();
     venue
         .pools()
@@ -63,10 +73,6 @@ public record Promoter(StoreClient store, PoolLedger ledger) {
                         "uses",
                         ticket.poolUses())));
     send(changes);
-    setTimes(SOME_DAY, SaleTimes.NONE);
-    send(
-        List.of(
-            Map.of("action", "set", "name", venue.hall(), "queue", true, "pace", venue.pace())));
   }
 
   /** Announces another opening of a closed sale, with more places. */

@@ -24,7 +24,7 @@ public record Shopper(Sales sales, CheckoutLedger ledger) {
    * After this time, the client repeats a request at another front end. A refusal there says
    * nothing about the first request, which may still be in progress.
    */
-  private static final Duration FIRST_REQUEST = Duration.ofSeconds(3);
+  static final Duration FIRST_REQUEST = Duration.ofSeconds(3);
 
   /** What a shopper does with a reservation. */
   public enum Fate {

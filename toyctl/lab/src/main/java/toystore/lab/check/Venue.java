@@ -44,6 +44,12 @@ public record Venue(
     return uses;
   }
 
+  /** Where a ticket of a product is admitted, and for how many people. */
+  Map<String, Integer> places(String product) {
+    Map<String, Integer> uses = requireNonNull(tickets.get(product)).uses();
+    return uses.isEmpty() ? Map.of(product, 1) : uses;
+  }
+
   /** What these lines take of each product and pool. */
   Map<String, Long> needs(List<Basket.Line> lines) {
     Map<String, Long> needs = new HashMap<>();

@@ -18,8 +18,10 @@ import toystore.toyctl.cluster.ToyctlException;
     description = {
       "Lets buyers queue for a tenth as many places while nodes are killed.",
       "Three kinds of ticket share the places. Most buyers enter before the opening, and a draw orders them."
-          + " Some pay, some pay late, some have left at their turn, and some are refunded. The command fails unless exactly all"
-          + " places are sold, nobody has more than four, nothing is sold early, and the turns follow the draw."
+          + " Some pay, some pay late, some have left at their turn, and some are refunded. In the evening, four doors scan"
+          + " every ticket, copies, and replaced codes. The command fails unless exactly all"
+          + " places are sold, nobody has more than four, nothing is sold early, the turns follow the draw,"
+          + " and each valid ticket gets in exactly once."
     })
 public final class SaleDemoCommand implements Callable<Integer> {
   private final CommandContext context;

@@ -1,0 +1,205 @@
+package toystore.lab.check;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.Ticket;
+import toystore.protocol.api.TicketEvent;
+
+/**
+ * What the store must do with the tickets of one order (promise P14). It shares no code with the
+ * store's rules, so that checkers and models can compare the two. It has neither keys nor the
+ * limits on units and changes.
+ */
+public final class ExpectedOrder {
+  /** What a client asks. */
+  public sealed interface Request {}
+
+  /** An admission or its undo, with the code that the ticket had after so many replacements. */
+  public record Scan(int unit, int replacements, String at, boolean undo) implements Request {}
+
+  public record Replace(int unit) implements Request {}
+
+  public record Cancel(RefundRequest terms) implements Request {}
+
+  public record Read(int unit) implements Request {}
+
+  /** What a client is told. */
+  public sealed interface Outcome {}
+
+  /** An outcome that the feed shows too. */
+  public sealed interface Effect extends Outcome {}
+
+  public record Changed(String type, int unit, @Nullable String at, @Nullable Integer places)
+      implements Effect {
+    public Changed(String type, TicketEvent event) {
+      this(type, event.unit(), event.at(), event.places());
+    }
+  }
+
+  /** A cancellation, whose terms name its units and its amount. */
+  public record Refunded(int number, RefundRequest terms) implements Effect {
+    public Refunded(Refund made) {
+      this(
+          made.number(),
+          new RefundRequest(
+              made.quantity(),
+              made.restock(),
+              made.reason(),
+              made.units(),
+              made.ifUnused(),
+              made.amount().setScale(2),
+              made.payBack(),
+              made.once()));
+    }
+  }
+
+  public record Refused(Refusal.Reason reason) implements Outcome {}
+
+  public record Shown(boolean cancelled, List<String> admittedAt) implements Outcome {
+    public Shown(boolean cancelled, Stream<Ticket.Admission> admissions) {
+      this(cancelled, admissions.map(Ticket.Admission::at).toList());
+    }
+  }
+
+  private record Unit(boolean cancelled, boolean used, int replacements, List<String> admittedAt) {}
+
+  private final BigDecimal price;
+  private final Map<String, Integer> places;
+  private final List<Unit> units;
+  private final Set<String> labels = new TreeSet<>();
+  private BigDecimal moneyLeft;
+  private int refunds;
+
+  /** A new order, each of whose tickets has these places at each pool where it is valid. */
+  public ExpectedOrder(int quantity, BigDecimal price, Map<String, Integer> places) {
+    this.price = price;
+    this.places = Map.copyOf(places);
+    this.units =
+        new ArrayList<>(Collections.nCopies(quantity, new Unit(false, false, 0, List.of())));
+    this.moneyLeft = price.multiply(BigDecimal.valueOf(quantity));
+  }
+
+  public ExpectedOrder(ExpectedOrder from) {
+    price = from.price;
+    places = from.places;
+    units = new ArrayList<>(from.units);
+    labels.addAll(from.labels);
+    moneyLeft = from.moneyLeft;
+    refunds = from.refunds;
+  }
+
+  /** Decides a request with a new key. Only an {@link Effect} changes the order. */
+  public Outcome decide(Request request) {
+    return switch (request) {
+      case Scan scan -> scan(scan);
+      case Replace(int unit) -> replace(unit);
+      case Cancel(RefundRequest terms) -> cancel(terms);
+      case Read(int unit) -> new Shown(unit(unit).cancelled(), unit(unit).admittedAt());
+    };
+  }
+
+  private Unit unit(int number) {
+    return units.get(number - 1);
+  }
+
+  private Outcome scan(Scan scan) {
+    Unit was = unit(scan.unit());
+    List<String> admittedAt = new ArrayList<>(was.admittedAt());
+    if (scan.replacements() != was.replacements()) {
+      return new Refused(Refusal.Reason.REPLACED);
+    } else if (scan.undo()) {
+      if (!admittedAt.remove(scan.at())) {
+        return new Refused(Refusal.Reason.NOT_ADMITTED);
+      }
+    } else if (was.cancelled()) {
+      return new Refused(Refusal.Reason.CANCELLED);
+    } else if (!places.containsKey(scan.at())) {
+      return new Refused(Refusal.Reason.WRONG_PLACE);
+    } else if (admittedAt.contains(scan.at())) {
+      return new Refused(Refusal.Reason.ALREADY_ADMITTED);
+    } else {
+      admittedAt.add(scan.at());
+    }
+    units.set(scan.unit() - 1, new Unit(was.cancelled(), true, was.replacements(), admittedAt));
+    String type = scan.undo() ? FeedEvent.TICKET_UNDONE : FeedEvent.TICKET_ADMITTED;
+    return new Changed(type, scan.unit(), scan.at(), places.get(scan.at()));
+  }
+
+  private Outcome replace(int unit) {
+    Unit was = unit(unit);
+    if (was.cancelled()) {
+      return new Refused(Refusal.Reason.CANCELLED);
+    }
+    units.set(unit - 1, new Unit(false, was.used(), was.replacements() + 1, was.admittedAt()));
+    return new Changed(FeedEvent.TICKET_REPLACED, unit, null, null);
+  }
+
+  private Outcome cancel(RefundRequest terms) {
+    String once = terms.once();
+    if (once != null && labels.contains(once)) {
+      return new Refused(Refusal.Reason.ALREADY_REFUNDED);
+    }
+    List<Integer> valid =
+        IntStream.rangeClosed(1, units.size())
+            .filter(number -> !unit(number).cancelled())
+            .boxed()
+            .sorted(
+                Comparator.comparing((Integer number) -> unit(number).used())
+                    .thenComparing(Comparator.reverseOrder()))
+            .toList();
+    if (terms.quantity() > valid.size()) {
+      return new Refused(Refusal.Reason.TOO_MANY);
+    }
+    List<Integer> chosen =
+        terms.units() == null ? valid.subList(0, terms.quantity()) : terms.units();
+    BigDecimal amount =
+        terms.amount() == null
+            ? moneyLeft.min(price.multiply(BigDecimal.valueOf(terms.quantity())))
+            : terms.amount();
+    if (!valid.containsAll(chosen)) {
+      return new Refused(Refusal.Reason.CANCELLED);
+    } else if (terms.ifUnused() && chosen.stream().anyMatch(number -> unit(number).used())) {
+      return new Refused(Refusal.Reason.ALREADY_ADMITTED);
+    } else if (amount.compareTo(moneyLeft) > 0) {
+      return new Refused(Refusal.Reason.TOO_MUCH);
+    }
+    for (int number : chosen) {
+      Unit was = unit(number);
+      units.set(number - 1, new Unit(true, was.used(), was.replacements(), was.admittedAt()));
+    }
+    if (once != null) {
+      labels.add(once);
+    }
+    moneyLeft = moneyLeft.subtract(amount);
+    return new Refunded(
+        ++refunds,
+        new RefundRequest(
+            terms.quantity(),
+            terms.restock(),
+            terms.reason(),
+            chosen.stream().sorted().toList(),
+            terms.ifUnused(),
+            amount.setScale(2),
+            terms.payBack(),
+            once));
+  }
+
+  /** Everything that can change. */
+  @Override
+  public String toString() {
+    return units + " " + labels + " " + moneyLeft + " " + refunds;
+  }
+}

@@ -1,0 +1,140 @@
+package toystore.lab.check;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import toystore.client.Sales;
+import toystore.lab.check.ExpectedOrder.Request;
+import toystore.protocol.api.RefundRequest;
+import toystore.toyctl.cluster.ParallelTasks;
+
+/**
+ * Buys one order after the other while nodes fail, and lets admissions, undos, replacements and
+ * refunds race for its tickets. Some requests are given up early, and some successes are repeated.
+ */
+public final class RandomDoors implements AutoCloseable {
+  private static final long PLENTY = 1_000_000_000;
+  private static final int RACES_PER_ORDER = 10;
+  private static final List<Integer> DOORS = List.of(0, 1, 2);
+  private static final List<String> PLACES = List.of("Friday", "Saturday", "Poster");
+
+  /** A poster takes no units of a pool, so it is picked up at its own product. */
+  private static final Venue VENUE =
+      new Venue(
+          "Friday",
+          0,
+          Map.of(
+              "Friday", new Venue.Capacity(PLENTY, 0), "Saturday", new Venue.Capacity(PLENTY, 0)),
+          new TreeMap<>(
+              Map.of(
+                  "Pass", new Venue.Ticket(30, PLENTY, Map.of("Friday", 1, "Saturday", 1)),
+                  "Group", new Venue.Ticket(50, PLENTY, Map.of("Friday", 3)),
+                  "Poster", new Venue.Ticket(10, PLENTY, Map.of()))));
+
+  private final TicketChecker check;
+  private final AtomicInteger orders = new AtomicInteger();
+  private volatile int lastOrder = Integer.MAX_VALUE;
+
+  /** Prepares the checks of a store. */
+  public RandomDoors(List<String> frontEnds, Violations violations) throws InterruptedException {
+    this.check = new TicketChecker(frontEnds, new TicketLedger(VENUE, violations), violations);
+  }
+
+  /** Adds the products, and starts buyers, each of whom keeps three doors busy. */
+  public void start(int buyers, long seed) throws InterruptedException {
+    new Promoter(check.clients().client(0), new PoolLedger(VENUE, new Violations())).add();
+    Random seeds = new Random(seed);
+    for (int i = 0; i < buyers; i++) {
+      Random random = new Random(seeds.nextLong());
+      check
+          .clients()
+          .start(
+              shopper -> {
+                while (orders.incrementAndGet() <= lastOrder) {
+                  useOrder(shopper.sales(), random);
+                }
+              });
+    }
+  }
+
+  private void useOrder(Sales sales, Random random) throws InterruptedException {
+    String product = any(List.copyOf(VENUE.tickets().keySet()), random);
+    List<String> valid = PLACES.stream().filter(VENUE.places(product)::containsKey).toList();
+    int quantity = 2 + random.nextInt(4);
+    String key = UUID.randomUUID().toString();
+    long order = sales.buy(product, quantity, key, key).orderNumber();
+    var _ = check.read(sales, order);
+    List<TicketChecker.Sent> successes = new ArrayList<>();
+    for (int race = 0; race < RACES_PER_ORDER; race++) {
+      int unit = 1 + random.nextInt(quantity);
+      String at = any(random.nextInt(8) == 0 ? PLACES : valid, random);
+      List<Request> requests = new ArrayList<>();
+      for (int door : DOORS) {
+        requests.add(
+            door == 0 && random.nextInt(5) == 0
+                ? new ExpectedOrder.Replace(unit)
+                : request(unit, check.replacements(order, unit), at, random));
+      }
+      // Only the first door replaces codes, and only the last one gives up. Their front ends
+      // rotate.
+      Duration patience = Duration.ofMillis(1L << random.nextInt(10));
+      int first = race;
+      ParallelTasks.forEach(
+              DOORS,
+              door ->
+                  check.send(first + door, order, requests.get(door), door == 2 ? patience : null))
+          .values()
+          .stream()
+          .filter(sent -> sent.outcome() instanceof ExpectedOrder.Effect)
+          .forEach(successes::add);
+      if (!successes.isEmpty() && random.nextInt(3) == 0) {
+        check.repeat(race, any(successes, random));
+      }
+      Thread.sleep(random.nextInt(200));
+    }
+  }
+
+  private static Request request(int unit, int replacements, String at, Random random) {
+    int code = random.nextInt(3) == 0 ? random.nextInt(replacements + 1) : replacements;
+    return switch (random.nextInt(12)) {
+      case 0, 1 -> new ExpectedOrder.Cancel(refund(unit, random));
+      case 2 -> new ExpectedOrder.Read(unit);
+      case 3, 4, 5 -> new ExpectedOrder.Scan(unit, code, at, true);
+      default -> new ExpectedOrder.Scan(unit, code, at, false);
+    };
+  }
+
+  private static RefundRequest refund(int unit, Random random) {
+    BigDecimal amount = BigDecimal.valueOf(1 + random.nextInt(4_000), 2);
+    RefundRequest terms =
+        switch (random.nextInt(3)) {
+          case 0 -> RefundRequest.ofUnits(List.of(unit), random.nextBoolean());
+          case 1 -> RefundRequest.ofQuantity(1 + random.nextInt(2), random.nextBoolean());
+          default -> RefundRequest.ofAmount(amount);
+        };
+    terms = random.nextInt(3) == 0 ? terms.withAmount(amount).withoutPayingBack() : terms;
+    terms = random.nextBoolean() ? terms.onlyIfUnused() : terms;
+    return random.nextBoolean() ? terms.onlyOnce("label") : terms;
+  }
+
+  private static <T> T any(List<T> choices, Random random) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  /** Lets the buyers end when they have had at least so many orders, and makes all checks. */
+  public TicketLedger.Totals finish(int leastOrders) throws InterruptedException {
+    lastOrder = leastOrders;
+    return check.finish();
+  }
+
+  @Override
+  public void close() {
+    check.close();
+  }
+}

@@ -1,0 +1,234 @@
+package toystore.lab.check;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
+import toystore.client.Sales;
+import toystore.client.StoreException;
+import toystore.client.Tickets;
+import toystore.lab.check.ExpectedOrder.Outcome;
+import toystore.lab.check.ExpectedOrder.Request;
+import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.Refusal;
+import toystore.protocol.api.SalesQuery;
+import toystore.protocol.api.Ticket;
+import toystore.toyctl.cluster.ParallelTasks;
+
+/**
+ * Sends requests about tickets, and follows the view {@code all} of the feed, for a {@link
+ * TicketLedger}. At the end it also compares each ticket, the counts of admissions and the report.
+ */
+final class TicketChecker implements AutoCloseable {
+  private static final int READERS = 8;
+
+  /** Counts may lag by 2 s, and a request without an outcome may just be taking effect. */
+  private static final Duration SETTLING = Duration.ofSeconds(15);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** A request with its key and its outcome, if that is known. */
+  record Sent(long order, Request request, String key, @Nullable Outcome outcome) {}
+
+  private record Unit(long order, int number) {}
+
+  private final Venue venue;
+  private final TicketLedger ledger;
+  private final Violations violations;
+  private final CheckoutChecker clients;
+
+  /** All codes of each ticket, oldest first. */
+  private final Map<Unit, CopyOnWriteArrayList<String>> codes = new ConcurrentHashMap<>();
+
+  TicketChecker(List<String> frontEnds, TicketLedger ledger, Violations violations)
+      throws InterruptedException {
+    this.venue = ledger.venue();
+    this.ledger = ledger;
+    this.violations = violations;
+    this.clients = new CheckoutChecker(frontEnds, violations, Sales::allEvents, ledger::saw);
+  }
+
+  /** Has the connections, and runs the threads that {@link #finish} waits for. */
+  CheckoutChecker clients() {
+    return clients;
+  }
+
+  /** Learns or checks the codes of an order, none of which is being replaced. */
+  List<Ticket> read(Sales sales, long order) throws InterruptedException {
+    long began = System.nanoTime();
+    List<Ticket> tickets = sales.tickets().ofOrder(order);
+    for (Ticket ticket : tickets) {
+      List<String> known =
+          codes.computeIfAbsent(
+              new Unit(order, ticket.unit()),
+              _ -> new CopyOnWriteArrayList<>(List.of(ticket.code())));
+      if (!known.getLast().equals(ticket.code())) {
+        violations.add("ticket " + ticket.unit() + " of order " + order + " has another code");
+      }
+      shown(ticket, began);
+    }
+    return tickets;
+  }
+
+  /** Like {@link #read}, for all orders in the feed. */
+  List<Ticket> readAll() throws InterruptedException {
+    Queue<Long> orders = new ConcurrentLinkedQueue<>(ledger.orders());
+    Queue<Ticket> tickets = new ConcurrentLinkedQueue<>();
+    var _ =
+        ParallelTasks.forEach(
+            IntStream.range(0, READERS).boxed().toList(),
+            reader -> {
+              for (Long order = orders.poll(); order != null; order = orders.poll()) {
+                tickets.addAll(read(clients.sales(reader), order));
+              }
+              return reader;
+            });
+    return List.copyOf(tickets);
+  }
+
+  private CopyOnWriteArrayList<String> codes(long order, int unit) {
+    return requireNonNull(codes.get(new Unit(order, unit)));
+  }
+
+  int replacements(long order, int unit) {
+    return codes(order, unit).size() - 1;
+  }
+
+  /**
+   * Sends a request with a new key. A ticket's replacements must be sent one after the other and
+   * awaited, because their answers number its codes.
+   *
+   * @param patience when to give up, or null if the lack of an answer breaks a promise
+   */
+  Sent send(int door, long order, Request request, @Nullable Duration patience)
+      throws InterruptedException {
+    String key = UUID.randomUUID().toString();
+    Sales sales =
+        patience == null ? clients.sales(door) : new Sales(clients.client(door), patience, true);
+    Deadline firstRequest = Deadline.in(Shopper.FIRST_REQUEST);
+    long began = System.nanoTime();
+    Outcome outcome = null;
+    try {
+      outcome = ask(sales.tickets(), order, request, key);
+    } catch (StoreException e) {
+      if (patience == null || !e.failure().temporary()) {
+        throw e;
+      }
+    }
+    long ended = System.nanoTime();
+    ledger.told(order, new TicketLedger.Call(request, outcome, began, ended));
+    if (outcome instanceof ExpectedOrder.Refused && firstRequest.passed()) {
+      ledger.told(order, new TicketLedger.Call(request, null, began, ended));
+    }
+    return new Sent(order, request, key, outcome);
+  }
+
+  /** Repeats a success. If it took effect again, the feed would have an event too many. */
+  void repeat(int door, Sent first) throws InterruptedException {
+    Outcome again = ask(clients.sales(door).tickets(), first.order(), first.request(), first.key());
+    if (!again.equals(first.outcome())) {
+      violations.add("the repetition of " + first + " got " + again);
+    }
+  }
+
+  private Outcome ask(Tickets store, long order, Request request, String key)
+      throws InterruptedException {
+    long began = System.nanoTime();
+    try {
+      return switch (request) {
+        case ExpectedOrder.Scan(int unit, int replacements, String at, boolean undo) -> {
+          String code = codes(order, unit).get(replacements);
+          Ticket ticket = undo ? store.undo(code, at, key) : store.admit(code, at, key);
+          shown(ticket, began);
+          String type = undo ? FeedEvent.TICKET_UNDONE : FeedEvent.TICKET_ADMITTED;
+          yield new ExpectedOrder.Changed(type, ticket.unit(), at, ticket.places());
+        }
+        case ExpectedOrder.Replace(int unit) -> {
+          Ticket ticket = store.replace(order, unit, key);
+          shown(ticket, began);
+          codes(order, unit).addIfAbsent(ticket.code());
+          yield new ExpectedOrder.Changed(FeedEvent.TICKET_REPLACED, ticket.unit(), null, null);
+        }
+        case ExpectedOrder.Cancel(RefundRequest terms) ->
+            new ExpectedOrder.Refunded(store.refund(order, terms, key));
+        case ExpectedOrder.Read(int unit) -> view(store.ofOrder(order).get(unit - 1));
+      };
+    } catch (StoreException e) {
+      Refusal refusal = e.refusal();
+      if (refusal == null) {
+        throw e;
+      }
+      if (refusal.ticket() != null) {
+        shown(refusal.ticket(), began);
+      }
+      return new ExpectedOrder.Refused(refusal.reason());
+    }
+  }
+
+  /** A ticket in an answer counts as a read during that request. */
+  private void shown(Ticket ticket, long began) {
+    var read = new ExpectedOrder.Read(ticket.unit());
+    ledger.told(
+        ticket.orderNumber(), new TicketLedger.Call(read, view(ticket), began, System.nanoTime()));
+  }
+
+  private static Outcome view(Ticket ticket) {
+    return new ExpectedOrder.Shown(
+        ticket.state() == Ticket.State.CANCELLED, ticket.admissions().stream());
+  }
+
+  /** Waits for the clients, and makes the final checks. */
+  TicketLedger.Totals finish() throws InterruptedException {
+    clients.awaitShoppers();
+    clients.start(
+        shopper -> {
+          clients.catchUp();
+          var _ = readAll();
+          compareSums(shopper.sales());
+        });
+    var _ = clients.finish();
+    return ledger.finish();
+  }
+
+  private void compareSums(Sales sales) throws InterruptedException {
+    List<String> places =
+        venue.tickets().keySet().stream()
+            .flatMap(product -> venue.places(product).keySet().stream())
+            .distinct()
+            .toList();
+    SalesQuery all = new SalesQuery(SalesQuery.By.PRODUCT, null, null, ZoneOffset.UTC);
+    Deadline settled = Deadline.in(SETTLING);
+    while (true) {
+      boolean lastTry = settled.passed();
+      clients.catchUp();
+      List<AdmissionCount> counts = new ArrayList<>();
+      for (String at : places) {
+        counts.add(sales.tickets().admitted(at));
+      }
+      List<String> wrong = ledger.wrongSums(counts, sales.report(all));
+      if (wrong.isEmpty() || lastTry) {
+        wrong.forEach(violations::add);
+        return;
+      }
+      settled.pause(POLL_INTERVAL);
+    }
+  }
+
+  @Override
+  public void close() {
+    clients.close();
+  }
+}

@@ -1,0 +1,265 @@
+package toystore.lab.check;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import toystore.lab.check.ExpectedOrder.Effect;
+import toystore.lab.check.ExpectedOrder.Outcome;
+import toystore.protocol.api.AdmissionCount;
+import toystore.protocol.api.FeedEvent;
+import toystore.protocol.api.FullCancellation;
+import toystore.protocol.api.FullOrder;
+import toystore.protocol.api.Refund;
+import toystore.protocol.api.RefundRequest;
+import toystore.protocol.api.SalesRow;
+import toystore.protocol.api.TicketEvent;
+
+/**
+ * Compares the answers about the tickets of a {@link Venue} with the feed (promise P14).
+ *
+ * <p>The requests about each order must be linearizable: in some sequence that agrees with their
+ * times, {@link ExpectedOrder} gives exactly their answers and the events of the feed. A request
+ * without an outcome takes effect once, at any time after its start, or never.
+ */
+public final class TicketLedger {
+  /**
+   * A request and its answer. The times are values of {@link System#nanoTime}.
+   *
+   * @param outcome null if the client has not learnt it
+   */
+  record Call(ExpectedOrder.Request request, @Nullable Outcome outcome, long began, long ended) {}
+
+  /**
+   * What has happened to the tickets.
+   *
+   * @param unknown the requests whose outcome their client has not learnt
+   * @param refusals the number of refused requests for each reason
+   */
+  public record Totals(
+      long admitted,
+      long undone,
+      long replaced,
+      long refunds,
+      long unknown,
+      Map<String, Long> refusals) {
+    public String text() {
+      return String.format(
+          Locale.ROOT,
+          "tickets: admitted %d, undone %d, replaced %d; refunds: %d; unknown outcomes: %d\nrefused at the door or for a refund: %s",
+          admitted,
+          undone,
+          replaced,
+          refunds,
+          unknown,
+          refusals.isEmpty()
+              ? "none"
+              : refusals.entrySet().stream()
+                  .map(refusal -> refusal.getKey() + " " + refusal.getValue())
+                  .collect(Collectors.joining(", ")));
+    }
+  }
+
+  private record History(ExpectedOrder start, List<Effect> feed) {}
+
+  private final Venue venue;
+  private final Violations violations;
+  private final Map<Long, History> orders = new TreeMap<>();
+  private final Map<Long, List<Call>> calls = new HashMap<>();
+  private final Map<String, Long> events = new HashMap<>();
+  private final Map<String, Long> refusals = new TreeMap<>();
+  private final Map<String, Long> sums = new TreeMap<>();
+  private long unknown;
+
+  /** Begins before the first order. */
+  public TicketLedger(Venue venue, Violations violations) {
+    this.venue = venue;
+    this.violations = violations;
+  }
+
+  Venue venue() {
+    return venue;
+  }
+
+  /** The numbers of the venue's orders in the feed. */
+  synchronized List<Long> orders() {
+    return List.copyOf(orders.keySet());
+  }
+
+  synchronized void told(long order, Call call) {
+    calls.computeIfAbsent(order, _ -> new ArrayList<>()).add(call);
+    if (call.outcome() instanceof ExpectedOrder.Refused refused) {
+      refusals.merge(refused.reason().toString(), 1L, Long::sum);
+    }
+    unknown += call.outcome() == null ? 1 : 0;
+  }
+
+  /**
+   * Notes the next event of the view {@code all}. Before the first request to this ledger's
+   * tickets, the events can come from the full view, whose cancellations it takes on trust.
+   */
+  public synchronized void saw(FeedEvent event) {
+    switch (event.data()) {
+      case FullOrder order when venue.tickets().containsKey(order.name()) -> {
+        var start =
+            new ExpectedOrder(
+                order.quantity(), order.unitPrice().amount(), venue.places(order.name()));
+        orders.put(order.number(), new History(start, new ArrayList<>()));
+      }
+      case FullCancellation made when orders.containsKey(made.orderNumber()) -> {
+        var cancel = new ExpectedOrder.Cancel(RefundRequest.ofQuantity(made.quantity(), false));
+        var _ = history(made.orderNumber()).start().decide(cancel);
+        addRefund(sums, made.name(), made.quantity(), made.unitPrice().cents() * made.quantity());
+      }
+      case Refund made when orders.containsKey(made.orderNumber()) -> {
+        history(made.orderNumber()).feed().add(new ExpectedOrder.Refunded(made));
+        addRefund(sums, made.name(), made.quantity(), cents(made.amount()));
+        events.merge(FeedEvent.ORDER_REFUNDED, 1L, Long::sum);
+      }
+      case TicketEvent made when orders.containsKey(made.orderNumber()) -> {
+        history(made.orderNumber()).feed().add(new ExpectedOrder.Changed(event.type(), made));
+        if (made.at() != null) {
+          long sign = event.type().equals(FeedEvent.TICKET_UNDONE) ? -1 : 1;
+          addCount(sums, new AdmissionCount(made.at(), sign, sign * requireNonNull(made.places())));
+        }
+        events.merge(event.type(), 1L, Long::sum);
+      }
+      default -> {}
+    }
+  }
+
+  private History history(long order) {
+    return requireNonNull(orders.get(order));
+  }
+
+  private static long cents(BigDecimal amount) {
+    return amount.movePointRight(2).longValueExact();
+  }
+
+  private static void addRefund(Map<String, Long> sums, String product, long units, long cents) {
+    sums.merge("cancelled units of " + product, units, Long::sum);
+    sums.merge("refunded cents of " + product, cents, Long::sum);
+  }
+
+  private static void addCount(Map<String, Long> sums, AdmissionCount count) {
+    sums.merge("admitted tickets at " + count.at(), count.tickets(), Long::sum);
+    sums.merge(placesAt(count.at()), count.places(), Long::sum);
+  }
+
+  private static String placesAt(String at) {
+    return "admitted places at " + at;
+  }
+
+  /** The people who are admitted at a place, by the feed. */
+  public synchronized long admittedAt(String at) {
+    return sums.getOrDefault(placesAt(at), 0L);
+  }
+
+  /** Describes each sum in which the counts of all places and the report differ from the feed. */
+  synchronized List<String> wrongSums(List<AdmissionCount> counts, List<SalesRow> report) {
+    Map<String, Long> told = new TreeMap<>();
+    sums.keySet().forEach(name -> told.put(name, 0L));
+    counts.forEach(count -> addCount(told, count));
+    report.stream()
+        .filter(row -> venue.tickets().containsKey(row.name()))
+        .forEach(row -> addRefund(told, row.name(), row.cancelled(), cents(row.refunded())));
+    List<String> wrong = new ArrayList<>();
+    told.forEach(
+        (name, sum) -> {
+          long inFeed = sums.getOrDefault(name, 0L);
+          if (sum != inFeed) {
+            wrong.add("the store counts " + sum + " " + name + ", but the feed has " + inFeed);
+          }
+        });
+    return wrong;
+  }
+
+  /** Checks each order, once the clients have ended and the feed is read. */
+  synchronized Totals finish() {
+    calls.keySet().stream()
+        .filter(number -> !orders.containsKey(number))
+        .forEach(number -> violations.addLoss("order " + number + " is lost"));
+    orders.forEach(
+        (number, history) -> {
+          Search search = new Search();
+          if (!search.explains(
+              history.start(), history.feed(), calls.getOrDefault(number, List.of()))) {
+            violations.add("order " + number + ": " + search.obstacle);
+          }
+        });
+    return new Totals(
+        events.getOrDefault(FeedEvent.TICKET_ADMITTED, 0L),
+        events.getOrDefault(FeedEvent.TICKET_UNDONE, 0L),
+        events.getOrDefault(FeedEvent.TICKET_REPLACED, 0L),
+        events.getOrDefault(FeedEvent.ORDER_REFUNDED, 0L),
+        unknown,
+        new TreeMap<>(refusals));
+  }
+
+  /** The feed fixes the sequence of the effects, so only equal requests need backtracking. */
+  private static final class Search {
+    private int fewestOpen = Integer.MAX_VALUE;
+
+    /** What has stopped the sequence that came furthest. */
+    private String obstacle = "";
+
+    boolean explains(ExpectedOrder order, List<Effect> feed, List<Call> open) {
+      Call due =
+          open.stream()
+              .filter(call -> call.outcome() != null)
+              .min(Comparator.comparingLong(Call::ended))
+              .orElse(null);
+      if (due == null && feed.isEmpty()) {
+        return true;
+      }
+      for (int i = 0; i < open.size(); i++) {
+        Call call = open.get(i);
+        if (due != null && call.began() > due.ended()) {
+          continue;
+        }
+        ExpectedOrder next = new ExpectedOrder(order);
+        Outcome expected = next.decide(call.request());
+        boolean asTold = expected.equals(call.outcome());
+        if (asTold && !(expected instanceof Effect)) {
+          // It changes nothing, so no later place in the sequence can be better.
+          return explains(order, feed, without(open, i));
+        }
+        if ((asTold || call.outcome() == null)
+            && !feed.isEmpty()
+            && expected.equals(feed.getFirst())
+            && explains(next, feed.subList(1, feed.size()), without(open, i))) {
+          return true;
+        }
+      }
+      if (open.size() < fewestOpen) {
+        fewestOpen = open.size();
+        obstacle =
+            (due == null
+                    ? "no request is left"
+                    : "%s got %s, and the rules give %s"
+                        .formatted(
+                            due.request(),
+                            due.outcome(),
+                            new ExpectedOrder(order).decide(due.request())))
+                + (feed.isEmpty()
+                    ? "; no event is left"
+                    : "; the next event is " + feed.getFirst());
+      }
+      return false;
+    }
+
+    private static List<Call> without(List<Call> calls, int index) {
+      List<Call> rest = new ArrayList<>(calls);
+      rest.remove(index);
+      return rest;
+    }
+  }
+}
