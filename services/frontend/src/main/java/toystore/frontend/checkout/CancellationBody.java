@@ -60,7 +60,7 @@ final class CancellationBody {
     }
     Set<Integer> units = new TreeSet<>();
     for (JsonNode item : items) {
-      if (!item.isInt() || item.intValue() < 1) {
+      if (!item.isIntegralNumber() || !item.canConvertToInt() || item.intValue() < 1) {
         throw ApiException.badRequest(
             "each of units must be the number of a ticket in its order, from 1");
       }
