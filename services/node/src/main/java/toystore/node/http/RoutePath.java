@@ -8,11 +8,12 @@ import io.helidon.http.PathMatcher;
 import io.helidon.http.PathMatchers;
 import io.helidon.http.RoutedPath;
 import java.net.URLDecoder;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the path of a route. One segment can be a parameter, as in {@code /products/{name}} and
+ * Matches the path of a route. Segments can be parameters, as in {@code /products/{name}} and
  * {@code /orders/{number}/origin}. The last segment can be a star, which stands for one or more
  * segments, as in {@code /page/*}.
  *
@@ -24,29 +25,33 @@ import org.jspecify.annotations.Nullable;
  * <p>With Helidon's rules, a client could bypass a proxy that blocks a path.
  */
 final class RoutePath implements PathMatcher {
-  /** The path of the route up to its parameter. */
+  /** The path of the route up to its last parameter. */
   private final String fixed;
 
-  /** The name of the parameter; null if the route has none. */
+  /** The name of the last parameter; null if the route has none. */
   private final @Nullable String parameter;
 
-  /** The path of the route after its parameter; usually empty. */
+  /** The path of the route after its last parameter; usually empty. */
   private final String suffix;
 
   /** Whether the route has all paths that begin with {@link #fixed}. */
   private final boolean folder;
 
+  /** Matches {@link #fixed} if that has a further parameter. */
+  private final @Nullable RoutePath head;
+
   /** Creates a matcher for a path in the notation of Helidon. */
   RoutePath(String path) {
-    int brace = path.indexOf('{');
+    int brace = path.lastIndexOf('{');
     this.folder = path.endsWith("/*");
     this.fixed =
         folder
             ? path.substring(0, path.length() - 1)
             // A request's path is compared without the slash at its end.
             : path.equals("/") ? "" : brace < 0 ? path : path.substring(0, brace);
-    this.parameter = brace < 0 ? null : path.substring(brace + 1, path.indexOf('}'));
-    this.suffix = brace < 0 ? "" : path.substring(path.indexOf('}') + 1);
+    this.parameter = brace < 0 ? null : path.substring(brace + 1, path.lastIndexOf('}'));
+    this.suffix = brace < 0 ? "" : path.substring(path.lastIndexOf('}') + 1);
+    this.head = fixed.contains("{") ? new RoutePath(fixed) : null;
   }
 
   /**
@@ -67,19 +72,28 @@ final class RoutePath implements PathMatcher {
           ? accepted(path, Parameters.empty("path"))
           : PathMatchers.MatchResult.notAccepted();
     }
-    if (!suffix.isEmpty()) {
-      end -= suffix.length();
-      if (end < 0 || !raw.startsWith(suffix, end)) {
-        return PathMatchers.MatchResult.notAccepted();
-      }
+    Map<String, String> values = parameters(raw, end);
+    return values == null
+        ? PathMatchers.MatchResult.notAccepted()
+        : accepted(path, Parameters.createSingleValueMap("path", values));
+  }
+
+  /** The parameters in the first characters of a path, or null if these do not match. */
+  private @Nullable Map<String, String> parameters(String raw, int length) {
+    int end = length - suffix.length();
+    if (end < 0 || !raw.startsWith(suffix, end)) {
+      return null;
     }
     int begin = raw.lastIndexOf('/', end - 1) + 1;
-    return begin < end && isFixed(raw, begin)
-        ? accepted(
-            path,
-            Parameters.createSingleValueMap(
-                "path", Map.of(parameter, decode(raw.substring(begin, end)))))
-        : PathMatchers.MatchResult.notAccepted();
+    if (begin >= end) {
+      return null;
+    }
+    Map<String, String> values =
+        head != null ? head.parameters(raw, begin) : isFixed(raw, begin) ? new HashMap<>(2) : null;
+    if (values != null) {
+      values.put(parameter, decode(raw.substring(begin, end)));
+    }
+    return values;
   }
 
   /** Whether the first {@code end} characters of a path equal {@link #fixed} after decoding. */
@@ -109,7 +123,7 @@ final class RoutePath implements PathMatcher {
     return PathMatchers.PrefixMatchResult.notAccepted();
   }
 
-  /** The matched path and its parameter, if it has one. */
+  /** The matched path and its parameters. */
   private record Matched(UriPath whole, Parameters pathParameters) implements RoutedPath {
     @Override
     public String rawPath() {
