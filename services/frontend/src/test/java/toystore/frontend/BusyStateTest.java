@@ -11,6 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.node.admission.Entrance;
 import toystore.node.http.NodeRoutes;
+import toystore.node.http.RequestBody;
 import toystore.protocol.message.NodeDetails;
 
 class BusyStateTest {
@@ -28,7 +29,14 @@ class BusyStateTest {
     assertThat(state.describe()).isNull();
 
     NodeRoutes routes =
-        new NodeRoutes().enterBy(entrance).post("/orders", (_, response) -> response.send());
+        new NodeRoutes()
+            .enterBy(entrance)
+            .post(
+                "/orders",
+                (request, response) -> {
+                  // A sale enters with its body, which can arrive after its head.
+                  response.send(RequestBody.readJson(request, 2));
+                });
     try (FrontendFixtures.Server server = new FrontendFixtures.Server(routes)) {
       assertThat(server.post("/orders", "{}").statusCode()).isEqualTo(200);
     }

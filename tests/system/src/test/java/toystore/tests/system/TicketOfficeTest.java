@@ -18,8 +18,6 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Media;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +51,7 @@ class TicketOfficeTest {
   private static final String SETTINGS =
       """
       currency: EUR
+      frontends: 2
       security: {certificates: 'DIRECTORY'}
       nodes:
         - {name: catalog,  role: catalog,  id: 1, host: 127.0.0.1, port-offset: 1}
@@ -76,6 +75,7 @@ class TicketOfficeTest {
   private final ToyctlProcess toyctl =
       new ToyctlProcess(Map.of(), "--data", place.data().toString(), "--timeout", "30");
   private final String store = "https://127.0.0.1:" + (place.portBase() + 3);
+  private FakeCamera camera;
   private TestBrowser browser;
   private TokenApi api;
   private String manager;
@@ -87,8 +87,8 @@ class TicketOfficeTest {
 
   @BeforeAll
   void start() throws Exception {
-    // The browser does not know the store's authority.
-    browser = TestBrowser.launch("--ignore-certificate-errors");
+    camera = new FakeCamera(place.directory());
+    browser = camera.launch();
     Path directory = place.directory().toAbsolutePath();
     CertificateFiles files = new CertificateFiles(directory.resolve("certificates"));
     Path settings = directory.resolve("settings.yaml");
@@ -184,10 +184,14 @@ class TicketOfficeTest {
     return Long.parseLong(tile(page, "Order").textContent());
   }
 
-  /** Lets the holder of a code in, at the door that a link of the box office opens. */
+  /** Admits through the camera at a link of the box office. A copy fails at the other front end. */
   private void admit(String doorLink, String code) throws IOException {
-    String at = URLDecoder.decode(doorLink.split("/door\\?at=", 2)[1], StandardCharsets.UTF_8);
-    api.post(doorkeeper, "/admissions", Map.of("code", code, "at", at));
+    String path = doorLink.substring(doorLink.indexOf("/door?at="));
+    assertThat(DoorPage.open(browser, camera, store + path, doorkeeper).scan(code))
+        .startsWith("Admitted");
+    String second = place.frontEnd(2).replace("http:", "https:");
+    assertThat(DoorPage.open(browser, camera, second + path, doorkeeper).type(code))
+        .contains("Already in", "door-north");
   }
 
   private void reviewExchange(Page page, long order, int unit, String product) {
@@ -339,7 +343,7 @@ class TicketOfficeTest {
     Page page = open(clerk, "sell");
     long order = sell(page, "Long tour", 3, "Cash");
     List<String> codes = page.locator(".ticket .code").allTextContents();
-    admit("/door?at=Tour", codes.getFirst());
+    api.post(doorkeeper, "/admissions", Map.of("code", codes.getFirst(), "at", "Tour"));
     go(page, "order?number=" + order);
     button(page, "New code for ticket 2").click();
     button(page, "Replace the code").click();
