@@ -75,19 +75,20 @@ export function Refund({account, user}) {
       pointAt(form, error);
     }
   };
+  // The first field comes and goes. Without keys, it would take over the element of the next one.
   const form = () => h('form', {class: 'form'},
     units.length > 0 ? h('p', {}, h('strong', {}, `You have ticked ${ticketsNamed(units)}.`)) : h(Field, {
-      label: 'Units to refund', name: 'units', ...wholeNumber(amounts ? 0 : 1, left), required: true, defaultValue: left > 0 ? '1' : '0',
+      key: 'units', label: 'Units to refund', name: 'units', ...wholeNumber(amounts ? 0 : 1, left), required: true, defaultValue: left > 0 ? '1' : '0',
       hint: `At most ${quantity(left)}.${account.upgraded ? ' Unused ones go first, unless you tick tickets above.' : ''}${amounts ? ' With 0, you refund only an amount.' : ''}`,
     }),
-    amounts && h(Field, {label: 'Amount (optional)', name: 'amount', ...AMOUNT, hint: `Leave it empty for the price of these units. At most ${money(amountLeft(account))}.`}),
+    amounts && h(Field, {key: 'amount', label: 'Amount (optional)', name: 'amount', ...AMOUNT, hint: `Leave it empty for the price of these units. At most ${money(amountLeft(account))}.`}),
     h('fieldset', {}, h('legend', {}, 'Where do the units go?'),
       h(Choice, {type: 'radio', name: 'restock', value: 'yes', label: 'Back on sale', defaultChecked: true}),
       h(Choice, {type: 'radio', name: 'restock', value: 'no', label: 'Nowhere: nobody can buy them again'})),
     amounts && h('fieldset', {}, h('legend', {}, 'Who pays the buyer?'),
       h(Choice, {type: 'radio', name: 'payer', value: 'shop', label: 'The shop or the payment provider', defaultChecked: !atCounter}),
       h(Choice, {type: 'radio', name: 'payer', value: 'counter', label: 'I do, at the counter', defaultChecked: atCounter})),
-    h(Field, {label: 'Reason', name: 'reason', options: REASONS.map((reason) => [reason, reason[0].toUpperCase() + reason.slice(1)])}),
+    h(Field, {key: 'reason', label: 'Reason', name: 'reason', options: REASONS.map((reason) => [reason, reason[0].toUpperCase() + reason.slice(1)])}),
     account.upgraded && usedChoice(),
     h('div', {class: 'actions'}, h(Submit, {onValues: review, disabled: isWriting()}, 'Review the refund')),
     whyNot('Amounts, refunds at the counter and exchanges'));

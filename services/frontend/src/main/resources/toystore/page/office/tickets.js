@@ -58,7 +58,7 @@ export function Tickets({order, user}) {
       allowsAmounts() && h(Button, {class: 'quiet', onPress: exchange}, 'Exchange ticked tickets'), actionLink(linkTo('tickets', {number}), 'Print all'))),
     loaded(page, ({data}) => table('Tickets', [
       {title: 'Ticket', cell: (/** @type {Ticket} */ {unit, state}) =>
-        h(Choice, {label: `Ticket ${unit}`, disabled: state !== 'valid', checked: ticked().has(unit), onChange: () => tick(unit)})},
+        h(Choice, {label: `Ticket ${unit}`, disabled: state !== 'valid', checked: state === 'valid' && ticked().has(unit), onChange: () => tick(unit)})},
       {title: 'Status', cell: ticketState},
       {title: 'Code', cell: ({code}) => h('span', {class: 'code'}, grouped(code))},
       {title: 'Admissions', cell: admissionsOf},

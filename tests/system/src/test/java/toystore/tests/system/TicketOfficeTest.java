@@ -16,6 +16,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Media;
+import com.microsoft.playwright.options.ReducedMotion;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
@@ -219,6 +220,8 @@ class TicketOfficeTest {
   }
 
   private static void check(Page page, String name) {
+    // A link under the pointer changes its colours, and has too little contrast halfway.
+    page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
     page.waitForSelector("main:has(.card):not(:has([data-loading]))");
     TestBrowser.screenshot(page, "office-" + name);
     page.setViewportSize(360, 740);
