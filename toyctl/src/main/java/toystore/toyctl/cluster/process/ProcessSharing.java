@@ -86,19 +86,16 @@ final class ProcessSharing {
           inProcessOf(name).stream().filter(other -> !names.contains(other)).toList();
       if (!others.isEmpty()) {
         String rest = String.join(" ", others);
+        String whole = "toyctl " + command + " " + String.join(" ", names) + " " + rest;
         throw new ToyctlException(
             ExitCode.USAGE,
             name,
             "the node shares its process with "
                 + String.join(", ", others)
                 + " (jvm.one-process), so it cannot stop alone; nothing was changed",
-            "toyctl "
-                + command
-                + " "
-                + String.join(" ", names)
-                + " "
-                + rest
-                + (command.startsWith("stop") ? " && toyctl start " + rest : ""));
+            command.startsWith("stop")
+                ? String.join(" && ", whole, "toyctl start " + rest)
+                : whole);
       }
     }
   }
