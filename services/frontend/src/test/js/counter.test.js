@@ -28,7 +28,7 @@ test('A free ticket nets to zero once, and nobody is paid', () => {
 
 test('A refund names the amount that the seller has seen, and the refunds that the order had', () => {
   assert.deepEqual(sent({restock: 'yes', payer: 'counter', reason: 'returned'}, [1, 3], account({}, {amount: '50.00'}), true),
-    {quantity: 2, units: [1, 3], restock: true, reason: 'returned', if_unused: true, once: 'office:1', amount: '40.00', pay_back: false});
+    {quantity: 2, units: [1, 3], restock: true, reason: 'returned', if_unused: true, once: 'office:1', amount: '26.66', pay_back: false});
   assert.deepEqual(sent({units: '0', amount: '7,5', restock: 'yes'}, [], account(), true),
     {quantity: 0, restock: false, if_unused: false, once: 'office:0', amount: '7.50', pay_back: true});
   assert.throws(() => sent({units: '1', amount: '90.01'}, [], account(), true), /only 90.00 left/);

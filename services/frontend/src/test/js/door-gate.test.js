@@ -147,6 +147,16 @@ test('A scanner that sends a code twice causes no refusal, and one that hurries 
   assert.deepEqual([sent, gate.skipped], [['A key1', 'B key2'], false]);
 });
 
+test('A copy is sent although the green screen of its original has stayed', async (t) => {
+  const {gate, sent, reply, pass} = door(t);
+  gate.scan('A');
+  gate.scan('B');
+  await reply(ADMITTED);
+  await pass(10 * SHOWN_MS);
+  gate.scan('A');
+  assert.deepEqual(sent, ['A key1', 'A key2']);
+});
+
 test('An undo asks first, has a key of its own, and does not admit the code before the camera again', async (t) => {
   const {gate, sent, reply, pass} = door(t);
   gate.see('A', 0);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {account, load} from './page.js';
 
-const {creditFor, exchangeIn, exchangeOf, repaymentOf, reservationOf, termsOf, UNFINISHED} = await load('office/exchange-state');
+const {creditFor, exchangeIn, exchangeOf, repaymentOf, reservationOf, termsOf, UNFINISHED, unsettledExchange} = await load('office/exchange-state');
 
 const ID = '01234567-89ab-cdef-0123-456789abcdef';
 const TERMS = {order: 41, units: [2, 3], credit: 6000n, used: false};
@@ -60,9 +60,13 @@ test('A repayment first ends the reservation for good, and excludes the credit',
 });
 
 test('The credit is never more than the buyer has paid and not got back', () => {
-  assert.deepEqual([account(), account({}, {amount: '50.00'}), account({reference: 'counter:free'})].map((one) => creditFor(one, 2)), [6000n, 4000n, 0n]);
+  assert.deepEqual([account(), account({}, {amount: '50.00'}), account({reference: 'counter:free'})].map((one) => creditFor(one, 2)), [6000n, 2666n, 0n]);
   const lowered = exchange('reserved', CANCELLED, {amount: '50.00'});
   assert.deepEqual([lowered.difference, kinds(lowered.steps)], [3000n, 'confirm 40.00']);
   assert.equal(exchange('expired', CANCELLED, {amount: '90.00'}).stage, 'repaid');
   assert.equal(exchange('confirmed', {units: [2, 3], amount: '60.00'}).difference, 7000n);
+});
+
+test('An order shows an exchange until its credit is settled', () => {
+  assert.deepEqual([account(), account({}, CANCELLED), account({}, CANCELLED, SETTLED)].map(unsettledExchange), [undefined, ID, undefined]);
 });

@@ -52,6 +52,11 @@ test('The pool of a run may have a close too', () => {
   assert.deepEqual(offered(...run({whole, days: ['Sun'], guests: false})), ['Sun']);
 });
 
+test('The pool that the box office has made for a run is no place, also after its queue is switched off', () => {
+  const whole = 'Hamlet, all evenings';
+  assert.deepEqual(offered({F: ['Fri', whole], S: ['Sat', whole]}, pool('Fri'), pool('Sat'), pool(whole, {quantity: 1000})), ['Fri', 'Sat']);
+});
+
 test('A hall with a queue is the place, unlike its parts, its presale and its seats', () => {
   const hall = pool('Hall', {quantity: 500, queue: true, limit: 6});
   assert.deepEqual(offered({Adult: ['Hall']}, hall), ['Hall']);

@@ -13,6 +13,9 @@ import {sizeOf} from './availability.js';
  * @typedef {Pool & {users: Set<string>}} UsedPool
  */
 
+/** Ends the name of the pool that the box office makes for the rules of a whole event. */
+export const RUN_SUFFIX = ', all evenings';
+
 /** @type {(part: UsedPool, whole: UsedPool) => boolean} */
 const isWithin = (part, whole) => [...part.users].every((name) => whole.users.has(name));
 
@@ -27,7 +30,8 @@ function spansEvenings(pool, pools) {
   const parts = pools.filter((part) => part.users.size < pool.users.size && isWithin(part, pool));
   const hasPass = () => parts.some((one) => parts.some((other) =>
     !isWithin(one, other) && !isWithin(other, one) && [...one.users].some((name) => other.users.has(name))));
-  return new Set(parts.flatMap((part) => part.closes_at ?? [])).size > 1
+  return pool.name.endsWith(RUN_SUFFIX)
+    || new Set(parts.flatMap((part) => part.closes_at ?? [])).size > 1
     || (Boolean(pool.queue || pool.limit || pool.opens_at) && (!pool.closes_at || hasPass()));
 }
 

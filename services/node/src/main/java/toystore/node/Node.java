@@ -12,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ public final class Node {
   private final PrometheusMeterRegistry metrics;
   private final long startedNanos = System.nanoTime();
   private final ShutdownSequence shutdown = new ShutdownSequence();
+  private final CompletableFuture<Boolean> assembled = new CompletableFuture<>();
   private final NodeOutput output = NodeOutput.current();
   private final Assembly assembly;
   private @Nullable Understudy understudy;
@@ -108,6 +110,7 @@ public final class Node {
       node = create(NodeArguments.parse(args), role, assembly);
       SharedProcess.stopAtExit(node);
       node.assemble();
+      node.assembled.complete(true);
       if (SharedProcess.isFirst(node.name())) {
         ProcessMetrics.bindTo(node.metrics);
       }
@@ -244,6 +247,8 @@ public final class Node {
     String reason = name() + " was removed from the store";
     if (SharedProcess.isActive()) {
       LOG.log(Level.INFO, reason);
+      // The process goes on, so a stop during the start would leave the later parts running.
+      var _ = assembled.join();
       SharedProcess.remove(this);
     } else {
       ProcessExit.print(reason);

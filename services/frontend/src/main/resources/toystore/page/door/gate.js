@@ -43,6 +43,7 @@ export class Gate {
   /** @type {Attempt | null} undecided, and still on the screen */
   #attempt = null;
   #asking = false;
+  #decidedMs = 0;
   /** @type {Map<string, string>} the keys of undecided scans. With a new one, the guest's own scan could refuse the guest */
   #openKeys = new Map();
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -84,8 +85,8 @@ export class Gate {
   /** @param {string} text what a scanner or a person has typed */
   scan(text) {
     const code = normalized(text);
-    // Some scanners send a code twice.
-    if (!code || (code === this.answer?.code && (this.#asking || this.answer.tone === 'yes'))) {
+    // Some scanners send a code twice. A later one may be a copy, because after a skipped code the screen stays.
+    if (!code || (code === this.answer?.code && (this.#asking || (this.answer.tone === 'yes' && Date.now() - this.#decidedMs <= 2 * SHOWN_MS)))) {
       return;
     }
     if (this.#asking) {
@@ -171,6 +172,7 @@ export class Gate {
   #finish({code, undo}, answer) {
     this.#attempt = null;
     this.#asking = false;
+    this.#decidedMs = Date.now();
     this.#openKeys.delete(code);
     if (answer.tone === 'yes') {
       this.last = answer;

@@ -47,6 +47,10 @@ export const amountLeft = (account) => priceOf(account.order, account.order.quan
 /** @type {(account: Account, tickets: number) => bigint} what the store refunds for some tickets, unless it is told an amount */
 export const usualAmount = (account, tickets) => least(priceOf(account.order, tickets), amountLeft(account));
 
+/** @type {(account: Account, tickets: number) => bigint} their price, less their part of the amounts that were refunded */
+export const worthOf = (account, tickets) =>
+  least(usualAmount(account, tickets), amountLeft(account) * BigInt(tickets) / BigInt(Math.max(1, ticketsLeft(account))));
+
 /** @type {(account: Account, label: string) => Refund | undefined} */
 export const refundWith = ({refunds}, label) => refunds.find(({once}) => once === label);
 

@@ -74,7 +74,7 @@ export function earlierChoice(accounts, label) {
 }
 
 /**
- * @param {string | undefined} price undefined for a product that is retired, or has left the pool
+ * @param {string | undefined} price undefined if the seller must choose, as for a product that is retired or has left the pool
  * @param {string[]} places where its tickets are admitted
  * @param {string} pool
  * @param {boolean} amounts whether the store allows them

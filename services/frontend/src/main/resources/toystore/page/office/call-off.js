@@ -3,7 +3,7 @@
 import {announce, Button} from '../controls.js';
 import {h} from '../elements.js';
 import {counted, listed, quantity, sentence} from '../format.js';
-import {readRefunds, refundWith} from './account.js';
+import {readRefunds, refundWith, ticketsLeft} from './account.js';
 import {liveOptions, whyNot} from './amounts.js';
 import {Failure, forEach, readPage} from './api.js';
 import {earlierChoice, isComplete, labelOf, planOf, usualChoice} from './call-off-plan.js';
@@ -105,7 +105,9 @@ function Choices({name, survey, amounts, user, mayChange}) {
   const products = [...survey.products.values()];
   const earlier = new Map(products.map((product) => [product.name, earlierChoice(product.accounts, label)]));
   const choices = new Map(products.map((product) => {
-    const choice = chosen.get(product.name) ?? earlier.get(product.name) ?? usualChoice(product.price, product.places, name, amounts);
+    // The store does not know that an earlier run has left a product as it is.
+    const perhapsKept = [...earlier.values()].some(Boolean) && product.accounts.some((account) => ticketsLeft(account) > 0);
+    const choice = chosen.get(product.name) ?? earlier.get(product.name) ?? usualChoice(perhapsKept ? undefined : product.price, product.places, name, amounts);
     return [product.name, /** @type {Choice} */ (choice.action === 'amount' && !amounts ? {action: '', each: ''} : choice)];
   }));
   const choiceOf = (/** @type {string} */ product) => /** @type {Choice} */ (choices.get(product));

@@ -5,6 +5,7 @@
 // the limit, the opening and the queue of all evenings, because a basket can wait in only one queue.
 
 import {counted} from '../format.js';
+import {RUN_SUFFIX} from '../places.js';
 import {cents, decimal} from './money.js';
 import {Mistake, nameIn, timeIn} from './settings.js';
 
@@ -87,7 +88,7 @@ export function eventIn(values, nowMs) {
   const evenings = eveningsIn(values, name, opens, nowMs);
   const kinds = rowsIn(values, ['kind', 'price'], ['takes']);
   const checked = nameChecker();
-  const run = limit || queue || opens ? [checked(`${name}, all evenings`, 'name')] : [];
+  const run = limit || queue || opens ? [checked(name + RUN_SUFFIX, 'name')] : [];
   const allPlaces = evenings.reduce((all, {places}) => all + places, 0);
 
   /** @type {(pool: string, quantity: number, purpose: string, rules?: object) => NewPool & {purpose: string}} */

@@ -10,7 +10,7 @@
 // and paying it back is a refund like any other. That refund has the label of step 4, so the store
 // accepts only one of the two.
 
-import {amountLeft, cancelledUnits, refundWith, ticketsLeft, usualAmount} from './account.js';
+import {amountLeft, cancelledUnits, refundWith, ticketsLeft, worthOf} from './account.js';
 import {paymentOf} from './counter.js';
 import {cents, decimal, least} from './money.js';
 import {packed, unpacked} from './units.js';
@@ -33,7 +33,7 @@ const REFERENCE = /^exchange:(\d{1,15}):([\d,-]+):(\d+\.\d\d)(:used)?$/;
 export const UNFINISHED = ['begun', 'blocked', 'halfway', 'owed'];
 
 /** @type {(account: Account, tickets: number) => bigint} */
-export const creditFor = (account, tickets) => (paymentOf(account.order) === 'free' ? 0n : usualAmount(account, tickets));
+export const creditFor = (account, tickets) => (paymentOf(account.order) === 'free' ? 0n : worthOf(account, tickets));
 
 /**
  * @param {Terms} terms
@@ -59,6 +59,10 @@ export function termsOf({reference = ''}) {
 
 /** @param {import('./api.js').Refund} refund gives the id of the new checkout, if it is a step of an exchange */
 export const exchangeIn = ({once}) => once?.match(/^exchange(?:-amount)?:([0-9a-f-]{36})$/)?.[1];
+
+/** @param {Account} account gives the id of an exchange that has cancelled tickets of it, and has not settled their credit */
+export const unsettledExchange = (account) => (amountLeft(account) === 0n || paymentOf(account.order) === 'free' ? undefined
+  : account.refunds.map(exchangeIn).find((id) => id && !refundWith(account, `exchange-amount:${id}`)));
 
 /** @type {(terms: Terms, body: object) => Step} */
 const refund = ({order}, body) => ({path: `/orders/${order}/cancellations`, body, doneIf: 'already_refunded'});

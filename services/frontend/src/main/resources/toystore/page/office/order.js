@@ -6,7 +6,7 @@ import {amountLeft, amountRefunded, readAccount, ticketsLeft} from './account.js
 import {allowsAmounts} from './amounts.js';
 import {FREE_LABEL, paymentOf} from './counter.js';
 import {moment} from './dates.js';
-import {exchangeIn, termsOf} from './exchange-state.js';
+import {exchangeIn, termsOf, unsettledExchange} from './exchange-state.js';
 import {live} from './live.js';
 import {money, worth} from './money.js';
 import {empty, facts, loaded, nameLink, paged, table, tiles, Title, userText} from './parts.js';
@@ -66,7 +66,10 @@ export function OrderView({query: {number = ''}, user}) {
       const left = ticketsLeft(account);
       // A refund would pay back what nobody has paid.
       const unsettled = paymentOf(order) === 'free' && amountLeft(account) > 0n && allowsAmounts();
+      const exchange = unsettledExchange(account);
       return [
+        exchange && h('p', {class: 'caution'}, 'What is left includes the credit of an unfinished exchange. ',
+          h('a', {href: linkTo('exchange', {id: exchange})}, 'Finish or repay it there'), ', so that nobody pays it twice.'),
         tiles([
           ['Bought', quantity(order.quantity), worth(order.quantity, order.unit_price)],
           ['Refunded', quantity(order.quantity - left), money(amountRefunded(account))],

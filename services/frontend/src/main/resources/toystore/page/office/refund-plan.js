@@ -1,6 +1,6 @@
 // Turns the form of a refund into its request.
 
-import {amountLeft, usualAmount} from './account.js';
+import {amountLeft, usualAmount, worthOf} from './account.js';
 import {cents, decimal, money} from './money.js';
 import {Mistake} from './settings.js';
 
@@ -25,7 +25,7 @@ import {Mistake} from './settings.js';
  */
 export function wishIn(values, units, account, amounts) {
   const quantity = units.length || Number(values.units);
-  const amount = amounts && values.amount?.trim() ? cents(values.amount) : usualAmount(account, quantity);
+  const amount = !amounts ? usualAmount(account, quantity) : values.amount?.trim() ? cents(values.amount) : worthOf(account, quantity);
   if (amount > amountLeft(account)) {
     throw new Mistake('amount', `This order has only ${money(amountLeft(account))} left.`);
   }

@@ -6,6 +6,7 @@ import {wholeNumber} from '../numbers.js';
 import {amountLeft, cancelledUnits, ticketsLeft} from './account.js';
 import {allowsAmounts, liveOptions, whyNot} from './amounts.js';
 import {paymentOf} from './counter.js';
+import {termsOf} from './exchange-state.js';
 import {AMOUNT, money} from './money.js';
 import {Choice, empty, Field, loaded, pointAt, Submit, userText} from './parts.js';
 import {Question} from './question.js';
@@ -61,7 +62,7 @@ export function Refund({account, user}) {
   const state = kept('refund', () => /** @type {{asked?: {wish: Wish, form: HTMLFormElement}}} */ ({}));
   cancelledUnits(account).forEach((unit) => ticked().delete(unit));
   const [left, units, amounts] = [ticketsLeft(account), [...ticked()], allowsAmounts()];
-  const atCounter = Boolean(paymentOf(account.order));
+  const atCounter = Boolean(paymentOf(account.order) ?? termsOf(account.order));
   /** @param {typeof state.asked} asked */
   const ask = (asked) => {
     state.asked = asked;
@@ -81,7 +82,7 @@ export function Refund({account, user}) {
       key: 'units', label: 'Units to refund', name: 'units', ...wholeNumber(amounts ? 0 : 1, left), required: true, defaultValue: left > 0 ? '1' : '0',
       hint: `At most ${quantity(left)}.${account.upgraded ? ' Unused ones go first, unless you tick tickets above.' : ''}${amounts ? ' With 0, you refund only an amount.' : ''}`,
     }),
-    amounts && h(Field, {key: 'amount', label: 'Amount (optional)', name: 'amount', ...AMOUNT, hint: `Leave it empty for the price of these units. At most ${money(amountLeft(account))}.`}),
+    amounts && h(Field, {key: 'amount', label: 'Amount (optional)', name: 'amount', ...AMOUNT, hint: `Leave it empty for the price of these units, less their part of earlier amounts. At most ${money(amountLeft(account))}.`}),
     h('fieldset', {}, h('legend', {}, 'Where do the units go?'),
       h(Choice, {type: 'radio', name: 'restock', value: 'yes', label: 'Back on sale', defaultChecked: true}),
       h(Choice, {type: 'radio', name: 'restock', value: 'no', label: 'Nowhere: nobody can buy them again'})),
