@@ -76,11 +76,13 @@ public final class DurableFiles {
   }
 
   /** Replaces a file that several processes or threads can replace at the same time. */
-  public static synchronized void replaceShared(Path file, byte[] content) throws IOException {
-    replace(
-        file,
-        content,
-        file.resolveSibling(file.getFileName() + ".tmp" + ProcessHandle.current().pid()));
+  public static void replaceShared(Path file, byte[] content) throws IOException {
+    synchronized (DurableFiles.class) {
+      replace(
+          file,
+          content,
+          file.resolveSibling(file.getFileName() + ".tmp" + ProcessHandle.current().pid()));
+    }
   }
 
   /**
