@@ -218,6 +218,7 @@ class UnusualStoreTest {
     String reader = token("reader", "read");
     String buyer = token("buyer", "buy");
     String seller = token("seller", "sell");
+    String doorkeeper = token("doorkeeper", "door");
     for (int offset : List.of(1, 2, 3, 4, 5)) {
       int port = place.portBase() + offset;
       List<Route> routes = routes(monitor, port);
@@ -228,9 +229,12 @@ class UnusualStoreTest {
           assertThat(status(nobody, port, route)).as(route.toString()).isEqualTo(401);
           assertThat(status(nobody, port, route, bearer("toystore_x"))).isEqualTo(401);
           boolean maySell = !ONLY_OPERATORS.contains(route.path());
+          boolean atDoor = route.path().matches("/(admissions|tickets/1|door)");
           boolean mayBuy =
               maySell
+                  && !atDoor
                   && !route.path().matches(".*/(events|cancellations|office|reports/.*)")
+                  && !route.path().matches("/orders/1/tickets.*|/refund-options")
                   && !route.equals(new Route("GET", "/checkouts"));
           boolean mayRead =
               mayBuy && route.method().equals("GET") && !route.path().startsWith("/checkouts");
@@ -243,6 +247,9 @@ class UnusualStoreTest {
           assertThat(refused(status(nobody, port, route, bearer(buyer))))
               .as(route + " with the role buy")
               .isEqualTo(!mayBuy);
+          assertThat(refused(status(nobody, port, route, bearer(doorkeeper))))
+              .as(route + " with the role door")
+              .isEqualTo(!atDoor && !route.path().matches("/(products|pools|access|page)(/1)?"));
         }
       }
     }
