@@ -64,7 +64,8 @@ public record TicketCode(String proof, long order, int unit) {
 
   private static String normalized(String text) {
     StringBuilder code = new StringBuilder();
-    for (char typed : text.toCharArray()) {
+    for (int i = 0; i < text.length(); i++) {
+      char typed = text.charAt(i);
       // A mail program or a phone can turn a hyphen into a dash, and a space into another one.
       if (Character.isWhitespace(typed)
           || Character.isSpaceChar(typed)
