@@ -58,7 +58,7 @@ public final class TokenPoller implements AutoCloseable {
     long sentNanos = System.nanoTime();
     try {
       byte[] body = MessageCodec.toCbor(poll);
-      Deadline deadline = Deadline.in(TIMEOUT);
+      Deadline deadline = orders.patientDeadline(TIMEOUT);
       NodeReply reply = orders.call(TokenMessages.DOOR_POLLS, body, deadline);
       if (reply.status() == 404) {
         reply = orders.call(TokenMessages.POLLS, body, deadline);

@@ -118,6 +118,11 @@ public final class LeaderClient {
     return changed;
   }
 
+  /** A deadline for a call that no client waits for. It is later while the machine is slow. */
+  public Deadline patientDeadline(Duration timeout) {
+    return Deadline.in(caller.patience().stretch(timeout));
+  }
+
   /** The name of the last known leader, or null if no leader is known. */
   public @Nullable String leader() {
     GroupTarget known = leader;

@@ -66,9 +66,16 @@ final class LeaderProbe {
 
   /**
    * Whether one node reports within this time and the extra time that it leads and is ready. The
-   * calling thread asks itself, so that the question waits behind no virtual threads.
+   * calling thread asks itself, so that the question waits behind no virtual threads. On a slow
+   * machine it asks twice, because one garbage collection of this process can outlast the wait.
    */
   static boolean confirms(NodeCaller caller, GroupTarget target, Duration timeout)
+      throws InterruptedException {
+    return ask(caller, target, timeout)
+        || (caller.patience().extraNanos() > 0 && ask(caller, target, timeout));
+  }
+
+  private static boolean ask(NodeCaller caller, GroupTarget target, Duration timeout)
       throws InterruptedException {
     long askedNanos = System.nanoTime();
     try {
