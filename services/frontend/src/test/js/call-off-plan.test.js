@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {account, load, pool} from './page.js';
 
-const {closing, earlierChoice, labelOf, planOf, refundFor, usualChoice} = await load('office/call-off-plan');
+const {closing, earlierChoice, labelOf, planOf, refundFor, refundsAgain, usualChoice} = await load('office/call-off-plan');
 
 const CANCEL = {action: 'cancel', each: ''};
 const TEN = {action: 'amount', each: '10'};
@@ -27,6 +27,14 @@ test('An order gets nothing a second time, without tickets, without money, or wi
     assert.equal(refundFor(order, choice, 'L'), undefined, JSON.stringify([order, choice]));
   }
   assert.ok(refundFor(account({}, {amount: '30.00', once: 'another evening'}), TEN, 'L'));
+});
+
+test('The seller learns of an order that the call-off of another pool has refunded', () => {
+  const after = (...labels) => [account(), account({}, ...labels.map((once) => ({amount: '10.00', once})))];
+  assert.equal(refundsAgain(after('call-off:share'), TEN, 'call-off:evening'), true);
+  assert.equal(refundsAgain(after('call-off:share'), {action: 'keep', each: ''}, 'call-off:evening'), false);
+  assert.equal(refundsAgain(after('call-off:share', 'call-off:evening'), TEN, 'call-off:evening'), false);
+  assert.equal(refundsAgain(after('goodwill'), TEN, 'call-off:evening'), false);
 });
 
 test('A free ticket is cancelled, and nobody is paid for it, also if its sale was interrupted', () => {

@@ -5,6 +5,7 @@ import {amountLeft, refundWith, ticketsLeft, usualAmount} from './account.js';
 import {paymentOf} from './counter.js';
 import {cents, decimal, isAmount, least, sum} from './money.js';
 
+const LABEL_START = 'call-off:';
 const LABEL_BYTES = 16;
 /** If the store's leader has a clock that is behind, it must not open the pool for a moment. */
 const LONG_AGO_MS = 86_400_000;
@@ -23,7 +24,7 @@ const LONG_AGO_MS = 86_400_000;
 /** @param {string} pool its name as the store has it */
 export async function labelOf(pool) {
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(pool)), 0, LABEL_BYTES);
-  return `call-off:${[...hash].map((byte) => byte.toString(16).padStart(2, '0')).join('')}`;
+  return LABEL_START + [...hash].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 /**
@@ -72,6 +73,15 @@ export function earlierChoice(accounts, label) {
   // An order with little money left has got less than the others.
   return {action: 'amount', each: decimal(made.map(({amount, remaining}) => cents(amount) / BigInt(remaining || 1)).reduce((a, b) => (a > b ? a : b)))};
 }
+
+/**
+ * @param {Account[]} accounts those of one product
+ * @param {Choice} choice
+ * @param {string} label
+ * @return {boolean} whether the choice refunds an order that the call-off of another pool has refunded too
+ */
+export const refundsAgain = (accounts, choice, label) =>
+  accounts.some((account) => account.refunds.some(({once}) => once?.startsWith(LABEL_START)) && refundFor(account, choice, label));
 
 /**
  * @param {string | undefined} price undefined if the seller must choose, as for a product that is retired or has left the pool

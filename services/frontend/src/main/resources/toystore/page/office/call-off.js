@@ -6,7 +6,7 @@ import {counted, listed, quantity, sentence} from '../format.js';
 import {readRefunds, refundWith, ticketsLeft} from './account.js';
 import {liveOptions, whyNot} from './amounts.js';
 import {Failure, forEach, readPage} from './api.js';
-import {earlierChoice, isComplete, labelOf, planOf, usualChoice} from './call-off-plan.js';
+import {earlierChoice, isComplete, labelOf, planOf, refundsAgain, usualChoice} from './call-off-plan.js';
 import {callOff, forgetWish, readPool, readReservations, runOf, savedWish} from './call-off-run.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {readPlaces} from './doors.js';
@@ -125,6 +125,7 @@ function Choices({name, survey, amounts, user, mayChange}) {
     const [was, is] = [earlier.get(product), choiceOf(product)];
     return was && (was.action !== is.action || (is.action === 'amount' && was.each !== is.each));
   });
+  const again = products.filter((product) => refundsAgain(product.accounts, choiceOf(product.name), label)).map((product) => product.name);
   const review = () => (undecided.length > 0
     ? announce(`Please choose what happens to ${some(undecided.map((product) => product.name))}. An amount must be above 0.`, true)
     : ask({
@@ -136,6 +137,7 @@ function Choices({name, survey, amounts, user, mayChange}) {
         namesWith('amount').length > 0 && `The tickets of ${some(namesWith('amount'))} get an amount back, and stay valid.`,
         namesWith('keep').length > 0 && `The buyers of ${some(namesWith('keep'))} get nothing.`,
         changed.length > 0 && `An earlier run chose otherwise for ${some(changed)}. Its refunds stay as they are.`,
+        again.length > 0 && `The call-off of another pool has already refunded orders of ${some(again)}. They get money again, which is right only for another evening.`,
         [h('strong', {}, money(due.amount)), ` is refunded for ${inShort(due)}, and more if somebody buys before the close. The store moves no money itself.`],
         'This cannot be undone.',
       ].filter(Boolean),

@@ -6,6 +6,7 @@ import {countdown, listed, quantity} from '../format.js';
 import {cancelledUnits, readAccount} from './account.js';
 import {allowsAmounts, liveOptions, whyNot} from './amounts.js';
 import {basket, sumLine} from './basket.js';
+import {paymentOf} from './counter.js';
 import {moment} from './dates.js';
 import {creditFor, releaseOf, repaymentOf, reservationOf} from './exchange-state.js';
 import {live} from './live.js';
@@ -62,6 +63,7 @@ function Form({account, units, user}) {
   };
   return [basket((contents) => [
     sumLine('New tickets', contents.total), sumLine('Credit for the old ones', credit), contents.lines.length > 0 && sumLine(...balance(contents.total - credit)),
+    paymentOf(order) === 'free' && h('p', {class: 'note'}, 'The old tickets were free, so they give no credit. For other free tickets, refund these, and choose Free under Sell.'),
     usedChoice(),
     h('div', {class: 'actions'}, h(Submit, {
       onValues: (/** @type {import('./parts.js').Values} */ {used}) => review(contents, Boolean(used)),

@@ -134,11 +134,7 @@ public final class CallOffCommand implements Callable<Integer> {
     context.output().describeProgress(() -> "found " + sums.inWords());
     PoolRefunds refunds = new PoolRefunds(sales, name, choices);
     refunds.run(false, sums, () -> {});
-    if (refunds.archived() > 0) {
-      context
-          .output()
-          .warn("the orders before " + refunds.archived() + " are archived, and get no refund");
-    }
+    refunds.warnings().forEach(context.output()::warn);
     return new Preview(sums, end.reservations(products.keySet()).size(), waiting);
   }
 

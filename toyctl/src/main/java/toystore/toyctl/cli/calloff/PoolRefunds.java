@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Sales;
 import toystore.client.StoreException;
@@ -17,6 +19,7 @@ import toystore.protocol.api.ProductName;
 import toystore.protocol.api.Refund;
 import toystore.protocol.api.RefundRequest;
 import toystore.protocol.api.Refusal;
+import toystore.toyctl.cluster.TextTable;
 
 /**
  * Refunds each order that took units of a pool. The store accepts one cancellation with the pool's
@@ -24,6 +27,7 @@ import toystore.protocol.api.Refusal;
  */
 final class PoolRefunds {
   private static final String REASON = "called off";
+  private static final String LABEL_START = "call-off:";
   private static final int LABEL_BYTES = 16;
 
   /** These refusals say that another cancellation came after the order was read. */
@@ -37,6 +41,8 @@ final class PoolRefunds {
   private final String label;
   private final RefundChoices choices;
   private final long archived;
+  private final Set<String> chosenOtherwise = new ConcurrentSkipListSet<>();
+  private final Set<String> calledOffElsewhere = new ConcurrentSkipListSet<>();
 
   PoolRefunds(Sales sales, String pool, RefundChoices choices) throws InterruptedException {
     this.sales = sales;
@@ -50,15 +56,31 @@ final class PoolRefunds {
   private static String label(String pool) {
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(pool.getBytes(UTF_8));
-      return "call-off:" + HexFormat.of().formatHex(hash, 0, LABEL_BYTES);
+      return LABEL_START + HexFormat.of().formatHex(hash, 0, LABEL_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new AssertionError("every Java platform has SHA-256", e);
     }
   }
 
-  /** The number of orders that the store no longer has. */
-  long archived() {
-    return archived;
+  /** What the seller should know about the orders that {@link #run} has seen. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (archived > 0) {
+      warnings.add("the orders before " + archived + " are archived, and get no refund");
+    }
+    if (!chosenOtherwise.isEmpty()) {
+      warnings.add(
+          "an earlier call-off chose otherwise for "
+              + TextTable.printable(String.join(", ", chosenOtherwise))
+              + "; its refunds stay as they are");
+    }
+    if (!calledOffElsewhere.isEmpty()) {
+      warnings.add(
+          "the call-off of another pool has already refunded orders of "
+              + TextTable.printable(String.join(", ", calledOffElsewhere))
+              + "; they get money again, which is right only for another evening");
+    }
+    return warnings;
   }
 
   /**
@@ -96,14 +118,24 @@ final class PoolRefunds {
   private void attempt(FullOrder order, boolean sends, RefundSums sums)
       throws InterruptedException {
     List<Refund> earlier = sales.tickets().refunds(order.number());
-    for (Refund made : earlier) {
+    String product = ProductName.canonical(order.name());
+    RefundChoice choice = choices.of(product);
+    for (int index = 0; index < earlier.size(); index++) {
+      Refund made = earlier.get(index);
       if (label.equals(made.once())) {
         sums.addEarlier(order, made.amount());
+        if (choice != null && !choice.explains(made, order, earlier.subList(0, index))) {
+          chosenOtherwise.add(product);
+        }
         return;
       }
     }
-    RefundChoice choice = choices.of(ProductName.canonical(order.name()));
     RefundChoice.Due due = requireNonNullElse(choice, RefundChoice.CANCEL).due(order, earlier);
+    if (due != null
+        && earlier.stream()
+            .anyMatch(made -> requireNonNullElse(made.once(), "").startsWith(LABEL_START))) {
+      calledOffElsewhere.add(product);
+    }
     sums.add(order, sends && choice != null ? send(order, choice, due) : due);
   }
 

@@ -22,6 +22,14 @@ record RefundChoice(@Nullable BigDecimal each) {
     return each == null;
   }
 
+  /** Whether this choice would have made that refund, after those before it. */
+  boolean explains(Refund made, FullOrder order, List<Refund> before) {
+    Due due = due(order, before);
+    return due != null
+        && cancels() == (made.quantity() > 0)
+        && due.amount().compareTo(made.amount()) == 0;
+  }
+
   /** What an order gets after its earlier cancellations, or null if it gets nothing. */
   @Nullable Due due(FullOrder order, List<Refund> earlier) {
     int tickets = earlier.isEmpty() ? order.quantity() : earlier.getLast().remaining();

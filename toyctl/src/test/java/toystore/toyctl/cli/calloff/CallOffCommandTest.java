@@ -159,6 +159,31 @@ class CallOffCommandTest {
   }
 
   @Test
+  @DisplayName("The seller is warned of refunds from the call-off of another pool")
+  void warnsOfAnotherPool() throws IOException {
+    assertThat(run(CHOICES + " --dry-run", ExitCode.OK).err()).isEmpty();
+    var _ = event.refund(1, RefundRequest.ofAmount(BigDecimal.TEN).onlyOnce("call-off:0123"));
+
+    assertThat(run(CHOICES + " --dry-run", ExitCode.OK).err())
+        .contains("the call-off of another pool has already refunded orders of Pass;");
+  }
+
+  @ParameterizedTest
+  @DisplayName("The seller is warned of a choice that differs from that of an earlier call-off")
+  @CsvSource({
+    "--cancel-others, Pass",
+    "--refund Pass=11 --cancel Adult, Pass",
+    "--refund Pass=10 --refund Adult=5, Adult"
+  })
+  void warnsOfAnotherChoice(String choices, String product) throws IOException {
+    var _ = run(AGREED, ExitCode.OK);
+
+    assertThat(run(CHOICES + " --dry-run", ExitCode.OK).err()).isEmpty();
+    assertThat(run("Friday " + choices + " --dry-run", ExitCode.OK).err())
+        .contains("an earlier call-off chose otherwise for " + product + ";");
+  }
+
+  @Test
   @DisplayName("A store that is not upgraded yet keeps selling")
   void needsTheUpgrade() throws IOException {
     event.before.put("GET /refund-options", () -> Reply.problem(404, "not found"));
