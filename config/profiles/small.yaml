@@ -40,7 +40,10 @@ shared: >-
 #   together: a start is a third shorter, but a warm store without TLS sells about a tenth less.
 # - Only the first compiler: the start is faster, but a third of the warm throughput is lost.
 # - Higher compile thresholds: the warm-up is slower.
-# - AOTCompileEagerly: the start takes up to 2 s longer.
+# - AOTCompileEagerly: a new store on a busy machine sells half as much again, but `up` takes 1.8
+#   times as long, and 2.6 times the CPU time, which a restarting node takes from the others.
+# - Tier0InvokeNotifyFreqLog=3 or 10, or no AOTReplayTraining: on a busy machine, the first checkout
+#   takes longer, and the store sells less.
 # - Compile thresholds by name patterns: matching the patterns costs 0.6 s of CPU time.
 # - Compact object headers, cached stubs, slightly larger heaps: the throughput is the same.
 # - Earlier promotion to the old generation: full collections are four times as frequent.

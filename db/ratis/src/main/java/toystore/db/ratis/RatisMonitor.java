@@ -25,6 +25,7 @@ import toystore.db.log.LogListener;
 import toystore.db.log.LogSettings;
 import toystore.db.log.Member;
 import toystore.db.log.ReplicatedLog;
+import toystore.db.log.patience.Patience;
 import toystore.db.log.watch.CommitStallDetector;
 
 /**
@@ -42,7 +43,7 @@ final class RatisMonitor implements AutoCloseable {
   /** A follower counts as alive if it has responded within this time. */
   private static final long ALIVE_MS = 1_000;
 
-  private static final long TRANSFER_MS = 1_000;
+  private static final Duration TRANSFER = Duration.ofSeconds(1);
   private static final Comparator<RaftPeer> BY_PRIORITY =
       Comparator.comparingInt(RaftPeer::getPriority);
 
@@ -61,6 +62,7 @@ final class RatisMonitor implements AutoCloseable {
   private final LogListener listener;
   private final LeadershipTransferPolicy transferPolicy;
   private final ServingPriority priority;
+  private final Patience patience;
   private final CommitStallDetector stallDetector = CommitStallDetector.withInterval(INTERVAL);
   private final ClientId client = ClientId.randomId();
   private final ScheduledThreadPoolExecutor timer =
@@ -85,6 +87,7 @@ final class RatisMonitor implements AutoCloseable {
     this.peerMonitor = new PeerMonitor(members, leaderCalls.connections());
     this.listener = listener;
     this.transferPolicy = new LeadershipTransferPolicy(settings.caughtUpFor().toNanos());
+    this.patience = settings.patience();
     this.priority = new ServingPriority(self.id(), settings.caughtUpFor());
   }
 
@@ -239,7 +242,7 @@ final class RatisMonitor implements AutoCloseable {
                   group,
                   CallId.getAndIncrement(),
                   member.getId(),
-                  TRANSFER_MS))
+                  patience.stretch(TRANSFER).toMillis()))
           .whenComplete(
               (reply, e) -> {
                 if (e != null || !reply.isSuccess()) {
