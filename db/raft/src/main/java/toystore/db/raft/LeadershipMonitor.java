@@ -41,7 +41,7 @@ final class LeadershipMonitor implements AutoCloseable {
   private final Patience patience;
   private final LeadershipTransferPolicy transferPolicy;
   private final LeaderFailureDetector failureDetector;
-  private final CommitStallDetector stallDetector = CommitStallDetector.withInterval(INTERVAL);
+  private final CommitStallDetector stallDetector;
   private final ScheduledThreadPoolExecutor executor =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("raft-watch").factory());
 
@@ -56,6 +56,7 @@ final class LeadershipMonitor implements AutoCloseable {
     this.self = self;
     this.listener = listener;
     this.patience = settings.patience();
+    this.stallDetector = CommitStallDetector.withInterval(INTERVAL, patience);
     this.transferPolicy = new LeadershipTransferPolicy(settings.caughtUpFor().toNanos());
     LeaderSuccession succession = new LeaderSuccession(self, node);
     this.failureDetector = new LeaderFailureDetector(succession::leaderEnded);

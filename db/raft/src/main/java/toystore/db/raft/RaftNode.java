@@ -101,7 +101,10 @@ final class RaftNode implements Closeable {
     this.leadershipTransfer = new LeadershipTransfer(state, log, client);
     this.hungDiskDetector =
         new HungDiskDetector(
-            new MemberWrites(), diskCheckTime, () -> state.fail(HungDiskDetector.FAILURE, null));
+            new MemberWrites(),
+            diskCheckTime,
+            settings.patience(),
+            () -> state.fail(HungDiskDetector.FAILURE, null));
     this.scrubber =
         new LogScrubber(
             log, LogScrubber.INTERVAL, e -> state.fail("the Raft log is damaged on the disk", e));

@@ -78,6 +78,7 @@ final class RatisLog implements ReplicatedLog {
         new HungDiskDetector(
             new RatisWrites(division()),
             HungDiskDetector.CHECK_TIME,
+            settings.patience(),
             () -> listener.fatal(HungDiskDetector.FAILURE, null));
   }
 

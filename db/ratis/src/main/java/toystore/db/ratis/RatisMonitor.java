@@ -63,7 +63,7 @@ final class RatisMonitor implements AutoCloseable {
   private final LeadershipTransferPolicy transferPolicy;
   private final ServingPriority priority;
   private final Patience patience;
-  private final CommitStallDetector stallDetector = CommitStallDetector.withInterval(INTERVAL);
+  private final CommitStallDetector stallDetector;
   private final ClientId client = ClientId.randomId();
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(
@@ -88,6 +88,7 @@ final class RatisMonitor implements AutoCloseable {
     this.listener = listener;
     this.transferPolicy = new LeadershipTransferPolicy(settings.caughtUpFor().toNanos());
     this.patience = settings.patience();
+    this.stallDetector = CommitStallDetector.withInterval(INTERVAL, patience);
     this.priority = new ServingPriority(self.id(), settings.caughtUpFor());
   }
 

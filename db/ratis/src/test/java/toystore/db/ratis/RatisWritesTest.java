@@ -12,6 +12,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import toystore.db.log.patience.Patience;
 import toystore.db.log.watch.HungDiskDetector;
 import toystore.tests.conformance.TestGroup;
 
@@ -51,7 +52,8 @@ class RatisWritesTest {
 
   private HungDiskDetector detector(Duration checkTime) {
     HungDiskDetector detector =
-        new HungDiskDetector(new RatisWrites(division), checkTime, hung::countDown);
+        new HungDiskDetector(
+            new RatisWrites(division), checkTime, Patience.none(), hung::countDown);
     detector.start();
     return detector;
   }

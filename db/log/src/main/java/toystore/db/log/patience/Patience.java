@@ -107,6 +107,11 @@ public final class Patience {
     return timeout.plusNanos(extraNanos());
   }
 
+  /** The time to add before a process halts itself, which costs far more than an election. */
+  public Duration extraBeforeHalt() {
+    return Duration.ofNanos(MARGIN * extraNanos());
+  }
+
   /** Whether a wait has passed its timeout and the extra time. Costs nothing before the timeout. */
   public boolean isOverdue(long waited, long timeout) {
     return waited > timeout && waited > timeout + extraNanos();

@@ -2,6 +2,8 @@ package toystore.db.log.watch;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import toystore.db.log.patience.Patience;
 
 /**
  * Detects that a leader commits nothing although commands were submitted, for example because one
@@ -17,6 +19,7 @@ public final class CommitStallDetector {
   private static final Duration MAX_STALL = Duration.ofSeconds(15);
 
   private final int maxChecks;
+  private final LongSupplier extraChecks;
   private final LongAdder submitted = new LongAdder();
   private final LongAdder completed = new LongAdder();
   private long completedAtLastCheck = -1;
@@ -27,8 +30,9 @@ public final class CommitStallDetector {
    *
    * @param interval the time between two checks
    */
-  public static CommitStallDetector withInterval(Duration interval) {
-    return new CommitStallDetector((int) MAX_STALL.dividedBy(interval));
+  public static CommitStallDetector withInterval(Duration interval, Patience patience) {
+    return new CommitStallDetector(
+        (int) MAX_STALL.dividedBy(interval), () -> patience.extraBeforeHalt().dividedBy(interval));
   }
 
   /**
@@ -37,9 +41,11 @@ public final class CommitStallDetector {
    * @param maxChecks the number of consecutive checks without progress after which the leader
    *     counts as stalled. The detector counts checks instead of seconds, because time also passes
    *     while the process is suspended.
+   * @param extraChecks the further checks while the machine is slow
    */
-  public CommitStallDetector(int maxChecks) {
+  CommitStallDetector(int maxChecks, LongSupplier extraChecks) {
     this.maxChecks = maxChecks;
+    this.extraChecks = extraChecks;
   }
 
   public void commandSubmitted() {
@@ -67,6 +73,7 @@ public final class CommitStallDetector {
     boolean noProgress = canCommit && submitted.sum() > done && done == completedAtLastCheck;
     completedAtLastCheck = done;
     checksWithoutProgress = noProgress ? checksWithoutProgress + 1 : 0;
-    return checksWithoutProgress >= maxChecks;
+    return checksWithoutProgress >= maxChecks
+        && checksWithoutProgress >= maxChecks + extraChecks.getAsLong();
   }
 }

@@ -2,6 +2,7 @@ package toystore.db.log.watch;
 
 import java.io.Closeable;
 import java.time.Duration;
+import toystore.db.log.patience.Patience;
 
 /**
  * Notices that a write or a sync of a log does not end, for example because the disk hangs. Such a
@@ -31,6 +32,7 @@ public final class HungDiskDetector implements Closeable {
 
   private final LogWrites writes;
   private final Duration checkTime;
+  private final Patience patience;
   private final Runnable onHang;
   private final Thread thread;
 
@@ -38,11 +40,14 @@ public final class HungDiskDetector implements Closeable {
    * Creates a detector that has not started.
    *
    * @param checkTime the duration of one check
+   * @param patience adds checks, because the thread that writes may only be waiting for a core
    * @param onHang called once if the disk hangs; must make the member fail
    */
-  public HungDiskDetector(LogWrites writes, Duration checkTime, Runnable onHang) {
+  public HungDiskDetector(
+      LogWrites writes, Duration checkTime, Patience patience, Runnable onHang) {
     this.writes = writes;
     this.checkTime = checkTime;
+    this.patience = patience;
     this.onHang = onHang;
     this.thread = Thread.ofPlatform().daemon().name("raft-disk-watch").unstarted(this::run);
   }
@@ -55,7 +60,8 @@ public final class HungDiskDetector implements Closeable {
     try {
       int failedChecks = 0;
       long syncedBefore = writes.syncedIndex();
-      while (failedChecks < MAX_CHECKS) {
+      while (failedChecks < MAX_CHECKS
+          || failedChecks < MAX_CHECKS + patience.extraBeforeHalt().dividedBy(checkTime)) {
         boolean ended = writes.endWithin(checkTime);
         // On a slow disk under load, there may always be a write in progress. But then the number
         // of synced entries grows.

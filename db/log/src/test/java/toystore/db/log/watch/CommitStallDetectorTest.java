@@ -6,7 +6,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class CommitStallDetectorTest {
-  private final CommitStallDetector detector = new CommitStallDetector(3);
+  private final CommitStallDetector detector = new CommitStallDetector(3, () -> 0);
 
   @Test
   @DisplayName("A leader without submissions is not stalled")
