@@ -84,7 +84,7 @@ class PurchaseReadinessTest {
   void asksAgainOnACrowdedMachine(int threads, boolean reached) throws InterruptedException {
     threadsPerCore = threads;
     LeaderClient catalog = client(Role.CATALOG, "catalog");
-    assertThat(catalog.findLeader()).isTrue();
+    Awaitility.await().until(catalog::findLeader);
 
     // The search that follows uses virtual threads, which a rush delays.
     failures.set(1);

@@ -60,7 +60,7 @@ class TokenPollerTest {
   }
 
   @Test
-  @DisplayName("On a crowded machine, a poll waits longer than the usual three seconds")
+  @DisplayName("On a crowded machine, a poll waits longer than usual, but less than its lease")
   void waitsOnACrowdedMachine(@TempDir Path directory) {
     List<Duration> limits = new CopyOnWriteArrayList<>();
     NodeCaller crowded =
@@ -86,6 +86,8 @@ class TokenPollerTest {
       await().until(tokens::isCurrent);
     }
 
-    assertThat(limits.getFirst()).isGreaterThan(Duration.ofSeconds(3));
+    assertThat(limits.getFirst())
+        .isGreaterThan(Duration.ofSeconds(3))
+        .isLessThan(TokenMessages.LEASE);
   }
 }

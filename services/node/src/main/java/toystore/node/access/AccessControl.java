@@ -14,7 +14,6 @@ import java.util.Base64;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.client.Deadline;
 import toystore.config.SecuritySettings;
 import toystore.protocol.api.ApiException;
 import toystore.tls.AccessToken;
@@ -134,16 +133,9 @@ public final class AccessControl {
   }
 
   private static void requireCurrent(TokenRegistry registry) throws InterruptedException {
-    if (registry.isCurrent()) {
-      return;
-    }
-    Deadline deadline = Deadline.in(PATIENCE);
-    while (!registry.isCurrent()) {
-      if (deadline.passed()) {
-        throw ApiException.unavailable(
-            "this front end cannot check access tokens, because it does not reach the order leader; the request had no effect");
-      }
-      deadline.pause(Duration.ofMillis(50));
+    if (!registry.isCurrent() && !registry.awaitCurrent(PATIENCE)) {
+      throw ApiException.unavailable(
+          "this front end cannot check access tokens, because it does not reach the order leader; the request had no effect");
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import toystore.client.Deadline;
 import toystore.cluster.LoggedTokens;
 import toystore.protocol.token.StoredToken;
 import toystore.protocol.token.TokenChange;
@@ -64,6 +65,18 @@ public final class TokenRegistry {
     return clock.read() - leaseEnd < 0;
   }
 
+  /**
+   * Returns whether the tokens are current within this time. Hundreds of requests can wait here,
+   * and if they polled, they would take the CPU time that the renewal needs.
+   */
+  synchronized boolean awaitCurrent(Duration time) throws InterruptedException {
+    Deadline deadline = Deadline.in(time);
+    while (!isCurrent() && !deadline.passed()) {
+      wait(deadline.left().toMillis() + 1);
+    }
+    return isCurrent();
+  }
+
   /** The feature level of the store, as the order leader has last told it. */
   public int featureLevel() {
     return featureLevel;
@@ -105,6 +118,7 @@ public final class TokenRegistry {
     }
     featureLevel = answer.featureLevel();
     leaseEnd = sentNanos + TokenMessages.LEASE.toNanos();
+    notifyAll();
   }
 
   private List<TokenChange> undelivered() {

@@ -20,6 +20,9 @@ final class LeaderProbe {
   private static final System.Logger LOG = System.getLogger(LeaderProbe.class.getName());
   private static final Duration TIMEOUT = Duration.ofMillis(250);
 
+  /** One late answer on a quiet machine gives less extra time than this. */
+  private static final Duration SLOW = Duration.ofSeconds(1);
+
   private final NodeCaller caller;
   private final List<GroupTarget> targets;
 
@@ -72,7 +75,7 @@ final class LeaderProbe {
   static boolean confirms(NodeCaller caller, GroupTarget target, Duration timeout)
       throws InterruptedException {
     return ask(caller, target, timeout)
-        || (caller.patience().extraNanos() > 0 && ask(caller, target, timeout));
+        || (caller.patience().extraNanos() >= SLOW.toNanos() && ask(caller, target, timeout));
   }
 
   private static boolean ask(NodeCaller caller, GroupTarget target, Duration timeout)

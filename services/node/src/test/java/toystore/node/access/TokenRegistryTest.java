@@ -1,10 +1,12 @@
 package toystore.node.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +15,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,21 @@ class TokenRegistryTest {
         }
       }
     }
+  }
+
+  @Test
+  @DisplayName("A request sleeps until the leader has confirmed the tokens, or its time has passed")
+  void requestWaitsForTheLeader() throws Exception {
+    TokenRegistry registry = new TokenRegistry(new TokenFile(directory.resolve("tokens")), () -> 0);
+    assertThat(registry.awaitCurrent(Duration.ofMillis(5))).isFalse();
+    FutureTask<Boolean> request =
+        new FutureTask<>(() -> registry.awaitCurrent(Duration.ofHours(1)));
+    Thread waiting = Thread.ofPlatform().daemon().start(request);
+    await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+
+    registry.accept(registry.poll("frontend"), new TokenMessages.Answer(true, "t", List.of()), 0);
+
+    assertThat(request.get(1, TimeUnit.MINUTES)).isTrue();
   }
 
   @Test
