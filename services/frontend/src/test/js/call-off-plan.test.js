@@ -34,6 +34,7 @@ test('The seller learns of an order that the call-off of another pool has refund
   assert.equal(refundsAgain(after('call-off:share'), TEN, 'call-off:evening'), true);
   assert.equal(refundsAgain(after('call-off:share'), {action: 'keep', each: ''}, 'call-off:evening'), false);
   assert.equal(refundsAgain(after('call-off:share', 'call-off:evening'), TEN, 'call-off:evening'), false);
+  assert.equal(refundsAgain([account({}, {amount: '90.00', once: 'call-off:share'})], CANCEL, 'call-off:evening'), false);
   assert.equal(refundsAgain(after('goodwill'), TEN, 'call-off:evening'), false);
 });
 

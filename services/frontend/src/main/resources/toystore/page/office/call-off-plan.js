@@ -81,7 +81,7 @@ export function earlierChoice(accounts, label) {
  * @return {boolean} whether the choice refunds an order that the call-off of another pool has refunded too
  */
 export const refundsAgain = (accounts, choice, label) =>
-  accounts.some((account) => account.refunds.some(({once}) => once?.startsWith(LABEL_START)) && refundFor(account, choice, label));
+  accounts.some((account) => account.refunds.some(({once}) => once?.startsWith(LABEL_START)) && (refundFor(account, choice, label)?.amount ?? 0n) > 0n);
 
 /**
  * @param {string | undefined} price undefined if the seller must choose, as for a product that is retired or has left the pool

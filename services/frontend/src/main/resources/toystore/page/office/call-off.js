@@ -137,7 +137,7 @@ function Choices({name, survey, amounts, user, mayChange}) {
         namesWith('amount').length > 0 && `The tickets of ${some(namesWith('amount'))} get an amount back, and stay valid.`,
         namesWith('keep').length > 0 && `The buyers of ${some(namesWith('keep'))} get nothing.`,
         changed.length > 0 && `An earlier run chose otherwise for ${some(changed)}. Its refunds stay as they are.`,
-        again.length > 0 && `The call-off of another pool has already refunded orders of ${some(again)}. They get money again, which is right only for another evening.`,
+        again.length > 0 && `The call-off of another pool has already refunded orders of ${some(again)}. They get money again, which is correct only if that was another evening.`,
         [h('strong', {}, money(due.amount)), ` is refunded for ${inShort(due)}, and more if somebody buys before the close. The store moves no money itself.`],
         'This cannot be undone.',
       ].filter(Boolean),

@@ -63,7 +63,7 @@ function Form({account, units, user}) {
   };
   return [basket((contents) => [
     sumLine('New tickets', contents.total), sumLine('Credit for the old ones', credit), contents.lines.length > 0 && sumLine(...balance(contents.total - credit)),
-    paymentOf(order) === 'free' && h('p', {class: 'note'}, 'The old tickets were free, so they give no credit. For other free tickets, refund these, and choose Free under Sell.'),
+    paymentOf(order) === 'free' && h('p', {class: 'note'}, 'The old tickets were free, so they give no credit. To swap them for free tickets, refund them, and then choose Free under Sell.'),
     usedChoice(),
     h('div', {class: 'actions'}, h(Submit, {
       onValues: (/** @type {import('./parts.js').Values} */ {used}) => review(contents, Boolean(used)),

@@ -78,7 +78,7 @@ final class PoolRefunds {
       warnings.add(
           "the call-off of another pool has already refunded orders of "
               + TextTable.printable(String.join(", ", calledOffElsewhere))
-              + "; they get money again, which is right only for another evening");
+              + "; they get money again, which is correct only if that was another evening");
     }
     return warnings;
   }
@@ -132,6 +132,7 @@ final class PoolRefunds {
     }
     RefundChoice.Due due = requireNonNullElse(choice, RefundChoice.CANCEL).due(order, earlier);
     if (due != null
+        && due.amount().signum() > 0
         && earlier.stream()
             .anyMatch(made -> requireNonNullElse(made.once(), "").startsWith(LABEL_START))) {
       calledOffElsewhere.add(product);
