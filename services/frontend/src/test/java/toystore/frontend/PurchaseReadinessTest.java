@@ -1,9 +1,5 @@
 package toystore.frontend;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,10 +10,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import toystore.call.NodeCaller;
-import toystore.call.SilentNodePolicy;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.db.log.patience.Patience;
@@ -34,8 +27,6 @@ class PurchaseReadinessTest {
   private final AtomicReference<String> silent = new AtomicReference<>("");
 
   private final AtomicInteger lateAnswers = new AtomicInteger();
-  private final AtomicInteger failures = new AtomicInteger();
-  private volatile boolean searchFails;
   private volatile long delayMs;
   private volatile int threadsPerCore;
 
@@ -78,21 +69,6 @@ class PurchaseReadinessTest {
     }
   }
 
-  @ParameterizedTest
-  @DisplayName("On a crowded machine, one lost answer does not mean that the leader is lost")
-  @CsvSource({"1, false", "100, true"})
-  void asksAgainOnACrowdedMachine(int threads, boolean reached) throws InterruptedException {
-    threadsPerCore = threads;
-    LeaderClient catalog = client(Role.CATALOG, "catalog");
-    Awaitility.await().until(catalog::findLeader);
-
-    // The search that follows uses virtual threads, which a rush delays.
-    failures.set(1);
-    searchFails = true;
-
-    assertThat(catalog.stillReachesLeader(Duration.ofMinutes(1))).isEqualTo(reached);
-  }
-
   private LeaderClient client(Role role, String leader) {
     Patience patience = new Patience(System::nanoTime, () -> threadsPerCore, Patience.LONGEST);
     NodeCaller nodes =
@@ -119,19 +95,7 @@ class PurchaseReadinessTest {
           @Override
           public CompletableFuture<NodeReply> call(
               String url, byte @Nullable [] body, Duration timeout) {
-            return searchFails
-                ? CompletableFuture.failedFuture(new SocketTimeoutException())
-                : nodes.call(url, body, timeout);
-          }
-
-          @Override
-          public NodeReply send(
-              String url, byte @Nullable [] body, Duration timeout, SilentNodePolicy silence)
-              throws IOException, InterruptedException {
-            if (failures.getAndDecrement() > 0) {
-              throw new SocketTimeoutException();
-            }
-            return nodes.send(url, body, timeout, silence);
+            return nodes.call(url, body, timeout);
           }
 
           @Override

@@ -20,9 +20,6 @@ final class LeaderProbe {
   private static final System.Logger LOG = System.getLogger(LeaderProbe.class.getName());
   private static final Duration TIMEOUT = Duration.ofMillis(250);
 
-  /** One late answer on a quiet machine gives less extra time than this. */
-  private static final Duration SLOW = Duration.ofSeconds(1);
-
   private final NodeCaller caller;
   private final List<GroupTarget> targets;
 
@@ -69,16 +66,9 @@ final class LeaderProbe {
 
   /**
    * Whether one node reports within this time and the extra time that it leads and is ready. The
-   * calling thread asks itself, so that the question waits behind no virtual threads. On a slow
-   * machine it asks twice, because one garbage collection of this process can outlast the wait.
+   * calling thread asks itself, so that the question waits behind no virtual threads.
    */
   static boolean confirms(NodeCaller caller, GroupTarget target, Duration timeout)
-      throws InterruptedException {
-    return ask(caller, target, timeout)
-        || (caller.patience().extraNanos() >= SLOW.toNanos() && ask(caller, target, timeout));
-  }
-
-  private static boolean ask(NodeCaller caller, GroupTarget target, Duration timeout)
       throws InterruptedException {
     long askedNanos = System.nanoTime();
     try {
