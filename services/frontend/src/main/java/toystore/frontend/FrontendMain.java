@@ -163,12 +163,14 @@ public final class FrontendMain {
     }
     if (tokens != null) {
       all.accept(tokens);
+      // In a rush, the buyers take every connection of the other caller.
+      SocketNodeCaller own = node.onStop("token caller", node.newCaller(CONNECT_TIMEOUT));
       node.onStop(
           "tokens",
           new TokenPoller(
               node.name(),
               tokens,
-              LeaderClient.of(caller, node::config, Role.ORDER, LeaderObserver.NONE)));
+              LeaderClient.of(own, node::config, Role.ORDER, LeaderObserver.NONE)));
     }
     if (config.tracing().enabled()) {
       all.observeWith(node.onStop("tracing", new RequestTracing(config, node.name())));

@@ -75,8 +75,10 @@ final class ConnectionPool {
       } else {
         lateOpening = Deadline.in(LATE_PAUSE);
         opening =
+            // Any waiting caller may need this connection, so it must wait behind no buyers.
             inBackground(
-                "connect", patience -> putBack(open(connectMs, (int) patience.toMillis())));
+                Thread.ofPlatform().daemon().name("connect"),
+                patience -> putBack(open(connectMs, (int) patience.toMillis())));
       }
     }
     if (returned.isDone()) {
@@ -102,7 +104,7 @@ final class ConnectionPool {
   void putBackLate(PersistentConnection connection) {
     late.incrementAndGet();
     inBackground(
-            "late-answer",
+            likeThisThread().name("late-answer"),
             patience -> connection.receive(Deadline.in(patience), SilentNodePolicy.NONE))
         .whenComplete(
             (_, _) -> {
@@ -111,27 +113,34 @@ final class ConnectionPool {
             });
   }
 
+  /**
+   * Builds threads of the same kind as the calling one. In a rush on a busy machine, a virtual
+   * thread waits many seconds for its turn. Duties such as a lease therefore run on platform
+   * threads, and so must whatever they wait for.
+   */
+  static Thread.Builder likeThisThread() {
+    return Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+  }
+
   @FunctionalInterface
   private interface Wait {
     void run(Duration patience) throws IOException;
   }
 
-  private CompletableFuture<Void> inBackground(String name, Wait wait) {
+  private CompletableFuture<Void> inBackground(Thread.Builder thread, Wait wait) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Duration patience = PATIENCE.multipliedBy(1L << doublings);
     Deadline limit = Deadline.in(patience);
-    Thread.ofVirtual()
-        .name(name)
-        .start(
-            () -> {
-              try {
-                wait.run(patience);
-                done.complete(null);
-              } catch (IOException | RuntimeException | Error e) {
-                doublings = limit.passed() ? Math.min(doublings + 1, MAX_DOUBLINGS) : 0;
-                done.completeExceptionally(e);
-              }
-            });
+    thread.start(
+        () -> {
+          try {
+            wait.run(patience);
+            done.complete(null);
+          } catch (IOException | RuntimeException | Error e) {
+            doublings = limit.passed() ? Math.min(doublings + 1, MAX_DOUBLINGS) : 0;
+            done.completeExceptionally(e);
+          }
+        });
     return done;
   }
 

@@ -131,7 +131,9 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   @Override
   public CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     CompletableFuture<NodeReply> reply = new CompletableFuture<>();
-    Thread.ofVirtual()
+    // Messages are too many for a platform thread each.
+    Thread.Builder thread = body == null ? ConnectionPool.likeThisThread() : Thread.ofVirtual();
+    thread
         .name("call")
         .start(
             () -> {

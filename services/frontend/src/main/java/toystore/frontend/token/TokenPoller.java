@@ -18,6 +18,10 @@ import toystore.protocol.token.TokenMessages;
 public final class TokenPoller implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(TokenPoller.class.getName());
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  /** The lease counts from the start of a poll, so a later answer would leave little of it. */
+  private static final Duration SLOW_TIMEOUT = TokenMessages.LEASE.minus(TIMEOUT);
+
   private static final long PAUSE_MS = 500;
 
   /** After a failure or a change, and before the takeover, somebody may wait for the next poll. */
@@ -58,7 +62,7 @@ public final class TokenPoller implements AutoCloseable {
     long sentNanos = System.nanoTime();
     try {
       byte[] body = MessageCodec.toCbor(poll);
-      Deadline deadline = Deadline.in(TIMEOUT);
+      Deadline deadline = orders.patientDeadline(TIMEOUT, SLOW_TIMEOUT);
       NodeReply reply = orders.call(TokenMessages.DOOR_POLLS, body, deadline);
       if (reply.status() == 404) {
         reply = orders.call(TokenMessages.POLLS, body, deadline);

@@ -7,13 +7,22 @@ import static toystore.frontend.FrontendFixtures.message;
 import static toystore.frontend.FrontendFixtures.orderLeader;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.call.NodeCaller;
+import toystore.config.Role;
+import toystore.config.StoreConfig;
+import toystore.db.log.patience.Patience;
 import toystore.node.access.TokenRegistry;
 import toystore.node.rpc.LeaderClient;
+import toystore.node.rpc.LeaderObserver;
+import toystore.protocol.message.NodeReply;
 import toystore.protocol.token.TokenMessages;
 import toystore.tls.TokenFile;
 
@@ -48,5 +57,37 @@ class TokenPollerTest {
             "tag 't', upgraded true",
             "tag '', upgraded false",
             "tag 't', upgraded true");
+  }
+
+  @Test
+  @DisplayName("On a crowded machine, a poll waits longer than usual, but less than its lease")
+  void waitsOnACrowdedMachine(@TempDir Path directory) {
+    List<Duration> limits = new CopyOnWriteArrayList<>();
+    NodeCaller crowded =
+        new NodeCaller() {
+          @Override
+          public CompletableFuture<NodeReply> call(
+              String url, byte @Nullable [] body, Duration timeout) {
+            limits.add(timeout);
+            return message(new TokenMessages.Answer(true, "t", List.of()));
+          }
+
+          @Override
+          public Patience patience() {
+            return new Patience(System::nanoTime, () -> 100, Patience.LONGEST);
+          }
+        };
+    StoreConfig config = StoreConfig.load(null);
+    TokenRegistry tokens =
+        new TokenRegistry(new TokenFile(directory.resolve("tokens")), System::nanoTime);
+    LeaderClient leader = new LeaderClient(crowded, () -> config, Role.ORDER, LeaderObserver.NONE);
+
+    try (var _ = new TokenPoller("frontend", tokens, leader)) {
+      await().until(tokens::isCurrent);
+    }
+
+    assertThat(limits.getFirst())
+        .isGreaterThan(Duration.ofSeconds(3))
+        .isLessThan(TokenMessages.LEASE);
   }
 }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.cluster.LoggedTokens;
@@ -41,6 +43,7 @@ public final class TokenRegistry {
   private volatile long nextCheck;
   private volatile long leaseEnd;
   private volatile int featureLevel;
+  private volatile CountDownLatch renewal = new CountDownLatch(1);
 
   // The lock of this object guards the other fields.
   private String tag = "";
@@ -67,14 +70,17 @@ public final class TokenRegistry {
 
   /**
    * Returns whether the tokens are current within this time. Hundreds of requests can wait here,
-   * and if they polled, they would take the CPU time that the renewal needs.
+   * and if they polled, they would take the CPU time that the renewal needs. They take no lock,
+   * because the renewal would queue behind them for it.
    */
-  synchronized boolean awaitCurrent(Duration time) throws InterruptedException {
+  boolean awaitCurrent(Duration time) throws InterruptedException {
     Deadline deadline = Deadline.in(time);
-    while (!isCurrent() && !deadline.passed()) {
-      wait(deadline.left().toMillis() + 1);
+    while (true) {
+      CountDownLatch next = renewal;
+      if (isCurrent() || !next.await(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
+        return isCurrent();
+      }
     }
-    return isCurrent();
   }
 
   /** The feature level of the store, as the order leader has last told it. */
@@ -118,7 +124,9 @@ public final class TokenRegistry {
     }
     featureLevel = answer.featureLevel();
     leaseEnd = sentNanos + TokenMessages.LEASE.toNanos();
-    notifyAll();
+    CountDownLatch done = renewal;
+    renewal = new CountDownLatch(1);
+    done.countDown();
   }
 
   private List<TokenChange> undelivered() {

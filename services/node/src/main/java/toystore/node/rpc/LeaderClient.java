@@ -2,6 +2,7 @@ package toystore.node.rpc;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -116,6 +117,11 @@ public final class LeaderClient {
     GroupTargets changed = GroupTargets.of(config, nodes.apply(config), known);
     group = changed;
     return changed;
+  }
+
+  /** A deadline for a call that no client waits for. It is later while the machine is slow. */
+  public Deadline patientDeadline(Duration usual, Duration longest) {
+    return Deadline.in(Collections.min(List.of(caller.patience().stretch(usual), longest)));
   }
 
   /** The name of the last known leader, or null if no leader is known. */

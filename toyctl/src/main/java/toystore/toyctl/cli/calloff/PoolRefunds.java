@@ -124,7 +124,7 @@ final class PoolRefunds {
       Refund made = earlier.get(index);
       if (label.equals(made.once())) {
         sums.addEarlier(order, made.amount());
-        if (choice != null && !choice.explains(made, order, earlier.subList(0, index))) {
+        if (choice != null && !choice.wouldHaveMade(made, order, earlier.subList(0, index))) {
           chosenOtherwise.add(product);
         }
         return;

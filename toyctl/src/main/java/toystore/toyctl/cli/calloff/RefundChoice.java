@@ -23,7 +23,7 @@ record RefundChoice(@Nullable BigDecimal each) {
   }
 
   /** Whether this choice would have made that refund, after those before it. */
-  boolean explains(Refund made, FullOrder order, List<Refund> before) {
+  boolean wouldHaveMade(Refund made, FullOrder order, List<Refund> before) {
     Due due = due(order, before);
     return due != null
         && cancels() == (made.quantity() > 0)

@@ -60,6 +60,7 @@ public final class HungDiskDetector implements Closeable {
     try {
       int failedChecks = 0;
       long syncedBefore = writes.syncedIndex();
+      // The first comparison spares a healthy node from reading the load of the machine.
       while (failedChecks < MAX_CHECKS
           || failedChecks < MAX_CHECKS + patience.extraBeforeHalt().dividedBy(checkTime)) {
         boolean ended = writes.endWithin(checkTime);
