@@ -2,6 +2,7 @@ package toystore.node.rpc;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import toystore.node.admission.Cost;
 import toystore.node.admission.FairQueue;
@@ -36,7 +37,7 @@ final class BatchQueue<I, O> {
   /** The factor by which both waits are longer after {@link #bePatientIfSlow}. */
   private static final int PATIENCE = 3;
 
-  private final int maxBatch;
+  private final BatchLimit limit;
   private final int lanes;
   private final long baseDelayNanos;
   private final boolean prefersLarge;
@@ -59,7 +60,7 @@ final class BatchQueue<I, O> {
       Duration maxDelay,
       boolean prefersLarge,
       Predicate<I> wanted) {
-    this.maxBatch = maxBatch;
+    this.limit = new BatchLimit(maxBatch);
     this.queue = new FairQueue<>(maxQueued);
     this.lanes = lanes;
     this.baseDelayNanos = maxDelay.toNanos();
@@ -92,9 +93,10 @@ final class BatchQueue<I, O> {
   private boolean isLargeEnough() {
     int size = queue.size();
     if (batchesInFlight == 0) {
-      return size >= Math.min(expectedItems, maxBatch);
+      return size >= Math.min(expectedItems, limit.items());
     }
-    return size >= maxBatch || (!prefersLarge && (long) size * batchesInFlight >= itemsInFlight);
+    return size >= limit.items()
+        || (!prefersLarge && (long) size * batchesInFlight >= itemsInFlight);
   }
 
   /**
@@ -155,7 +157,7 @@ final class BatchQueue<I, O> {
 
   /** Whether a batch of this number of items can be sent at once, without being queued. */
   boolean canBypass(int items) {
-    return isEmpty() && hasFreeLane() && items <= maxBatch;
+    return isEmpty() && hasFreeLane() && items <= limit.items();
   }
 
   /**
@@ -164,13 +166,36 @@ final class BatchQueue<I, O> {
    */
   void take(List<PendingItem<I, O>> batch, List<PendingItem<I, O>> unwanted) {
     ByteBudget budget = new ByteBudget();
-    while (batch.size() < maxBatch) {
+    while (batch.size() < limit.items()) {
       PendingItem<I, O> next =
           queue.poll(waiting -> wanted.test(waiting.item()), unwanted::add, budget::admits);
       if (next == null) {
         return;
       }
       batch.add(next);
+    }
+  }
+
+  /** Lets the time of a batch, answered or not, change the {@link BatchLimit}. */
+  void adaptLimit(List<PendingItem<I, O>> batch, long nanos) {
+    batch.stream()
+        .filter(sent -> sent.item() instanceof DeadlineItem<?>)
+        .min(PendingItem::byLatestDeadline)
+        .map(PendingItem::deadline)
+        .ifPresent(deadline -> limit.batchTook(batch.size(), nanos, deadline));
+  }
+
+  /**
+   * While batches are slow and too small for all, lets the items with the most time go first. In
+   * the order of arrival, each would be sent when its time is nearly over, and so in vain.
+   */
+  void preferTimely(Function<I, Cost> cost, List<PendingItem<I, O>> unwanted) {
+    if (limit.isReduced() && size() > limit.items()) {
+      for (var next : queue.removeAll().stream().sorted(PendingItem::byLatestDeadline).toList()) {
+        if (!wanted.test(next.item()) || !queue.offer(next, cost.apply(next.item()))) {
+          unwanted.add(next);
+        }
+      }
     }
   }
 

@@ -247,8 +247,8 @@ public final class Batcher<I, O> implements AutoCloseable {
   }
 
   private void send(List<PendingItem<I, O>> batch) {
+    long begun = System.nanoTime();
     try {
-      long begun = System.nanoTime();
       List<O> answers = send.send(batch.stream().map(PendingItem::item).toList());
       if (answers.size() != batch.size()) {
         throw new IllegalStateException(
@@ -263,7 +263,7 @@ public final class Batcher<I, O> implements AutoCloseable {
     } catch (Exception | Error e) {
       batch.forEach(item -> item.answer().completeExceptionally(e));
     } finally {
-      batchEnded(batch.size());
+      batchEnded(batch, System.nanoTime() - begun);
     }
   }
 
@@ -281,10 +281,11 @@ public final class Batcher<I, O> implements AutoCloseable {
     }
   }
 
-  private void batchEnded(int items) {
+  private void batchEnded(List<PendingItem<I, O>> batch, long nanos) {
     lock.lock();
     try {
-      queue.batchEnded(items);
+      queue.adaptLimit(batch, nanos);
+      queue.batchEnded(batch.size());
     } finally {
       lock.unlock();
     }
@@ -307,6 +308,7 @@ public final class Batcher<I, O> implements AutoCloseable {
           return null;
         }
         if (queue.isDue(System.nanoTime())) {
+          queue.preferTimely(send::cost, unwanted);
           queue.take(batch, unwanted);
         } else {
           awaitChange();

@@ -73,6 +73,7 @@ public final class CommitStallDetector {
     boolean noProgress = canCommit && submitted.sum() > done && done == completedAtLastCheck;
     completedAtLastCheck = done;
     checksWithoutProgress = noProgress ? checksWithoutProgress + 1 : 0;
+    // The first comparison spares a healthy node from reading the load of the machine.
     return checksWithoutProgress >= maxChecks
         && checksWithoutProgress >= maxChecks + extraChecks.getAsLong();
   }

@@ -1,0 +1,73 @@
+package toystore.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import toystore.client.Deadline;
+import toystore.node.admission.Cost;
+
+/** The clients wait for an hour, and a batch takes as many minutes as a test says. */
+class SlowBatchesTest {
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final BatchQueue<DeadlineItem<Integer>, String> queue =
+      new BatchQueue<>(256, 1_000, 1, Duration.ZERO, false, DeadlineItem::isWanted);
+  private final List<PendingItem<DeadlineItem<Integer>, String>> unwanted = new ArrayList<>();
+
+  private void add(int items, int minutesLeft) {
+    var deadline = new Deadline(Deadline.in(Duration.ofMinutes(minutesLeft)).nanoTime(), HOUR);
+    for (int i = 0; i < items; i++) {
+      var item = new DeadlineItem<>(minutesLeft, deadline);
+      assertThat(queue.offer(new PendingItem<>(item, new CompletableFuture<>(), 0), Cost.NONE))
+          .isTrue();
+    }
+  }
+
+  /** Returns the minutes that each item of the batch had left. */
+  private List<Integer> send(int minutes) {
+    List<PendingItem<DeadlineItem<Integer>, String>> batch = new ArrayList<>();
+    queue.preferTimely(_ -> Cost.NONE, unwanted);
+    queue.take(batch, unwanted);
+    queue.adaptLimit(batch, Duration.ofMinutes(minutes).toNanos());
+    return batch.stream().map(sent -> sent.item().item()).toList();
+  }
+
+  @Test
+  @DisplayName("Batches shrink while they take too much of their clients' time, and grow again")
+  void sizeFollowsTheTime() {
+    add(1_000, 60);
+
+    assertThat(IntStream.of(30, 30, 30, 15, 1, 1, 1, 1).map(minutes -> send(minutes).size()))
+        .containsExactly(256, 64, 32, 32, 32, 64, 128, 256);
+  }
+
+  @Test
+  @DisplayName("Items go in the order of their arrival while batches are quick")
+  void quickBatchesKeepTheOrder() {
+    add(512, 5);
+    add(256, 60);
+
+    assertThat(send(1)).containsOnly(5);
+    assertThat(send(1)).containsOnly(5);
+  }
+
+  @Test
+  @DisplayName("After a slow batch, the items with the most time go first, and the others follow")
+  void timelyItemsGoFirst() {
+    add(1, 60);
+    send(30);
+    add(3, 0);
+    add(20, 5);
+    add(32, 60);
+
+    assertThat(send(15)).hasSize(32).containsOnly(60);
+    assertThat(unwanted).hasSize(3);
+    assertThat(send(15)).hasSize(20).containsOnly(5);
+  }
+}
