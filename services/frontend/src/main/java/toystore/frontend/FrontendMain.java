@@ -164,7 +164,7 @@ public final class FrontendMain {
     if (tokens != null) {
       all.accept(tokens);
       // In a rush, the buyers take every connection of the other caller.
-      SocketNodeCaller own = node.onStop("token caller", node.newCaller(CONNECT_TIMEOUT));
+      SocketNodeCaller own = node.onStop("token caller", caller.withOwnConnections());
       node.onStop(
           "tokens",
           new TokenPoller(

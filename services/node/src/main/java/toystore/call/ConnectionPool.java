@@ -77,8 +77,7 @@ final class ConnectionPool {
         opening =
             // Any waiting caller may need this connection, so it must wait behind no buyers.
             inBackground(
-                Thread.ofPlatform().daemon().name("connect"),
-                patience -> putBack(open(connectMs, (int) patience.toMillis())));
+                "connect", true, patience -> putBack(open(connectMs, (int) patience.toMillis())));
       }
     }
     if (returned.isDone()) {
@@ -104,7 +103,8 @@ final class ConnectionPool {
   void putBackLate(PersistentConnection connection) {
     late.incrementAndGet();
     inBackground(
-            likeThisThread().name("late-answer"),
+            "late-answer",
+            CallThreads.callerIsPlatform(),
             patience -> connection.receive(Deadline.in(patience), SilentNodePolicy.NONE))
         .whenComplete(
             (_, _) -> {
@@ -113,25 +113,18 @@ final class ConnectionPool {
             });
   }
 
-  /**
-   * Builds threads of the same kind as the calling one. In a rush on a busy machine, a virtual
-   * thread waits many seconds for its turn. Duties such as a lease therefore run on platform
-   * threads, and so must whatever they wait for.
-   */
-  static Thread.Builder likeThisThread() {
-    return Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
-  }
-
   @FunctionalInterface
   private interface Wait {
     void run(Duration patience) throws IOException;
   }
 
-  private CompletableFuture<Void> inBackground(Thread.Builder thread, Wait wait) {
+  private CompletableFuture<Void> inBackground(String name, boolean platform, Wait wait) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Duration patience = PATIENCE.multipliedBy(1L << doublings);
     Deadline limit = Deadline.in(patience);
-    thread.start(
+    CallThreads.start(
+        name,
+        platform,
         () -> {
           try {
             wait.run(patience);

@@ -70,7 +70,7 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
 
   private final Duration connectTimeout;
   private final @Nullable SSLContext context;
-  private final Patience patience = Patience.ofThisMachine();
+  private final Patience patience;
   private final Map<String, Callee> callees = new ConcurrentHashMap<>();
   private final Set<PersistentConnection> busy = ConcurrentHashMap.newKeySet();
   private final ScheduledThreadPoolExecutor guard;
@@ -88,6 +88,12 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
 
   /** Creates a caller that presents the certificate in this context, or the default one if null. */
   public SocketNodeCaller(Duration connectTimeout, @Nullable SSLContext context) {
+    this(connectTimeout, context, Patience.ofThisMachine());
+  }
+
+  private SocketNodeCaller(
+      Duration connectTimeout, @Nullable SSLContext context, Patience patience) {
+    this.patience = patience;
     this.connectTimeout = connectTimeout;
     this.context = context;
     guard =
@@ -95,6 +101,11 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
             1, Thread.ofPlatform().daemon().name("call-guard").factory());
     guard.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     scheduleGuard();
+  }
+
+  /** Creates a caller with connections of its own, which shares the patience of this one. */
+  public SocketNodeCaller withOwnConnections() {
+    return new SocketNodeCaller(connectTimeout, context, patience);
   }
 
   private void scheduleGuard() {
@@ -132,20 +143,19 @@ public final class SocketNodeCaller implements NodeCaller, AutoCloseable {
   public CompletableFuture<NodeReply> call(String url, byte @Nullable [] body, Duration timeout) {
     CompletableFuture<NodeReply> reply = new CompletableFuture<>();
     // Messages are too many for a platform thread each.
-    Thread.Builder thread = body == null ? ConnectionPool.likeThisThread() : Thread.ofVirtual();
-    thread
-        .name("call")
-        .start(
-            () -> {
-              try {
-                SilentNodePolicy silence =
-                    new SilentNodePolicy(
-                        Duration.ofMillis(GUARD_INTERVAL_MS), () -> !reply.isDone());
-                reply.complete(send(url, body, timeout, silence));
-              } catch (IOException | RuntimeException | Error e) {
-                reply.completeExceptionally(e);
-              }
-            });
+    boolean platform = body == null && CallThreads.callerIsPlatform();
+    CallThreads.start(
+        "call",
+        platform,
+        () -> {
+          try {
+            SilentNodePolicy silence =
+                new SilentNodePolicy(Duration.ofMillis(GUARD_INTERVAL_MS), () -> !reply.isDone());
+            reply.complete(send(url, body, timeout, silence));
+          } catch (IOException | RuntimeException | Error e) {
+            reply.completeExceptionally(e);
+          }
+        });
     return reply;
   }
 

@@ -37,9 +37,7 @@ public final class Forwarder<R, A> implements AutoCloseable {
       int lanes,
       Duration maxPause,
       Batcher.Send<DeadlineItem<R>, Attempt<A>> send) {
-    this.batches =
-        new Batcher<>(
-            name, sizes.maxSize(), sizes.maxQueued(), lanes, DeadlineItem::isWanted, send);
+    this.batches = Batcher.shrinking(name, sizes.maxSize(), sizes.maxQueued(), lanes, send);
     this.maxPauseMs = maxPause.toMillis();
   }
 

@@ -82,8 +82,9 @@ public final class PurchaseSender implements AutoCloseable {
       batchSizes.record(batch.size());
       long begun = System.nanoTime();
       // All purchases have the same time limit, so the deadline tells when a purchase arrived.
-      queueTime.record(
-          begun - (batch.getFirst().deadline().nanoTime() - timeout.toNanos()), NANOSECONDS);
+      long leastLeft =
+          batch.stream().mapToLong(each -> each.deadline().nanoTime() - begun).min().orElseThrow();
+      queueTime.record(timeout.toNanos() - leastLeft, NANOSECONDS);
       Deadline deadline = DeadlineItem.latest(batch);
       List<PurchaseRequest> purchases = batch.stream().map(PurchaseSender.this::readable).toList();
       byte[] body =

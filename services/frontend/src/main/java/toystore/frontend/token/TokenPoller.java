@@ -48,9 +48,12 @@ public final class TokenPoller implements AutoCloseable {
 
   private void run() {
     try {
-      while (!closed.await(poll() ? PAUSE_MS : SHORT_PAUSE_MS, TimeUnit.MILLISECONDS)) {
-        // Each test of the condition polls.
-      }
+      long pauseMs;
+      do {
+        // The pause counts from the start of a poll, as the lease does.
+        Deadline next = Deadline.in(Duration.ofMillis(PAUSE_MS));
+        pauseMs = poll() ? next.left().toMillis() : SHORT_PAUSE_MS;
+      } while (!closed.await(pauseMs, TimeUnit.MILLISECONDS));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

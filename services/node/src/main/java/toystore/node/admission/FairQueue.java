@@ -1,7 +1,10 @@
 package toystore.node.admission;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +148,19 @@ public final class FairQueue<T> {
       dropped.accept(first.item());
     }
     return null;
+  }
+
+  /** Sorts the items within each class. The classes keep their shares. */
+  public void reorder(Comparator<? super T> order) {
+    Comparator<Waiting<T>> byItem = Comparator.comparing(Waiting::item, order);
+    for (SizeClass<T> own : classes) {
+      own.bySubject.replaceAll(
+          (_, items) -> new ArrayDeque<>(items.stream().sorted(byItem).toList()));
+      List<Object> subjects = new ArrayList<>(own.bySubject.keySet());
+      subjects.sort(
+          Comparator.comparing(each -> requireNonNull(own.bySubject.get(each)).element(), byItem));
+      subjects.forEach(each -> own.bySubject.putLast(each, own.bySubject.get(each)));
+    }
   }
 
   /** Removes all items and returns them. */

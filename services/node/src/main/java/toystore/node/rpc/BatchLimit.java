@@ -1,5 +1,10 @@
 package toystore.node.rpc;
 
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 
 /**
@@ -7,15 +12,20 @@ import toystore.client.Deadline;
  * than its clients wait. They would all repeat their requests, and fill the next batch, so that
  * nobody ever got an answer. Not thread-safe.
  */
-final class BatchLimit {
+final class BatchLimit<I> {
   /** Most of the time of a smaller batch is its fixed cost. */
-  static final int SMALLEST = 32;
+  private static final int SMALLEST = 32;
 
   private final int largest;
+  private final @Nullable Function<I, Deadline> deadlines;
   private int items;
 
-  BatchLimit(int largest) {
+  /**
+   * @param deadlines how long the client of an item waits; with null, the limit never changes
+   */
+  BatchLimit(int largest, @Nullable Function<I, Deadline> deadlines) {
     this.largest = largest;
+    this.deadlines = deadlines;
     this.items = largest;
   }
 
@@ -23,21 +33,35 @@ final class BatchLimit {
     return items;
   }
 
-  boolean isReduced() {
-    return items < largest;
+  /** A batch may use half of its clients' time, because they also wait for the one before it. */
+  void batchTook(List<? extends PendingItem<I, ?>> batch, long nanos) {
+    if (deadlines == null) {
+      return;
+    }
+    Deadline latest =
+        deadlines.apply(Collections.min(batch, latestFirst(deadlines, System.nanoTime())).item());
+    items =
+        nanos > latest.length().toNanos() / 2 || latest.passed()
+            ? Math.min(items, Math.max(SMALLEST, batch.size() / 4))
+            : (int) Math.min(largest, 2L * items);
   }
 
   /**
-   * A batch may use a third of its clients' time, because they also wait before it.
-   *
-   * @param deadline the latest one in the batch
+   * The order in which this many items should go, or null for that of their arrival. While batches
+   * are slow and too small for all, each would otherwise be sent when its time is nearly over.
    */
-  void batchTook(int size, long nanos, Deadline deadline) {
-    long allowed = deadline.length().toNanos() / 3;
-    if (nanos > allowed || deadline.passed()) {
-      items = Math.min(items, Math.max(SMALLEST, size / 4));
-    } else if (nanos < allowed / 2) {
-      items = (int) Math.min(largest, 2L * items);
+  @Nullable Comparator<PendingItem<I, ?>> order(int waiting) {
+    if (deadlines == null || items == largest || waiting <= items) {
+      return null;
     }
+    long now = System.nanoTime();
+    // Those whose time is over come first, so that the queue drops them.
+    return Comparator.<PendingItem<I, ?>, Boolean>comparing(
+            each -> deadlines.apply(each.item()).nanoTime() - now > 0)
+        .thenComparing(latestFirst(deadlines, now));
+  }
+
+  private Comparator<PendingItem<I, ?>> latestFirst(Function<I, Deadline> of, long now) {
+    return Comparator.comparingLong(each -> now - of.apply(each.item()).nanoTime());
   }
 }

@@ -2,7 +2,6 @@ package toystore.node.rpc;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import toystore.node.admission.Cost;
 import toystore.node.admission.FairQueue;
@@ -37,7 +36,7 @@ final class BatchQueue<I, O> {
   /** The factor by which both waits are longer after {@link #bePatientIfSlow}. */
   private static final int PATIENCE = 3;
 
-  private final BatchLimit limit;
+  private final BatchLimit<I> limit;
   private final int lanes;
   private final long baseDelayNanos;
   private final boolean prefersLarge;
@@ -54,13 +53,13 @@ final class BatchQueue<I, O> {
   private long expectedUntilNanos;
 
   BatchQueue(
-      int maxBatch,
+      BatchLimit<I> limit,
       int maxQueued,
       int lanes,
       Duration maxDelay,
       boolean prefersLarge,
       Predicate<I> wanted) {
-    this.limit = new BatchLimit(maxBatch);
+    this.limit = limit;
     this.queue = new FairQueue<>(maxQueued);
     this.lanes = lanes;
     this.baseDelayNanos = maxDelay.toNanos();
@@ -165,6 +164,10 @@ final class BatchQueue<I, O> {
    * {@link ByteBudget}. Items that no client waits for any more are moved to {@code unwanted}.
    */
   void take(List<PendingItem<I, O>> batch, List<PendingItem<I, O>> unwanted) {
+    var order = limit.order(size());
+    if (order != null) {
+      queue.reorder(order);
+    }
     ByteBudget budget = new ByteBudget();
     while (batch.size() < limit.items()) {
       PendingItem<I, O> next =
@@ -173,29 +176,6 @@ final class BatchQueue<I, O> {
         return;
       }
       batch.add(next);
-    }
-  }
-
-  /** Lets the time of a batch, answered or not, change the {@link BatchLimit}. */
-  void adaptLimit(List<PendingItem<I, O>> batch, long nanos) {
-    batch.stream()
-        .filter(sent -> sent.item() instanceof DeadlineItem<?>)
-        .min(PendingItem::byLatestDeadline)
-        .map(PendingItem::deadline)
-        .ifPresent(deadline -> limit.batchTook(batch.size(), nanos, deadline));
-  }
-
-  /**
-   * While batches are slow and too small for all, lets the items with the most time go first. In
-   * the order of arrival, each would be sent when its time is nearly over, and so in vain.
-   */
-  void preferTimely(Function<I, Cost> cost, List<PendingItem<I, O>> unwanted) {
-    if (limit.isReduced() && size() > limit.items()) {
-      for (var next : queue.removeAll().stream().sorted(PendingItem::byLatestDeadline).toList()) {
-        if (!wanted.test(next.item()) || !queue.offer(next, cost.apply(next.item()))) {
-          unwanted.add(next);
-        }
-      }
     }
   }
 

@@ -91,6 +91,7 @@ public final class Batcher<I, O> implements AutoCloseable {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+  private final BatchLimit<I> limit;
   private final BatchQueue<I, O> queue;
   private int lanesStarted;
   private int lanesIdle;
@@ -137,11 +138,30 @@ public final class Batcher<I, O> implements AutoCloseable {
       Duration maxDelay,
       Predicate<I> wanted,
       Send<I, O> send) {
+    this(name, new BatchLimit<>(maxBatch, null), maxQueued, lanes, maxDelay, wanted, send);
+  }
+
+  /** Creates a batcher for the requests of clients, whose batches shrink if they take too long. */
+  public static <R, O> Batcher<DeadlineItem<R>, O> shrinking(
+      String name, int maxBatch, int maxQueued, int lanes, Send<DeadlineItem<R>, O> send) {
+    BatchLimit<DeadlineItem<R>> limit = new BatchLimit<>(maxBatch, DeadlineItem::deadline);
+    return new Batcher<>(name, limit, maxQueued, lanes, MAX_DELAY, DeadlineItem::isWanted, send);
+  }
+
+  private Batcher(
+      String name,
+      BatchLimit<I> limit,
+      int maxQueued,
+      int lanes,
+      Duration maxDelay,
+      Predicate<I> wanted,
+      Send<I, O> send) {
     this.name = name;
+    this.limit = limit;
     this.lanes = lanes;
     this.send = send;
     this.queue =
-        new BatchQueue<>(maxBatch, maxQueued, lanes, maxDelay, send.prefersLargeBatches(), wanted);
+        new BatchQueue<>(limit, maxQueued, lanes, maxDelay, send.prefersLargeBatches(), wanted);
   }
 
   /**
@@ -284,7 +304,7 @@ public final class Batcher<I, O> implements AutoCloseable {
   private void batchEnded(List<PendingItem<I, O>> batch, long nanos) {
     lock.lock();
     try {
-      queue.adaptLimit(batch, nanos);
+      limit.batchTook(batch, nanos);
       queue.batchEnded(batch.size());
     } finally {
       lock.unlock();
@@ -308,7 +328,6 @@ public final class Batcher<I, O> implements AutoCloseable {
           return null;
         }
         if (queue.isDue(System.nanoTime())) {
-          queue.preferTimely(send::cost, unwanted);
           queue.take(batch, unwanted);
         } else {
           awaitChange();

@@ -222,7 +222,12 @@ public final class LeaderClient {
     boolean due = searchFailed || System.nanoTime() - sentNanos >= SILENCE_BEFORE_PROBE.toNanos();
     if (due && probing.compareAndSet(false, true)) {
       // On the caller's thread, a probe of a silent follower would delay the leader's response.
-      Thread.ofVirtual().name("leader-probe").start(() -> probeOthers(silent));
+      // On a virtual thread, it would wait behind the buyers of a rush.
+      try {
+        Thread.ofPlatform().daemon().name("leader-probe").start(() -> probeOthers(silent));
+      } catch (OutOfMemoryError _) {
+        probing.set(false);
+      }
     }
     return true;
   }

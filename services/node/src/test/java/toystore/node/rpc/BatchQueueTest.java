@@ -17,7 +17,8 @@ class BatchQueueTest {
   private static final long DELAY = 1_000;
 
   private final BatchQueue<String, String> queue =
-      new BatchQueue<>(MAX_BATCH, 100, 2, Duration.ofNanos(DELAY), true, item -> true);
+      new BatchQueue<>(
+          new BatchLimit<>(MAX_BATCH, null), 100, 2, Duration.ofNanos(DELAY), true, item -> true);
 
   private void add(int items, long nowNanos) {
     for (int i = 0; i < items; i++) {

@@ -47,7 +47,8 @@ class BatcherInterleavingTest {
         // A lane that waits is not woken.
         PlantedFault.in("node/rpc/Batcher.java", "changed.signal();", ""),
         // A thread sends its items itself, although all lanes are busy.
-        PlantedFault.in("node/rpc/BatchQueue.java", " && hasFreeLane() && items <= maxBatch", ""));
+        PlantedFault.in(
+            "node/rpc/BatchQueue.java", " && hasFreeLane() && items <= limit.items()", ""));
   }
 
   @ParameterizedTest

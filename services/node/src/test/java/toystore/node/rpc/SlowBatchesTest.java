@@ -16,15 +16,24 @@ import toystore.node.admission.Cost;
 class SlowBatchesTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
+  private final BatchLimit<DeadlineItem<Integer>> limit =
+      new BatchLimit<>(256, DeadlineItem::deadline);
   private final BatchQueue<DeadlineItem<Integer>, String> queue =
-      new BatchQueue<>(256, 1_000, 1, Duration.ZERO, false, DeadlineItem::isWanted);
+      new BatchQueue<>(limit, 2_000, 1, Duration.ZERO, false, DeadlineItem::isWanted);
   private final List<PendingItem<DeadlineItem<Integer>, String>> unwanted = new ArrayList<>();
 
   private void add(int items, int minutesLeft) {
+    add(items, minutesLeft, 400);
+  }
+
+  private void add(int items, int minutesLeft, int bytes) {
     var deadline = new Deadline(Deadline.in(Duration.ofMinutes(minutesLeft)).nanoTime(), HOUR);
     for (int i = 0; i < items; i++) {
       var item = new DeadlineItem<>(minutesLeft, deadline);
-      assertThat(queue.offer(new PendingItem<>(item, new CompletableFuture<>(), 0), Cost.NONE))
+      assertThat(
+              queue.offer(
+                  new PendingItem<>(item, new CompletableFuture<>(), 0),
+                  new Cost(new Object(), bytes)))
           .isTrue();
     }
   }
@@ -32,19 +41,18 @@ class SlowBatchesTest {
   /** Returns the minutes that each item of the batch had left. */
   private List<Integer> send(int minutes) {
     List<PendingItem<DeadlineItem<Integer>, String>> batch = new ArrayList<>();
-    queue.preferTimely(_ -> Cost.NONE, unwanted);
     queue.take(batch, unwanted);
-    queue.adaptLimit(batch, Duration.ofMinutes(minutes).toNanos());
+    limit.batchTook(batch, Duration.ofMinutes(minutes).toNanos());
     return batch.stream().map(sent -> sent.item().item()).toList();
   }
 
   @Test
   @DisplayName("Batches shrink while they take too much of their clients' time, and grow again")
   void sizeFollowsTheTime() {
-    add(1_000, 60);
+    add(2_000, 60);
 
-    assertThat(IntStream.of(30, 30, 30, 15, 1, 1, 1, 1).map(minutes -> send(minutes).size()))
-        .containsExactly(256, 64, 32, 32, 32, 64, 128, 256);
+    assertThat(IntStream.of(40, 40, 40, 25, 25, 25, 25, 25).map(minutes -> send(minutes).size()))
+        .containsExactly(256, 64, 32, 32, 64, 128, 256, 256);
   }
 
   @Test
@@ -61,13 +69,24 @@ class SlowBatchesTest {
   @DisplayName("After a slow batch, the items with the most time go first, and the others follow")
   void timelyItemsGoFirst() {
     add(1, 60);
-    send(30);
+    send(40);
     add(3, 0);
     add(20, 5);
     add(32, 60);
 
-    assertThat(send(15)).hasSize(32).containsOnly(60);
+    assertThat(send(40)).hasSize(32).containsOnly(60);
     assertThat(unwanted).hasSize(3);
-    assertThat(send(15)).hasSize(20).containsOnly(5);
+    assertThat(send(40)).hasSize(20).containsOnly(5);
+  }
+
+  @Test
+  @DisplayName("A large item gets its turn although small ones keep the slow batches full")
+  void largeItemDoesNotStarve() {
+    add(1, 60);
+    send(40);
+    add(1, 5, 50_000);
+    add(500, 60);
+
+    assertThat(IntStream.range(0, 5).boxed().flatMap(_ -> send(40).stream())).contains(5);
   }
 }
