@@ -25,6 +25,10 @@ import toystore.tls.PeerRole;
  * Runs a second, throwaway copy of a node inside its process, so that the JVM compiles the code of
  * a sale before the buyers come (docs/internals/design/opening.md). The copy has other ports, files
  * and metrics, logs nothing, and ends instead of halting the process.
+ *
+ * <p>A copy always uses the built-in engine. With one replica of each group on a host, a copy on
+ * Ratis would replicate nothing, and so miss the transport and the appenders. It would also share
+ * the process's hooks into Ratis with the real node, and need a second log cache in its heap.
  */
 public final class Understudy implements AutoCloseable {
 

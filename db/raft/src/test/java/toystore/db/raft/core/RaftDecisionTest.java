@@ -14,6 +14,33 @@ import toystore.db.raft.log.InMemoryEntryLog;
 /**
  * Tests single decisions that other tests did not notice when they were changed on purpose. See
  * {@code db/raft/MUTANTS.md}.
+ *
+ * <p>These changes survive because they are harmless; most move the bound of a comparison:
+ *
+ * <ul>
+ *   <li>{@code TermLimit.isPossible}: Nobody leads or requests votes in term 0.
+ *   <li>{@code Raft.grantPreVote}: Two members never have the same id.
+ *   <li>{@code Raft.handleAppendEntries}, {@code LogMatching}: {@code contradictsCommitted} has
+ *       already compared the entry at the commit index.
+ *   <li>{@code Raft.stateInstalled}, {@code Raft.advanceCommitIndex}: With equal indexes, nothing
+ *       changes.
+ *   <li>{@code Raft.acceptLeader}, without the check for a leader: A leader has already refused
+ *       another sender of its term, and a later term has made it a follower.
+ *   <li>{@code Raft.stateInstalled}, if a reset of the log makes every member a follower: A
+ *       leader's log has all committed entries, so only a later term resets it, and that has made
+ *       it a follower.
+ *   <li>{@code MemberChanges.membersAsOf}, {@code MemberHistory.agreeingWith}: The entry at the
+ *       base of a log is committed, and has the base's term.
+ *   <li>{@code MemberHistory.summary}: The result is an equal copy.
+ *   <li>{@code MembersFile.read}: The decoder refuses a file that has only a checksum.
+ *   <li>{@code RaftLog}: The log syncs once more, keeps an empty segment, reads from the file, or
+ *       lets a full segment take one more write. No test counts open files or reads its log
+ *       message.
+ *   <li>{@code TornTail}: The additional bytes are zeros, belong to valid records, or are judged by
+ *       another check.
+ *   <li>{@code MembershipChange}: A deadline moves by a nanosecond, or the thread polls without a
+ *       pause.
+ * </ul>
  */
 class RaftDecisionTest {
   private static final long NOW = 1_000;
