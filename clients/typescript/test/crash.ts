@@ -157,8 +157,10 @@ async function crashRun(t: TestContext, example: ExampleStore, pool: string, see
 async function exchange(store: ToyStore, order: number, name: string) {
   const basket = { customer: randomUUID(), reference: `exchange:${order}`, expires_in: 86_400 };
   const { id } = await store.createCheckout({ ...basket, lines: [{ name, quantity: 2 }] });
-  await store.refund(order, { quantity: 2, restock: true, pay_back: false, reason: 'exchange' });
-  const { lines } = await store.confirm(id);
+  const settled = { pay_back: false, reason: 'exchange' };
+  await store.refund(order, { quantity: 2, restock: true, amount: '0.00', ...settled });
+  const { lines, total } = await store.confirm(id);
+  await store.refund(order, { quantity: 0, amount: total, ...settled });
   await store.refund(lines[0]?.order_number ?? assert.fail(), { quantity: 1, restock: true });
 }
 
@@ -202,7 +204,7 @@ async function audit(standIn: StandIn, events: AnyFeedEvent[], { mails }: Record
     outcomes[ordered > 0 ? 'tickets' : 'refunded']++;
     outcomes.returned += Number(own.some(({ reason }) => reason === 'returned'));
     outcomes.exchanged += Number(orders.some((one) => one.reference === reference));
-    outcomes.amounts += Number(own.some(({ quantity }) => quantity === 0));
+    outcomes.amounts += Number(own.some(({ quantity, pay_back }) => quantity === 0 && pay_back));
   }
   const unpaid = orders.filter(
     ({ checkout, customer, reference }) =>

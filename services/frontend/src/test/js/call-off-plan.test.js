@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {account, load, pool} from './page.js';
 
-const {closing, earlierChoice, labelOf, planOf, refundFor, refundsAgain, usualChoice} = await load('office/call-off-plan');
+const {closing, earlierChoice, labelOf, planOf, refundFor, refundsAgain, stillIn, usualChoice} = await load('office/call-off-plan');
 
 const CANCEL = {action: 'cancel', each: ''};
 const TEN = {action: 'amount', each: '10'};
@@ -14,7 +14,7 @@ test('The label is that of toyctl: the beginning of the SHA-256 of the name', as
 
 test('An order loses all its remaining tickets, or gets an amount for each of them', () => {
   const order = account({}, {units: [3], amount: '45.00'});
-  assert.deepEqual(refundFor(order, CANCEL, 'L'), {amount: 4500n, body: {quantity: 2, ...COMMON}});
+  assert.deepEqual(refundFor(order, CANCEL, 'L'), {amount: 4500n, body: {quantity: 2, ...COMMON, restock: true}});
   assert.deepEqual(refundFor(order, TEN, 'L'), {amount: 2000n, body: {quantity: 0, amount: '20.00', ...COMMON}});
   assert.equal(refundFor(order, {action: 'amount', each: '25,5'}, 'L').body.amount, '45.00');
 });
@@ -70,4 +70,9 @@ test('The close comes after the opening, and never opens a pool that is upcoming
   assert.equal(closing(pool('Fri', {opens_at: '2037-01-02T10:00:00Z'}), nowMs).closes_at, '2037-01-02T10:00:00.001Z');
   assert.deepEqual(closing(pool('Fri', {state: 'upcoming', opens_at: '2037-02-01T10:00:00Z'}), nowMs),
     {action: 'set', name: 'Fri', opens_at: 'none', closes_at: '2037-01-01T10:00:00.000Z'});
+});
+
+test('A product that has moved to another pool keeps its reservations, and a retired one does not', () => {
+  const products = [{name: 'Stays', uses: [{name: 'Fri'}]}, {name: 'Moved', uses: [{name: 'Sun'}]}];
+  assert.deepEqual(stillIn(['Stays', 'Moved', 'Retired'], products, 'Fri'), ['Stays', 'Retired']);
 });

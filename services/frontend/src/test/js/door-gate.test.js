@@ -157,6 +157,15 @@ test('A copy is sent although the green screen of its original has stayed', asyn
   assert.deepEqual(sent, ['A key1', 'A key2']);
 });
 
+test('A copy that follows its original at once is sent', async (t) => {
+  const {gate, sent, reply, pass} = door(t);
+  gate.scan('A');
+  await reply(ADMITTED);
+  await pass(SHOWN_MS / 2);
+  gate.scan('A');
+  assert.deepEqual(sent, ['A key1', 'A key2']);
+});
+
 test('An undo asks first, has a key of its own, and does not admit the code before the camera again', async (t) => {
   const {gate, sent, reply, pass} = door(t);
   gate.see('A', 0);

@@ -11,6 +11,8 @@ export const DOUBT_MS = 3000;
 export const PATIENCE_MS = 120_000;
 /** An admission leaves the screen by itself. It stays twice as long if there are people to count. */
 export const SHOWN_MS = 1800;
+/** Nobody presents a second ticket this soon after an answer. */
+const ECHO_MS = 700;
 const MAX_OPEN_KEYS = 500;
 
 /**
@@ -85,8 +87,8 @@ export class Gate {
   /** @param {string} text what a scanner or a person has typed */
   scan(text) {
     const code = normalized(text);
-    // Some scanners send a code twice. A later one may be a copy, because after a skipped code the screen stays.
-    if (!code || (code === this.answer?.code && (this.#asking || (this.answer.tone === 'yes' && Date.now() - this.#decidedMs <= 2 * SHOWN_MS)))) {
+    // Some scanners send a code twice. A later one may be a copy, although the screen is still green.
+    if (!code || (code === this.answer?.code && (this.#asking || (this.answer.tone === 'yes' && Date.now() - this.#decidedMs <= ECHO_MS)))) {
       return;
     }
     if (this.#asking) {

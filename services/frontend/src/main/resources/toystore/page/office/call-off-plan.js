@@ -37,6 +37,17 @@ export function closing({name, state, opens_at: opens}, nowMs) {
   return {action: 'set', name, ...rules, closes_at: new Date(ms).toISOString()};
 }
 
+/**
+ * @param {string[]} names the products of a call-off, also those that only its orders name
+ * @param {import('./api.js').Product[]} products those on sale
+ * @param {string} pool
+ * @return {string[]} without those that have moved to another pool, whose buyers keep their reservations
+ */
+export function stillIn(names, products, pool) {
+  const moved = new Set(products.filter(({uses = []}) => uses.every(({name}) => name !== pool)).map(({name}) => name));
+  return names.filter((name) => !moved.has(name));
+}
+
 /** @param {Choice} choice */
 export const isComplete = ({action, each}) => (action === 'amount' ? isAmount(each) && cents(each) > 0n : action !== '');
 
@@ -53,11 +64,12 @@ export function refundFor(account, choice, label) {
   }
   const amount = choice.action === 'cancel' ? usualAmount(account, tickets) : least(cents(choice.each) * BigInt(tickets), amountLeft(account));
   // A free ticket has an amount only if its sale was interrupted. Nobody has paid that.
-  const common = {restock: false, reason: 'called off', once: label, ...paymentOf(account.order) === 'free' && amount > 0n && {pay_back: false}};
+  const common = {reason: 'called off', once: label, ...paymentOf(account.order) === 'free' && amount > 0n && {pay_back: false}};
   if (choice.action === 'cancel') {
-    return {amount, body: {quantity: tickets, ...common}};
+    // The pool is closed by now, but a pass also has places on other evenings.
+    return {amount, body: {quantity: tickets, restock: true, ...common}};
   }
-  return amount > 0n ? {amount, body: {quantity: 0, amount: decimal(amount), ...common}} : undefined;
+  return amount > 0n ? {amount, body: {quantity: 0, amount: decimal(amount), restock: false, ...common}} : undefined;
 }
 
 /**

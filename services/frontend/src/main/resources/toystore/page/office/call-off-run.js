@@ -6,8 +6,9 @@ import {restMs} from '../requests.js';
 import {forget, load, loadAll, save} from '../saved.js';
 import {readAccount} from './account.js';
 import {Failure, forEach, ignoring, post, readAll, unitsLeft} from './api.js';
-import {closing, refundFor} from './call-off-plan.js';
+import {closing, refundFor, stillIn} from './call-off-plan.js';
 import {now} from './dates.js';
+import {readPlaces} from './doors.js';
 import {beginList} from './guests.js';
 import {readItem} from './items.js';
 import {refresh} from './live.js';
@@ -113,10 +114,11 @@ async function work(wish, user, run) {
   const {pool} = wish;
   const choices = new Map(wish.choices);
   await close(pool, user);
+  const products = stillIn([...choices.keys()], (await patiently(readPlaces)).products, pool);
   // A basket that was on its way at the close can still become a reservation.
   for (let untilMs; ; await pause()) {
     // Status 409 means that it has expired, or that it was paid, and then its orders are refunded below.
-    await each('Releasing reservations', await patiently(() => readReservations([...choices.keys()])),
+    await each('Releasing reservations', await patiently(() => readReservations(products)),
       ({id}) => patiently(() => post(`/checkouts/${id}/release`, {}, newKey()).catch(ignoring(409))));
     untilMs ??= performance.now() + SETTLING_MS;
     if (!(await patiently(() => readPool(pool)))?.reserved || performance.now() > untilMs) {

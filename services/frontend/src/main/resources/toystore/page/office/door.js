@@ -6,7 +6,7 @@ import {counted, dateAndTime, quantity} from '../format.js';
 import {matcher, orderNumberIn} from '../search.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {localTime} from './dates.js';
-import {doorLinks} from './doors.js';
+import {doorLinks, unlessPlace} from './doors.js';
 import {isWhole, readGuests} from './guests.js';
 import {live, liveAt, ONCE} from './live.js';
 import {actionLink, Choice, empty, loaded, orderLink, paged, progress, searchField, table, Title, userText} from './parts.js';
@@ -108,6 +108,7 @@ export function Door({query: {product, pool, all}}) {
       h(Button, {class: 'quiet', onPress: update}, 'Update'),
       csvButtons((form) => whole && save(name, whole, form), !whole),
       h(Button, {disabled: !whole || whole.guests.length > MAX_PRINTED, onPress: () => print()}, 'Print')),
+    pool && unlessPlace(pool),
     loaded(reading, (list) => (whole ? h(Guests, {list}) : looking(list)), {
       404: `There is no ${pool ? 'pool' : 'product'} with this name.`, 410: 'Orders were archived while the list was read. Please choose Update.',
     }),

@@ -17,9 +17,15 @@ export async function readPlaces() {
   return {products, places: placesOf(products, await readAll('/pools'))};
 }
 
+const livePlaces = () => live('places', readPlaces, {keep: true, pause: () => PAUSE_MS});
+
+/** @param {string} pool */
+export const unlessPlace = (pool) => livePlaces().data?.places.every(({name}) => name !== pool)
+  && h('p', {class: 'caution'}, 'No door admits at this pool, so this list may lack guests or mix evenings. Choose the pool of one evening.');
+
 /** @param {string} name a pool or a product. A pool that is no place gets the doors at which its tickets are admitted */
 export function doorLinks(name) {
-  const {data} = live('places', readPlaces, {keep: true, pause: () => PAUSE_MS});
+  const {data} = livePlaces();
   const places = data ? placesFor(name, data.products, data.places) : [];
   return places.length <= MAX_LINKS && places.map((place) => h('a', {class: 'action', href: addressOf(doorPath(place.name))},
     place.name === name ? 'Open the door' : ['Door of ', userText(place.name)]));

@@ -11,7 +11,7 @@ import {forget, loadAll, save} from '../saved.js';
 import {recall, remember} from '../storage.js';
 import {Failure, ignoring, isSignedOut, post, read} from './api.js';
 import {writeOffs} from './counter.js';
-import {stepsOf, termsOf} from './exchange-state.js';
+import {releaseOf, stepsOf, termsOf} from './exchange-state.js';
 import {refresh} from './live.js';
 import {money} from './money.js';
 import {linkTo, show, showAndFocus} from './view.js';
@@ -121,6 +121,10 @@ async function send(write, repeated) {
       }
       // A lost permission says nothing about an earlier attempt.
       if (error instanceof Failure && !error.passing && !(phase === 'repeating' && [401, 403].includes(error.status))) {
+        if (error.details.reason === 'already_admitted' && write.checkout) {
+          // This exchange can never be finished. If the release fails, its page offers it again.
+          await post(releaseOf(write.checkout).path, {}, newKey()).catch(() => undefined);
+        }
         return finish(write, error);
       }
     }

@@ -298,6 +298,10 @@ class TicketOfficeTest {
     obey(page, "The exchange is finished. Return \u20ac11.50");
     assertThat(page.locator(".ticket")).containsText("Hamlet, Sat: Reduced");
     check(page, "exchange");
+    reviewExchange(page, friday, 1, "Hamlet, Sun: Adult");
+    button(page, "Exchange now").click();
+    assertThat(page.locator(".outcome")).containsText("has been used");
+    assertThat(page.locator(".task")).containsText("new tickets was given up");
     go(page, "door?pool=Hamlet,%20Fri");
     assertThat(row(page, "Fri: Adult").locator(".unit")).hasText(new String[] {"1", "3", "4"});
 

@@ -147,9 +147,10 @@ final class PoolRefunds {
     if (due == null) {
       return null;
     }
+    // The pool is closed by now, but a pass also has places on other evenings.
     RefundRequest request =
         choice.cancels()
-            ? RefundRequest.ofQuantity(due.tickets(), false)
+            ? RefundRequest.ofQuantity(due.tickets(), true)
             : RefundRequest.ofAmount(due.amount());
     if (OfficeReferences.isFree(order.reference()) && due.amount().signum() > 0) {
       request = request.withoutPayingBack();

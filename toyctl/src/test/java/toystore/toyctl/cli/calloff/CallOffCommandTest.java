@@ -82,7 +82,7 @@ class CallOffCommandTest {
     assertThat(refunded()).containsExactly("0: 2 for 60.00", "1: 0 for 30.00", "2: 1 for 30.00");
     assertThat(event.refunds(0).getFirst())
         .extracting(Refund::reason, Refund::restock, Refund::payBack)
-        .containsExactly("called off", false, true);
+        .containsExactly("called off", true, true);
     assertThat(first.out())
         .contains("refunded 90.00 for 2 orders of 3")
         .endsWith("released 1 reservation, and refunded 120.00 for 3 orders\n");
