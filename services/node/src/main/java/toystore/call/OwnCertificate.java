@@ -3,6 +3,7 @@ package toystore.call;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
@@ -54,20 +55,19 @@ public final class OwnCertificate {
     if (!config.security().encrypted()) {
       return null;
     }
+    CertificateFiles files = new CertificateFiles(config.security().certificateDirectory());
     ProcessCertificate certificate;
     try {
-      certificate =
-          ProcessCertificate.open(
-              new CertificateFiles(config.security().certificateDirectory()), name);
+      certificate = ProcessCertificate.open(files, name);
     } catch (IOException e) {
       throw new ConfigException(
           "the certificate of "
               + name
               + " cannot be used: "
               + FailureText.reasonWithPath(e)
-              + "; 'toyctl certs issue "
-              + name
-              + "' creates a new one",
+              + (Files.exists(files.authority())
+                  ? "; 'toyctl certs issue " + name + "' creates a new one"
+                  : "; 'toyctl certs init' creates those of a new store"),
           e);
     }
     if (!certificate.owner().cluster().equals(config.cluster())) {

@@ -126,6 +126,9 @@ function Choices({name, survey, amounts, user, mayChange}) {
     return was && (was.action !== is.action || (is.action === 'amount' && was.each !== is.each));
   });
   const again = products.filter((product) => refundsAgain(product.accounts, choiceOf(product.name), label)).map((product) => product.name);
+  const passes = namesWith('cancel').filter((product) => Number(survey.products.get(product)?.places.length) > 1);
+  const tooHigh = products.filter(({name: product, price}) => price && choiceOf(product).action === 'amount' && isComplete(choiceOf(product))
+    && cents(choiceOf(product).each) > cents(price)).map((product) => product.name);
   const review = () => (undecided.length > 0
     ? announce(`Please choose what happens to ${some(undecided.map((product) => product.name))}. An amount must be above 0.`, true)
     : ask({
@@ -134,7 +137,9 @@ function Choices({name, survey, amounts, user, mayChange}) {
         sells && `The sale of all its products closes now${pool?.waiting ? `, and ${counted(pool.waiting, 'waiting checkout')} will end` : ''}.`,
         (sells || reservations > 0) && `Open reservations (now ${quantity(reservations)}) are released with all their lines, also those of unfinished exchanges.`,
         namesWith('cancel').length > 0 && `The tickets of ${some(namesWith('cancel'))} are cancelled, also used ones.`,
+        passes.length > 0 && `The buyers of ${some(passes)} also lose their other evenings, where those places go back on sale.`,
         namesWith('amount').length > 0 && `The tickets of ${some(namesWith('amount'))} get an amount back, and stay valid.`,
+        tooHigh.length > 0 && `The amount for ${some(tooHigh)} is more than the price. Nobody gets more than they paid.`,
         namesWith('keep').length > 0 && `The buyers of ${some(namesWith('keep'))} get nothing.`,
         changed.length > 0 && `An earlier run chose otherwise for ${some(changed)}. Its refunds stay as they are.`,
         again.length > 0 && `The call-off of another pool has already refunded orders of ${some(again)}. They get money again, which is correct only if that was another evening.`,

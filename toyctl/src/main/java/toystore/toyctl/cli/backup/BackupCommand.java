@@ -200,7 +200,11 @@ public final class BackupCommand {
 
     @Override
     public Integer call() throws IOException {
-      List<Backup> backups = directory.open(context).all().stream().map(Backup::of).toList();
+      BackupDirectory place = directory.open(context);
+      List<Backup> backups = place.all().stream().map(Backup::of).toList();
+      if (backups.isEmpty() && context.output().isForPeople()) {
+        context.output().warn(place.path() + " has no backups; --dir names another directory");
+      }
       TextTable table = new TextTable("NAME", "CREATED", "STORE", "ORDERS", "PRODUCTS", "STORE ID");
       for (Backup backup : backups) {
         table.row(

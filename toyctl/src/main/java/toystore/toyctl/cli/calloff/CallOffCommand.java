@@ -274,6 +274,6 @@ public final class CallOffCommand implements Callable<Integer> {
   private static String namesOf(List<RefundSums.Row> rows) {
     return rows.stream()
         .map(row -> TextTable.printable(row.name()))
-        .collect(Collectors.joining(", "));
+        .collect(Collectors.joining("; "));
   }
 }

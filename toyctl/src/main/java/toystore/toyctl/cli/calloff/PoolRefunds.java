@@ -42,6 +42,7 @@ final class PoolRefunds {
   private final RefundChoices choices;
   private final long archived;
   private final Set<String> chosenOtherwise = new ConcurrentSkipListSet<>();
+  private final Set<String> aboveThePrice = new ConcurrentSkipListSet<>();
   private final Set<String> calledOffElsewhere = new ConcurrentSkipListSet<>();
 
   PoolRefunds(Sales sales, String pool, RefundChoices choices) throws InterruptedException {
@@ -71,14 +72,20 @@ final class PoolRefunds {
     if (!chosenOtherwise.isEmpty()) {
       warnings.add(
           "an earlier call-off chose otherwise for "
-              + TextTable.printable(String.join(", ", chosenOtherwise))
+              + TextTable.printable(String.join("; ", chosenOtherwise))
               + "; its refunds stay as they are");
     }
     if (!calledOffElsewhere.isEmpty()) {
       warnings.add(
           "the call-off of another pool has already refunded orders of "
-              + TextTable.printable(String.join(", ", calledOffElsewhere))
+              + TextTable.printable(String.join("; ", calledOffElsewhere))
               + "; they get money again, which is correct only if that was another evening");
+    }
+    if (!aboveThePrice.isEmpty()) {
+      warnings.add(
+          "the amount is more than some buyers paid for "
+              + TextTable.printable(String.join("; ", aboveThePrice))
+              + "; they get all their money back, and their tickets stay valid");
     }
     return warnings;
   }
@@ -129,6 +136,9 @@ final class PoolRefunds {
         }
         return;
       }
+    }
+    if (choice != null && choice.exceedsPriceOf(order)) {
+      aboveThePrice.add(product);
     }
     RefundChoice.Due due = requireNonNullElse(choice, RefundChoice.CANCEL).due(order, earlier);
     if (due != null

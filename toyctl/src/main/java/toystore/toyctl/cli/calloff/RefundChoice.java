@@ -22,6 +22,10 @@ record RefundChoice(@Nullable BigDecimal each) {
     return each == null;
   }
 
+  boolean exceedsPriceOf(FullOrder order) {
+    return each != null && each.compareTo(order.unitPrice().amount()) > 0;
+  }
+
   /** Whether this choice would have made that refund, after those before it. */
   boolean wouldHaveMade(Refund made, FullOrder order, List<Refund> before) {
     Due due = due(order, before);

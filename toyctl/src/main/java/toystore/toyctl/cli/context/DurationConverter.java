@@ -14,7 +14,8 @@ public final class DurationConverter implements ITypeConverter<Duration> {
   public Duration convert(String text) {
     Duration duration = Durations.parse(text);
     if (duration == null) {
-      throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 30s, 5m");
+      throw new TypeConversionException(
+          "'" + text + "' is not a duration such as 500ms, 30s, 5m, 7d");
     }
     if (duration.compareTo(LONGEST) > 0) {
       throw new TypeConversionException("'" + text + "' is longer than 100 years");

@@ -51,7 +51,8 @@ public final class RehearseCommand implements Callable<Integer> {
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "How long each front end rehearses at most, from 10s to 90s (default: 90s).")
+      description =
+          "Longest rehearsal of each front end, without pauses: 10s to 90s (default: 90s).")
   private @Nullable Duration duration;
 
   @Option(names = "--stop", description = "End a rehearsal that runs or waits, and start none.")

@@ -326,7 +326,7 @@ public final class BackupRestorer {
           "data directory " + data,
           "the directory is not empty: it contains "
               + data.relativize(present.get())
-              + ". A restore never replaces a store",
+              + ". A restore never replaces a store, so stop it and move the directory aside",
           "toyctl --data OTHER_DIRECTORY backup restore " + ShellWord.quoted(backup.directory()));
     }
   }

@@ -184,6 +184,13 @@ class CallOffCommandTest {
   }
 
   @Test
+  @DisplayName("An amount above the price gets a warning")
+  void warnsOfATypo() throws IOException {
+    assertThat(run("Friday --cancel Adult --refund Pass=1000 --dry-run", ExitCode.OK).err())
+        .contains("more than some buyers paid for Pass;");
+  }
+
+  @Test
   @DisplayName("A store that is not upgraded yet keeps selling")
   void needsTheUpgrade() throws IOException {
     event.before.put("GET /refund-options", () -> Reply.problem(404, "not found"));
