@@ -20,6 +20,8 @@ final class H2Chunk {
   private static final int MAX_TEXT_BYTES = 1024;
   private static final Pattern VERSION =
       Pattern.compile("chunk:[^\n]*?,version:([0-9a-f]{1,15})[,\n ]");
+  private static final int FOOTER_BYTES = 128;
+  private static final Pattern BLOCKS = Pattern.compile("chunk:[^\n]*?,len:([0-9a-f]{1,8}),");
   private static final Pattern CREATED = Pattern.compile("[^\n]*?created:([0-9a-f]{1,15})[,\n ]");
 
   private H2Chunk() {}
@@ -37,6 +39,21 @@ final class H2Chunk {
   /** The version of the chunk that begins at the position of the buffer, or -1 if none does. */
   static long version(ByteBuffer bytes) {
     return bytes.hasRemaining() && bytes.get(bytes.position()) == 'c' ? number(VERSION, bytes) : -1;
+  }
+
+  /** The version of the last chunk in the file that has its header and its footer, or -1. */
+  static long lastVersion(UninterruptibleFile file) throws IOException {
+    for (long end = file.size() / BLOCK_BYTES; end > HEADER_BLOCKS; end--) {
+      ByteBuffer footer = read(file, end * BLOCK_BYTES - FOOTER_BYTES, FOOTER_BYTES);
+      long version = version(footer);
+      long first = end - number(BLOCKS, footer);
+      if (version >= 0
+          && first >= HEADER_BLOCKS
+          && version(read(file, first * BLOCK_BYTES, MAX_TEXT_BYTES)) == version) {
+        return version;
+      }
+    }
+    return -1;
   }
 
   private static long number(Pattern pattern, ByteBuffer bytes) {

@@ -139,7 +139,18 @@ final class H2FileRecovery {
       }
     }
     nameInHeader(newest);
+    // H2 must not read a commit whose record is lost: a torn length could use up the memory.
+    if (newest.position() != H2Chunk.Place.UNKNOWN && hasCommitAfter(newest)) {
+      var _ = removeLostCommits(newest, Long.MAX_VALUE);
+    }
     return newest;
+  }
+
+  /** Looks where H2 looks for a later commit: at the end of the file, and after this chunk. */
+  private boolean hasCommitAfter(H2Chunk.Place chunk) throws IOException {
+    return versionAt(chunk.position()) == chunk.version()
+        && (H2Chunk.lastVersion(file) > chunk.version()
+            || H2Header.find(file, chunk.version() + 1) != H2Chunk.Place.UNKNOWN);
   }
 
   private boolean isIntact(UnsyncedWrites.Write write) throws IOException {

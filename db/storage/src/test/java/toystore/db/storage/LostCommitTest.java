@@ -20,6 +20,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import toystore.tests.disk.SimulatedDisk;
 
 /** Tests the list of unsynced commits. {@link H2PowerLossTest} tests power losses. */
@@ -121,6 +123,31 @@ class LostCommitTest {
     assertThat(UnsyncedWrites.read(disk.root().resolve(LIST)))
         .isEqualTo(
             new UnsyncedWrites.Content(0, 0x1f, new H2Chunk.Place(1, 2 * PAGE_BYTES), List.of()));
+  }
+
+  /** H2 would trust a length in the lost middle of such a commit, and run out of memory. */
+  @ParameterizedTest(name = "{0}")
+  @DisplayName("H2 never sees a commit whose record in the list is lost")
+  @CsvSource({"as the next one, 2", "at the end of the file, 5"})
+  void unlistedCommitIsRemovedFirst(String where, int version) throws IOException {
+    Path file = new SimulatedDisk().root().resolve(FILE);
+    byte[] start = header("H:2,block:2,blockSize:1000,chunk:1,created:1f,version:1").array();
+    byte[] synced = block("chunk:1,len:1,version:1,next:3\n").array();
+    ByteBuffer unlisted = chunk(version);
+    if (version > 2) {
+      String footer = "chunk:5,len:1,version:5,fletcher:0\n";
+      unlisted.put(PAGE_BYTES - 128, footer.getBytes(US_ASCII));
+    }
+    Files.write(file, concat(concat(start, start), concat(synced, unlisted.array())));
+    UnsyncedWrites.reset(file.resolveSibling(LIST), 0x1f, new H2Chunk.Place(1, 2 * PAGE_BYTES));
+
+    H2FileRecovery.run(
+        file,
+        () -> {
+          ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
+          assertThat(H2Chunk.version(content.position(3 * PAGE_BYTES))).as(where).isEqualTo(-1);
+          return 1L;
+        });
   }
 
   private static byte[] concat(byte[] first, byte[] second) {

@@ -164,6 +164,11 @@ public final class ChaosExperiment implements AutoCloseable {
     // Clears the interrupt, because the next wait would otherwise end at once.
     var _ = Thread.interrupted();
     timeline.add("interrupted; the run ends early");
+    startEndedNodes();
+  }
+
+  /** Throws if a node does not start, because the checkers would wait for it for hours. */
+  void startEndedNodes() throws InterruptedException {
     store.start(store.names().stream().filter(node -> !store.isRunning(node)).toList());
   }
 

@@ -177,6 +177,7 @@ public final class ChaosRun {
       // A store that does not recover from a fault also violates a promise.
       experiment.monitor().violations().add(ErrorText.reason(e));
       experiment.timeline().add("the run ends early: " + ErrorText.reason(e));
+      experiment.startEndedNodes();
     }
   }
 
