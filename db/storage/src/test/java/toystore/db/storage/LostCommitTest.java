@@ -133,12 +133,12 @@ class LostCommitTest {
     Path file = new SimulatedDisk().root().resolve(FILE);
     byte[] start = header("H:2,block:2,blockSize:1000,chunk:1,created:1f,version:1").array();
     byte[] synced = block("chunk:1,len:1,version:1,next:3\n").array();
-    ByteBuffer unlisted = chunk(version);
+    byte[] unlisted = chunk(version).array();
     if (version > 2) {
       String footer = "chunk:5,len:1,version:5,fletcher:0\n";
-      unlisted.put(PAGE_BYTES - 128, footer.getBytes(US_ASCII));
+      ByteBuffer.wrap(unlisted).put(PAGE_BYTES - 128, footer.getBytes(US_ASCII));
     }
-    Files.write(file, concat(concat(start, start), concat(synced, unlisted.array())));
+    Files.write(file, concat(concat(start, start), concat(synced, unlisted)));
     UnsyncedWrites.reset(file.resolveSibling(LIST), 0x1f, new H2Chunk.Place(1, 2 * PAGE_BYTES));
 
     H2FileRecovery.run(
