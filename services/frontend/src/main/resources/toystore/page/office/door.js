@@ -108,7 +108,7 @@ export function Door({query: {product, pool, all}}) {
       h(Button, {class: 'quiet', onPress: update}, 'Update'),
       csvButtons((form) => whole && save(name, whole, form), !whole),
       h(Button, {disabled: !whole || whole.guests.length > MAX_PRINTED, onPress: () => print()}, 'Print')),
-    pool && unlessPlace(pool),
+    pool && whole && unlessPlace(pool),
     loaded(reading, (list) => (whole ? h(Guests, {list}) : looking(list)), {
       404: `There is no ${pool ? 'pool' : 'product'} with this name.`, 410: 'Orders were archived while the list was read. Please choose Update.',
     }),
