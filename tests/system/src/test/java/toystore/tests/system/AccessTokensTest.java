@@ -274,7 +274,7 @@ class AccessTokensTest {
     assertThat(toyctl.run("token", "revoke", "shop").exitCode()).isEqualTo(3);
     run("engine convert --to=ratis");
 
-    run("up --wait-timeout=200");
+    run("up --skip-cache --wait-timeout=200");
     run("stop order-3");
     run("heal order-3");
     awaitStatus(shop, 200);

@@ -38,6 +38,7 @@ class ChangeWithoutStopTest {
   @TempDir private Path temp = Path.of("");
 
   @BeforeAll
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   static void buildThePreviousVersion() throws IOException, InterruptedException {
     PreviousRelease.WITHOUT_JOURNAL.build();
   }

@@ -112,7 +112,7 @@ class CheckoutProtocolTest {
         Arguments.of(
             PlantedFault.in(STOCK, "      return followed;", "followed = page.from();"), "at rest"),
         Arguments.of(
-            PlantedFault.in(RULES, "held.holds().stream()", "held.holds().stream().limit(1)"),
+            PlantedFault.in(RULES, "held.holds()", "held.holds().subList(0, 1)"),
             "Hall exists twice"),
         Arguments.of(PlantedFault.in(RULES, "held.pools() != null", "false"), "limit"),
         Arguments.of(

@@ -89,34 +89,34 @@ class OfficeQueriesTest {
   void ordersOfAPoolAreFound(TestStore store) {
     change(
         store,
-        "'action':'add-pool','name':'Tent','quantity':9",
-        "'action':'add','name':'Early','price':2,'quantity':9,'uses':[{'name':'Tent','quantity':1}]",
+        "'action':'add-pool','name':'Yurt','quantity':9",
+        "'action':'add','name':'Timely','price':2,'quantity':9,'uses':[{'name':'Yurt','quantity':1}]",
         "'action':'add','name':'Late','price':3,'quantity':9");
     try {
       String both =
-          "{'lines':[{'name':'Late','quantity':1},{'name':'Early','quantity':3}],'confirm':true,'customer':'c-1'}";
+          "{'lines':[{'name':'Late','quantity':1},{'name':'Timely','quantity':3}],'confirm':true,'customer':'c-1'}";
       long early = post(store, "/checkouts", both).at("/lines/1/order_number").asLong();
       change(
           store,
-          "'action':'set','name':'Early','uses':[]",
-          "'action':'set','name':'Late','uses':[{'name':'Tent','quantity':2}]");
-      store.buy("Early", 4);
+          "'action':'set','name':'Timely','uses':[]",
+          "'action':'set','name':'Late','uses':[{'name':'Yurt','quantity':2}]");
+      store.buy("Timely", 4);
       store.buy("Late", 2);
       post(store, "/orders/" + early + "/cancellations", "{'quantity':1,'restock':false}");
 
       assertThat(
               listed(
                   store,
-                  "/reports/orders?pool=Tent&limit=1",
+                  "/reports/orders?pool=Yurt&limit=1",
                   "name",
                   "quantity",
                   "cancelled",
                   "customer"))
-          .containsExactly("Early 3 1 c-1", "Late 2 0 ");
-      assertThat(listed(store, "/reports/orders?product=Early&limit=1", "quantity"))
+          .containsExactly("Timely 3 1 c-1", "Late 2 0 ");
+      assertThat(listed(store, "/reports/orders?product=Timely&limit=1", "quantity"))
           .containsExactly("3", "4");
     } finally {
-      retire(store, "Early", "Late", "Tent");
+      retire(store, "Timely", "Late", "Yurt");
     }
   }
 

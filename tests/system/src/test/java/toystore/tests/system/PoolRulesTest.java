@@ -346,14 +346,15 @@ class PoolRulesTest {
 
     data(shop.order("Stool", 1, null));
 
-    List<String> paced = Stream.of("jo", "kim").map(name -> shop.enter("Stool 1", name)).toList();
+    List<String> paced =
+        Stream.of("jo", "kim", "kai").map(name -> shop.enter("Stool 1", name)).toList();
     long begun = System.nanoTime();
-    shop.change("set Club 'pace':120", "restock Club 'quantity':2");
+    shop.change("set Club 'pace':120", "restock Club 'quantity':3");
 
     paced.forEach(checkout -> shop.await(checkout, "state", "reserved"));
     assertThat(Duration.ofNanos(System.nanoTime() - begun))
-        .as("two turns are half a second apart, in the log's time")
-        .isGreaterThan(Duration.ofMillis(400));
+        .as("three turns take a second of the log's time, less the slack of the pace")
+        .isGreaterThan(Duration.ofMillis(700));
   }
 
   @Test
