@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.client.ToyStore;
 
 /** Sets the wall clocks of running nodes forward and back while clients buy (P2, P3, P6). */
 @EnabledIf(
@@ -121,11 +122,18 @@ class WrongClockTest {
 
   /** Restarts nodes for every combination of nodes and wrong times, so this test takes minutes. */
   @Test
-  @Timeout(value = 40, unit = TimeUnit.MINUTES)
+  @Timeout(value = 60, unit = TimeUnit.MINUTES)
   @DisplayName(
       "The store sells after nodes were restarted with wrong clocks, and with corrected clocks")
   void nodesThatStartWithWrongClocksSell() throws Exception {
-    try (Buyers buyers = new Buyers(store, PRODUCTS, CLIENTS, PAUSE)) {
+    // The only catalog and the only front end restart too, so the clients repeat as a shop does.
+    try (ToyStore client = new ToyStore(List.of(store.frontEnd()), Duration.ofMinutes(3));
+        Buyers buyers =
+            new Buyers(
+                (name, quantity) -> client.buy(name, quantity).orderNumber(),
+                PRODUCTS,
+                CLIENTS,
+                PAUSE)) {
       for (List<String> group : groups()) {
         for (Duration step : STEPS) {
           String when = group + " by " + step;
