@@ -120,7 +120,7 @@ class WrongClockTest {
     }
   }
 
-  /** Restarts nodes for every combination of nodes and wrong times, so this test takes minutes. */
+  /** Restarts each kind of node with each wrong time, so this test takes many minutes. */
   @Test
   @Timeout(value = 60, unit = TimeUnit.MINUTES)
   @DisplayName(
@@ -134,8 +134,12 @@ class WrongClockTest {
                 PRODUCTS,
                 CLIENTS,
                 PAUSE)) {
-      for (List<String> group : groups()) {
-        for (Duration step : STEPS) {
+      for (int i = 0; i < STEPS.size(); i++) {
+        Duration step = STEPS.get(i);
+        // The order replicas are alike, so they take turns.
+        for (List<String> group :
+            List.of(
+                List.of("catalog"), List.of("order-" + (i % 3 + 1)), List.of("frontend"), NODES)) {
           String when = group + " by " + step;
           set(group, step);
           buyers.awaitMore(PURCHASES, when);
