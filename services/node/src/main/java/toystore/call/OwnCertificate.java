@@ -67,7 +67,8 @@ public final class OwnCertificate {
               + FailureText.reasonWithPath(e)
               + (Files.exists(files.authority())
                   ? "; 'toyctl certs issue " + name + "' creates a new one"
-                  : "; 'toyctl certs init' creates those of a new store"),
+                  : "; 'toyctl certs init' creates those of a new store, and a further host gets"
+                      + " its own from 'toyctl config pack'"),
           e);
     }
     if (!certificate.owner().cluster().equals(config.cluster())) {

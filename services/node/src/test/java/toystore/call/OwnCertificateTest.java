@@ -2,7 +2,9 @@ package toystore.call;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -27,6 +29,20 @@ class OwnCertificateTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
+  @DisplayName("Without an authority, the error says what a new store and a further host need")
+  void missingCertificatesAreExplained() throws Exception {
+    StoreConfig config = withCertificates();
+
+    assertThatThrownBy(() -> OwnCertificate.read(config, "order-1"))
+        .hasMessageContainingAll("order-1", "toyctl certs init", "toyctl config pack");
+  }
+
+  private StoreConfig withCertificates() throws IOException {
+    String settings = "security: {certificates: '" + directory + "'}";
+    return StoreConfig.loadOnly(Files.writeString(directory.resolve("store.yaml"), settings));
+  }
+
+  @Test
   @Timeout(300)
   @DisplayName("Two nodes of one process each present their own certificate")
   void eachNodePresentsItsOwn() throws Exception {
@@ -35,9 +51,7 @@ class OwnCertificateTest {
     authority.create();
     authority.issue(PeerRole.ORDER, "order-1", List.of("127.0.0.1"), Duration.ofDays(90));
     authority.issue(PeerRole.CATALOG, "catalog", List.of("127.0.0.1"), Duration.ofDays(90));
-    String settings = "security: {certificates: '" + directory + "'}";
-    StoreConfig config =
-        StoreConfig.loadOnly(Files.writeString(directory.resolve("store.yaml"), settings));
+    StoreConfig config = withCertificates();
     assertThat(OwnCertificate.read(config, "order-1")).isNotNull();
     assertThat(OwnCertificate.read(config, "catalog")).isNotNull();
 
