@@ -98,8 +98,7 @@
     <excluded.tests>slow,long</excluded.tests>
     <!-- The start-up caches cost more time than they save the few stores of the untagged tests. -->
     <train.skip>true</train.skip>
-    <!-- -Pslow creates the caches with the long training, so that CI tests it. -Plong uses the short
-         training, because RatisCacheTest and ContainerImageTest run the long one themselves. -->
+    <!-- -Pslow tests the long training. -Plong begins with the short one, so that it is tested too. -->
     <train.short>false</train.short>
   </properties>
 

@@ -98,6 +98,30 @@
     </plugins>
   </build>
   <profiles>
+    <!-- Otherwise a test's "up" would train, and replace the caches while other stores use them. -->
+    <profile>
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>trained-caches</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>${train.skip}</skip>
+                  <executable>${java.command}</executable>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 "-Dtoyctl.home=${maven.multiModuleProjectDirectory}" -cp "${maven.multiModuleProjectDirectory}/toyctl/target/dist/lib/*" toystore.toyctl.cli.ToyctlMain -q --config src/test/resources/ratis.yaml train</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Searches for races with Fray; see docs/internals/correctness.md. Other builds do not
          download Fray. -->
     <profile>
