@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import toystore.tests.ports.TestPorts;
  */
 @Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Order(3)
 class ChangeWithoutStopTest {
   private static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
 
