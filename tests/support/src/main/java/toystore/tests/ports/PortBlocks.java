@@ -32,7 +32,7 @@ final class PortBlocks {
   /**
    * @param size the number of ports in a block
    * @param count the number of blocks
-   * @param perThread the maximum number of blocks that belong to one thread
+   * @param perThread the number of blocks that one thread gets in turn
    */
   PortBlocks(int firstPort, int size, int count, int perThread) {
     this.firstPort = firstPort;
@@ -42,14 +42,14 @@ final class PortBlocks {
   }
 
   /**
-   * Returns the first port of a block whose ports are all free. A thread that has the maximum
-   * number of blocks gets the one that it has not used for the longest time.
+   * Returns the first port of a block whose ports are all free. A thread that has its number of
+   * blocks gets the one that it has not used for the longest time, or another if all are in use.
    */
   synchronized int next() {
     owned.keySet().removeIf(thread -> !thread.isAlive());
     Deque<Integer> mine = owned.computeIfAbsent(Thread.currentThread(), _ -> new ArrayDeque<>());
-    List<Integer> candidates = new ArrayList<>(mine.size() < perThread ? unowned() : List.of());
-    candidates.addAll(mine);
+    List<Integer> candidates = new ArrayList<>(mine);
+    candidates.addAll(mine.size() < perThread ? 0 : mine.size(), unowned());
     for (int first : candidates) {
       if (IntStream.range(first, first + size).allMatch(PortBlocks::isFree)) {
         mine.remove(first);

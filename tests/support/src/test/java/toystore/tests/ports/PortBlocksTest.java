@@ -2,6 +2,9 @@ package toystore.tests.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -39,6 +42,16 @@ class PortBlocksTest {
     assertThat(second).isNotEqualTo(first);
     assertThat(blocks.next()).isEqualTo(first);
     assertThat(blocks.next()).isEqualTo(second);
+  }
+
+  @Test
+  @DisplayName("A thread whose blocks are all in use, as one is by a shared store, gets another")
+  void busyBlocksAreSkipped() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket first = new ServerSocket(blocks.next(), 1, loopback);
+        ServerSocket second = new ServerSocket(blocks.next(), 1, loopback)) {
+      assertThat(blocks.next()).isNotIn(first.getLocalPort(), second.getLocalPort());
+    }
   }
 
   @Test
