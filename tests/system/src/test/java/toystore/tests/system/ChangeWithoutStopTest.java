@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.client.StoreAccess;
@@ -33,7 +33,7 @@ import toystore.tests.ports.TestPorts;
  */
 @Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Order(3)
+@Isolated("eight nodes with certificates need both cores")
 class ChangeWithoutStopTest {
   private static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
 

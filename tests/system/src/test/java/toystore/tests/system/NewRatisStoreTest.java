@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the number of these threads.
  */
 @Tag("long")
+@Isolated("nine starting nodes and a busy thread would starve another store")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class NewRatisStoreTest {
   private volatile boolean ended;
