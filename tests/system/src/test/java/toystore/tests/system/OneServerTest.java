@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows {@code docs/operating/one-server.md} and {@code docs/operating/growing.md}. */
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Order(Integer.MAX_VALUE)
 class OneServerTest {
   private static final String PAGE = "docs/operating/one-server.md";
   private static final String GROWING = "docs/operating/growing.md";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +25,7 @@ import toystore.client.ToyStore;
     value = "toystore.lab.faults.PreloadedLibrary#isSupported",
     disabledReason = "needs Linux with gcc")
 @Tag("long")
+@Order(Integer.MAX_VALUE)
 class WrongClockTest {
   private static final List<String> NODES =
       List.of("catalog", "order-1", "order-2", "order-3", "frontend");
