@@ -8,7 +8,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,12 +47,10 @@ class NewRatisStoreTest {
     ended = true;
   }
 
-  /** After a failure, the directory stays, with the logs of all nodes. */
   @ParameterizedTest(name = "start {0}")
   @MethodSource("starts")
   @DisplayName("All nodes of a new store on Ratis become ready on a busy machine")
-  void allNodesBecomeReady(int start, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temp)
-      throws Exception {
+  void allNodesBecomeReady(int start, @TempDir Path temp) throws Exception {
     System.out.println("start " + start + " in " + temp);
     try (DeployedHosts hosts = new DeployedHosts.Loopback(temp)) {
       DeployedStore store = new DeployedStore(hosts, "ratis", temp);
