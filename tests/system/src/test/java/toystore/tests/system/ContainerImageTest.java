@@ -38,7 +38,8 @@ class ContainerImageTest {
       inside="chroot --userspec=10001:10001 root /bin/env -i PATH=/opt/toystore/bin:/bin JAVA_HOME=/opt/java"
       $inside run-store &
       store=$!
-      until $inside toyctl --data /data buy Tux 1; do [[ $(jobs -r) ]]; sleep 1; done
+      # An attempt during the start can buy without an answer, so all attempts have the same key.
+      until $inside toyctl --data /data buy Tux 1 --key first; do [[ $(jobs -r) ]]; sleep 1; done
       $inside toyctl --data /data --timeout 60 verify
       $inside toyctl --data /data doctor | grep 'start-up caches'
       kill $store
