@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -203,17 +202,29 @@ class TicketOfficeTest {
     button(page, "Review the exchange").click();
   }
 
-  /** The store gets no request with this ending, and then the seller closes the browser. */
+  /**
+   * The store gets only the first {@code passing} writes with this ending. A route could not stop
+   * the others: when a tab closes, the browser sends the requests that wait for their route.
+   */
+  private static void loseWrites(Page page, String ending, int passing) {
+    page.evaluate(
+        """
+        ([ending, passing]) => {
+          const send = fetch;
+          window.fetch = async (url, options) => {
+            if (options.method === 'POST' && url.endsWith(ending) && passing-- <= 0) {
+              throw new TypeError('lost');
+            }
+            return send(url, options);
+          };
+        }
+        """,
+        List.of(ending, passing));
+  }
+
+  /** The store gets no write with this ending, and then the seller closes the browser. */
   private static void interrupt(Page page, String ending, Runnable action) {
-    page.route(
-        url -> url.endsWith(ending),
-        route -> {
-          if (route.request().method().equals("POST")) {
-            route.abort();
-          } else {
-            route.resume();
-          }
-        });
+    loseWrites(page, ending, 0);
     action.run();
     assertThat(page.locator(".outcome")).containsText("No answer yet");
     page.context().close();
@@ -457,16 +468,7 @@ class TicketOfficeTest {
       api.post(clerk, "/orders", Map.of("name", "Fan", "quantity", 1));
     }
     Page closed = open(manager, "call-off?pool=Gig");
-    AtomicInteger sent = new AtomicInteger();
-    closed.route(
-        url -> url.endsWith("/cancellations"),
-        route -> {
-          if (sent.incrementAndGet() <= 5) {
-            route.resume();
-          } else {
-            route.abort();
-          }
-        });
+    loseWrites(closed, "/cancellations", 5);
     loseAnswers(closed, "/cancellations");
     button(closed, "Review the call-off").click();
     button(closed, "Call it off now").click();
