@@ -64,6 +64,11 @@ public final class ToyctlMain {
   }
 
   static int run(Supplier<Distribution> distribution, String... args) {
+    if (List.of(args).contains("supervise")) {
+      // By default, Java starts processes through a helper program of the JDK, which refuses an
+      // older JVM after an update. Java reads this property at the first call of System.getenv.
+      System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
+    }
     StandardStream out = new StandardStream(FileDescriptor.out);
     StandardStream err = new StandardStream(FileDescriptor.err);
     // If the user interrupts the command, the process ends as soon as this object is closed.

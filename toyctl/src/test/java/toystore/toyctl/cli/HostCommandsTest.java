@@ -2,6 +2,7 @@ package toystore.toyctl.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -281,7 +282,18 @@ class HostCommandsTest {
         .contains("is on the disk of the store");
     assertThat(units.resolve("toystore.service"))
         .content()
-        .contains("\nWants=network-online.target toystore-backup.timer toystore-renew.timer\n");
+        .contains(
+            "\nWants=network-online.target toystore-backup.timer toystore-check.timer toystore-renew.timer\n")
+        .containsPattern("\nRequiresMountsFor=.*/data .*/certificates .*/store.yaml")
+        .doesNotContain("100%");
+    assertThat(units.resolve("toystore-check.service")).content().contains("backup check --dir \"");
+    for (String name : List.of("backup", "check", "renew")) {
+      assertThat(units.resolve("toystore-" + name + ".service"))
+          .content()
+          .containsPattern("\nTimeoutStartSec=[1-9]")
+          .as("a job that systemd starts again is not listed as failed")
+          .doesNotContain("\nRestart=");
+    }
     String job = Files.readString(units.resolve("toystore-backup.service"));
     assertThat(job).contains("backup create --keep-for 30d --dir \"", "100%% $$a\"\n");
     assertSystemdAccepts(units);
@@ -296,6 +308,25 @@ class HostCommandsTest {
   }
 
   @Test
+  @DisplayName("The jobs require their share, also after an installation while it is not mounted")
+  void jobsRequireTheirShare() throws IOException {
+    assumeTrue(Files.isDirectory(Path.of("/proc/sys")), "this system has no /proc");
+    String[] options = {
+      "--directory=" + directory, "--data=" + directory.resolve("data"), "--user=root"
+    };
+    Path job = directory.resolve("toystore-backup.service");
+    // Nothing is written there, and every Linux has this mount point.
+    assertThat(service("install", options, "--backups=/proc/self").exitCode()).isZero();
+    assertThat(job).content().contains("\nExecStartPre=/bin/mountpoint /proc\n");
+
+    Files.writeString(job, Files.readString(job).replace("/proc", "/absent"));
+    assertThat(service("install", options).exitCode()).isZero();
+    for (Path unit : List.of(job, directory.resolve("toystore-check.service"))) {
+      assertThat(unit).content().contains("\nExecStartPre=/bin/mountpoint /absent\n");
+    }
+  }
+
+  @Test
   @DisplayName("service install names what a strict umask keeps from the user of the service")
   void closedPathsAreNamed() throws IOException {
     Path closed = Files.createDirectory(directory.toRealPath().resolve("closed"));
@@ -306,7 +337,7 @@ class HostCommandsTest {
       "--directory=" + directory, "--data=" + closed.resolve("data"), "--config=" + settings
     };
 
-    assertThat(service("install", options, "--user=daemon").err())
+    assertThat(service("install", options, "--user=daemon").err().lines().findFirst().orElseThrow())
         .contains("the user daemon", closed + " ", settings.toString())
         .doesNotContain(closed.resolve("data").toString());
     assertThat(service("install", options, "--user=root").err()).doesNotContain("the user");
@@ -314,7 +345,7 @@ class HostCommandsTest {
     Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwx--x--x"));
     Files.setPosixFilePermissions(settings, PosixFilePermissions.fromString("rw-r--r--"));
     assertThat(service("install", options, "--user=daemon").err())
-        .doesNotContain(closed.toString(), settings.toString());
+        .doesNotContain(closed + " ", settings.toString());
   }
 
   private static CliHarness.Result service(String command, String[] options, String... more) {

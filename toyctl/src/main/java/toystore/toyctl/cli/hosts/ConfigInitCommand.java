@@ -109,7 +109,11 @@ public final class ConfigInitCommand implements Callable<Integer> {
     Path path = file.toAbsolutePath().normalize();
     try {
       Files.writeString(
-          path, text(path, chosen), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+          path,
+          text(path, chosen),
+          StandardCharsets.UTF_8,
+          StandardOpenOption.CREATE_NEW,
+          StandardOpenOption.SYNC);
     } catch (FileAlreadyExistsException e) {
       throw new ToyctlException(
           ExitCode.USAGE, file.toString(), "the file exists; nothing was changed", null, e);

@@ -9,6 +9,7 @@ import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -16,11 +17,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import toystore.config.RememberedSettings;
 import toystore.config.StoreConfig;
+import toystore.db.log.files.DurableFiles;
 import toystore.tls.CertificateFiles;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 
 /** {@code toyctl service …} */
 @Command(
@@ -40,12 +43,15 @@ public final class ServiceCommand {
       return directory.resolve(SystemdUnit.NAME);
     }
 
+    boolean serves(Path data) throws IOException {
+      return Files.exists(file())
+          && SystemdUnit.otherStore(Files.readString(file()), data).isEmpty();
+    }
+
     /** Where the installed service puts the backups of this store, or null. */
-    @Nullable Path backupsOf(Path data) throws IOException {
+    @Nullable BackupShare backupsOf(Path data) throws IOException {
       Path job = directory.resolve(SystemdTimer.BACKUP.serviceFile());
-      return Files.exists(job)
-              && Files.exists(file())
-              && SystemdUnit.otherStore(Files.readString(file()), data).isEmpty()
+      return Files.exists(job) && serves(data)
           ? SystemdUnit.backupsIn(Files.readString(job)).orElse(null)
           : null;
     }
@@ -53,8 +59,9 @@ public final class ServiceCommand {
     /** Writes these files, and deletes those of other timers. */
     void replace(Map<String, String> files) throws IOException {
       for (Map.Entry<String, String> file : files.entrySet()) {
-        Files.writeString(
-            directory.resolve(file.getKey()), file.getValue(), StandardCharsets.UTF_8);
+        // systemd would take a file that a hard reset has emptied for a masked unit.
+        DurableFiles.replace(
+            directory.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
       }
       for (SystemdTimer timer : SystemdTimer.values()) {
         for (String name : timer.files()) {
@@ -104,8 +111,8 @@ public final class ServiceCommand {
         names = "--backups",
         paramLabel = "DIR",
         description =
-            "Make a backup in this directory every day, and keep each for 30 days. Default: the"
-                + " directory of the installed service, or no backups.")
+            "Make a backup in this directory every day, keep each for 30 days, and check the newest"
+                + " every week. Default: the directory of the installed service, or no backups.")
     private @Nullable Path backups;
 
     @Mixin private final UnitDirectory unit = new UnitDirectory();
@@ -132,8 +139,10 @@ public final class ServiceCommand {
         owned.add(config.security().certificateDirectory().toRealPath());
       }
       unit.warnOfOtherStore(context);
-      warnOfClosedPaths(owned, settings == null ? RememberedSettings.file(data) : settings);
-      Path target = backups == null ? unit.backupsOf(data) : backups.toRealPath();
+      Path used = settings == null ? RememberedSettings.file(data) : settings;
+      warnOfClosedPaths(owned, used);
+      permitFirstStart(data);
+      BackupShare target = share(data);
       if (backups != null && Files.getFileStore(backups).equals(Files.getFileStore(data))) {
         context
             .output()
@@ -149,6 +158,7 @@ public final class ServiceCommand {
                   Path.of(System.getProperty("java.home")),
                   data,
                   owned,
+                  used == null ? null : used.toAbsolutePath().normalize(),
                   user,
                   options,
                   target,
@@ -163,12 +173,33 @@ public final class ServiceCommand {
                       + unit.file()
                       + (target == null
                           ? ""
-                          : "\nthe service makes a backup in " + target + " every day")
+                          : "\nthe service makes a backup in "
+                              + target.directory()
+                              + " every day, and checks one every week")
                       + (renews
                           ? "\nthe service renews the certificates on this host every week"
                           : ""));
       context.output().hint("systemctl daemon-reload && systemctl enable --now toystore");
       return ExitCode.OK;
+    }
+
+    private @Nullable BackupShare share(Path data) throws IOException {
+      BackupShare share = unit.backupsOf(data);
+      if (backups != null && (share == null || !share.directory().equals(backups.toRealPath()))) {
+        share = new BackupShare(backups.toRealPath());
+      }
+      return share == null ? null : share.asMounted();
+    }
+
+    /** If the directory already has a service, its disk is more likely missing than new. */
+    private void permitFirstStart(Path data) throws IOException {
+      StartObstacles obstacles = new StartObstacles(data);
+      Optional<String> missing = obstacles.missingStore();
+      missing.ifPresent(context.output()::warn);
+      if (missing.isPresent() && !unit.serves(data)) {
+        obstacles.permitNewStore();
+        context.output().warn("the service will create a new store there, with the example toys");
+      }
     }
 
     /** Otherwise only the journal of systemd would tell, after the store has been stopped. */

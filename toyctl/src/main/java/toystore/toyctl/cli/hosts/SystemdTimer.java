@@ -5,19 +5,24 @@ import java.util.List;
 /** A job that systemd repeats while the service of the store runs. It consists of two units. */
 enum SystemdTimer {
   /** Few sales open at this hour, and no clock change skips it. */
-  BACKUP("toystore-backup", "Back up the toy store", "*-*-* 04:30"),
+  BACKUP("toystore-backup", "Back up the toy store", "*-*-* 04:30", "1h"),
+
+  /** By this time, the backup of the night has ended. */
+  CHECK("toystore-check", "Check the newest backup of the toy store", "Tue *-*-* 05:40", "2h"),
 
   /** Certificates last 90 days, so many renewals in a row can fail. */
-  RENEWAL("toystore-renew", "Renew the certificates of the toy store", "Mon *-*-* 04:45");
+  RENEWAL("toystore-renew", "Renew the certificates of the toy store", "Mon *-*-* 04:45", "10min");
 
   private final String name;
   private final String description;
   private final String calendar;
+  private final String timeLimit;
 
-  SystemdTimer(String name, String description, String calendar) {
+  SystemdTimer(String name, String description, String calendar, String timeLimit) {
     this.name = name;
     this.description = description;
     this.calendar = calendar;
+    this.timeLimit = timeLimit;
   }
 
   String timerFile() {
@@ -57,18 +62,17 @@ enum SystemdTimer {
     [Unit]
     Description=%s
     After=%s
-    StartLimitIntervalSec=20min
-    StartLimitBurst=5
     %s
     [Service]
     Type=oneshot
     %s
-    # A job that was missed runs when the host starts, before the store is ready.
-    Restart=on-failure
-    RestartSec=2min
+    # A job that hangs must fail, because its timer starts no second one.
+    TimeoutStartSec=%s
+    # If memory runs out, the kernel ends this job and not the store.
+    OOMScoreAdjust=1000
     UMask=0077
     NoNewPrivileges=yes
     """
-        .formatted(description, SystemdUnit.NAME, needs, commands);
+        .formatted(description, SystemdUnit.NAME, needs, commands, timeLimit);
   }
 }

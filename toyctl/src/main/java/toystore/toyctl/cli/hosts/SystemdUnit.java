@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param javaHome the JDK
  * @param data the data directory of the store
  * @param owned the directories whose files the user of the service must be able to read
+ * @param settings the settings file of the store, or null
  * @param user the user who runs the nodes
  * @param options the options of toyctl that select the store
- * @param backups the directory of the daily backups, or null for none
+ * @param backups the place of the daily backups, or null for none
  * @param renews whether this host renews the certificates
  */
 record SystemdUnit(
@@ -28,9 +30,10 @@ record SystemdUnit(
     Path javaHome,
     Path data,
     List<Path> owned,
+    @Nullable Path settings,
     String user,
     List<String> options,
-    @Nullable Path backups,
+    @Nullable BackupShare backups,
     boolean renews) {
   static final String NAME = "toystore.service";
 
@@ -38,6 +41,16 @@ record SystemdUnit(
 
   /** No backup must go to the local disk because the other one is not mounted. */
   private static final String BACKUPS = "RequiresMountsFor=";
+
+  /** systemd itself requires only those mounts that /etc/fstab or a unit describes. */
+  private static final String MOUNTED = "ExecStartPre=/bin/mountpoint ";
+
+  /**
+   * A backup that was missed runs when the host starts, before the store is ready. With the setting
+   * Restart in place of this loop, a job that fails slowly would never be listed as failed.
+   */
+  private static final String FIVE_TRIES =
+      "/bin/sh -c 'for try in 1 2 3 4; do \"$$0\" \"$$@\" && exit; sleep 120; done; exec \"$$0\" \"$$@\"' ";
 
   SystemdUnit {
     owned = List.copyOf(owned);
@@ -47,22 +60,26 @@ record SystemdUnit(
   /** The text of each file, by its name. */
   Map<String, String> files() {
     Map<SystemdTimer, String> jobs = new EnumMap<>(SystemdTimer.class);
-    String start = "Environment=" + word("JAVA_HOME=" + javaHome) + "\nExecStart=" + toyctl();
     if (backups != null) {
+      String needs = BACKUPS + word(backups.directory()) + "\n";
+      String mounted = MOUNTED + words(Stream.of(backups.mountPoint())) + "\n";
+      String directory = " --dir " + words(Stream.of(backups.directory()));
+      String create = toyctl() + " --timeout 60 backup create --keep-for 30d" + directory;
+      String check = toyctl() + " --timeout 600 backup check" + directory;
       jobs.put(
           SystemdTimer.BACKUP,
-          SystemdTimer.BACKUP.serviceText(
-              BACKUPS + word(backups) + "\n",
-              start
-                  + " --timeout 60 backup create --keep-for 30d --dir "
-                  + words(Stream.of(backups))));
+          SystemdTimer.BACKUP.serviceText(needs, mounted + job(FIVE_TRIES + create)));
+      // With PrivateTmp, systemd deletes the restored store of a check that was killed.
+      jobs.put(
+          SystemdTimer.CHECK,
+          SystemdTimer.CHECK.serviceText(
+              needs + "After=" + SystemdTimer.BACKUP.serviceFile() + "\n",
+              mounted + job(check) + "\nPrivateTmp=yes"));
     }
     if (renews) {
-      // The nodes need their new files even if a later certificate has failed.
       jobs.put(
           SystemdTimer.RENEWAL,
-          SystemdTimer.RENEWAL.serviceText(
-              "", start + " certs renew\nExecStopPost=" + ownership()));
+          SystemdTimer.RENEWAL.serviceText("", job(toyctl() + " certs renew")));
     }
     Map<String, String> files = new LinkedHashMap<>();
     files.put(NAME, text(jobs.keySet()));
@@ -74,11 +91,25 @@ record SystemdUnit(
     return files;
   }
 
-  /** The directory of the backups in the text of their job. */
-  static Optional<Path> backupsIn(String text) {
+  /** The nodes must be able to read what a job has written, even if it has failed afterwards. */
+  private String job(String command) {
+    return String.join(
+        "\n",
+        "Environment=" + word("JAVA_HOME=" + javaHome),
+        "ExecStart=" + command,
+        "ExecStopPost=" + ownership());
+  }
+
+  /** The place of the backups in the text of their job. Version 1.2.0 wrote no mount point. */
+  static Optional<BackupShare> backupsIn(String text) {
+    Path mountPoint = pathAfter(MOUNTED, text.replace("$$", "$")).orElse(Path.of("/"));
+    return pathAfter(BACKUPS, text).map(directory -> new BackupShare(directory, mountPoint));
+  }
+
+  private static Optional<Path> pathAfter(String key, String text) {
     return text.lines()
-        .filter(line -> line.startsWith(BACKUPS))
-        .map(line -> line.substring(BACKUPS.length()).replaceFirst("^\"(.*)\"$", "$1"))
+        .filter(line -> line.startsWith(key))
+        .map(line -> line.substring(key.length()).replaceFirst("^\"(.*)\"$", "$1"))
         .map(word -> Path.of(word.replaceAll("\\\\(.)", "$1").replace("%%", "%")))
         .findFirst();
   }
@@ -86,6 +117,11 @@ record SystemdUnit(
   private String text(Set<SystemdTimer> timers) {
     String wanted =
         timers.stream().map(timer -> " " + timer.timerFile()).collect(Collectors.joining());
+    String needed =
+        Stream.concat(owned.stream(), Stream.of(settings, home, javaHome))
+            .filter(Objects::nonNull)
+            .map(SystemdUnit::word)
+            .collect(Collectors.joining(" "));
     return """
     # Written by 'toyctl service install'. The main process is the supervisor, which starts the nodes
     # of this host and restarts those that crash. See docs/reference/toyctl.md.
@@ -93,6 +129,9 @@ record SystemdUnit(
     Description=Toy store
     Wants=network-online.target%6$s
     After=network-online.target
+    RequiresMountsFor=%7$s
+    # The service never gives up, because a cause such as a full disk can end at any time.
+    StartLimitIntervalSec=0
 
     [Service]
     Type=exec
@@ -101,10 +140,10 @@ record SystemdUnit(
     # Files that root has created, for example new certificates, belong to the service afterwards. Only
     # root can use the private key of the certificate authority.
     ExecStartPre=+%3$s
-    ExecStart=%4$s supervise --start
+    ExecStart=%4$s supervise --start --service
     ExecReload=+%3$s
     # If the supervisor has ended, for example after 'toyctl down', there is nothing to stop.
-    ExecStop=/bin/sh -c 'test -z "$$MAINPID" || exec "$$0" "$$@"' %4$s --timeout 60 down
+    ExecStop=/bin/sh -c 'test -z "$$MAINPID" || exec "$$0" "$$@"' %4$s --timeout 60 down --force
     TimeoutStopSec=90
     # After SIGTERM, the supervisor ends with this code. It then restarts neither itself nor the nodes.
     SuccessExitStatus=143
@@ -140,7 +179,8 @@ record SystemdUnit(
     [Install]
     WantedBy=multi-user.target
     """
-        .formatted(user, word("JAVA_HOME=" + javaHome), ownership(), toyctl(), word(data), wanted);
+        .formatted(
+            user, word("JAVA_HOME=" + javaHome), ownership(), toyctl(), word(data), wanted, needed);
   }
 
   /** The data directory in the text of a unit, as it is written there, unless it is this one. */
@@ -159,7 +199,11 @@ record SystemdUnit(
   private String ownership() {
     return "/usr/bin/find "
         + words(owned.stream())
-        + (" ! -user " + user + " ! -name ca-key.pem -execdir chown -h " + user + ": {} +");
+        + (" -ignore_readdir_race ! -user "
+            + user
+            + " ! -name ca-key.pem -execdir chown -h "
+            + user
+            + ": {} +");
   }
 
   /** The words of a command. Only in commands, systemd replaces variables after a dollar sign. */

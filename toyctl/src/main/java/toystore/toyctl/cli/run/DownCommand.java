@@ -38,6 +38,12 @@ public final class DownCommand implements Callable<Integer> {
   @Option(names = "--yes", description = "Do not ask before deleting the data.")
   private boolean yes;
 
+  @Option(
+      names = "--force",
+      description =
+          "Kill the nodes if they cannot be stopped within --timeout. No acknowledged change is lost.")
+  private boolean force;
+
   public DownCommand(CommandContext context) {
     this.context = context;
   }
@@ -60,9 +66,11 @@ public final class DownCommand implements Callable<Integer> {
     }
     Cluster cluster = context.cluster(config);
     Deadline deadline = Deadline.in(context.timeout());
-    StopResult nodes = cluster.stopAll(deadline);
+    StopResult nodes = force ? cluster.stopAllOrKill(context.timeout()) : cluster.stopAll(deadline);
     List<String> stopped = new ArrayList<>(nodes.stopped());
-    stopped.addAll(new Monitoring(context.dataDirectory()).stop(deadline));
+    stopped.addAll(
+        new Monitoring(context.dataDirectory())
+            .stop(force ? Deadline.in(context.timeout()) : deadline));
     nodes.requireGone(false);
     if (wipe) {
       wipe(cluster, config);

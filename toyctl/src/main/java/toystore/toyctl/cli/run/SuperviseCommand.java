@@ -10,7 +10,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import toystore.client.Deadline;
 import toystore.config.StoreConfig;
 import toystore.config.logs.LogFileSettings;
 import toystore.config.logs.LogTime;
@@ -18,6 +17,7 @@ import toystore.config.logs.OutputRotation;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cli.context.HostOption;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.process.Supervisor;
 
 /**
@@ -33,6 +33,9 @@ public final class SuperviseCommand implements Callable<Integer> {
   @Option(names = "--start", description = "First start the nodes of this host.")
   private boolean start;
 
+  @Option(names = "--service", description = "Refuse a data directory that contains no store.")
+  private boolean service;
+
   @Mixin private final HostOption host = new HostOption();
 
   public SuperviseCommand(CommandContext context) {
@@ -41,13 +44,32 @@ public final class SuperviseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    StartObstacles obstacles = new StartObstacles(context.dataDirectory());
+    if (service || isMainProcessOfUnit()) {
+      obstacles.requireStore();
+    }
+    try {
+      supervise();
+    } catch (IOException | RuntimeException e) {
+      obstacles.recordFailure(e);
+      throw e;
+    }
+    return ExitCode.OK;
+  }
+
+  /** The units of version 1.2.0 and earlier lack the option --service. */
+  private static boolean isMainProcessOfUnit() {
+    return Long.toString(ProcessHandle.current().pid()).equals(System.getenv("SYSTEMD_EXEC_PID"));
+  }
+
+  private void supervise() throws IOException, InterruptedException {
     LogFileSettings logs = context.settings(CERTIFICATE).logs();
     OutputRotation.start(logs);
     if (start) {
       StoreConfig config = context.settings(STARTABLE, RECORDED_REPLICAS);
       context
           .cluster(config)
-          .becomeSupervisor(host.nodes(config), catalog.file(), Deadline.in(context.timeout()));
+          .becomeSupervisor(host.nodes(config), catalog.file(), context.timeout());
     }
     new Supervisor(
             context.dataDirectory(),
@@ -56,6 +78,5 @@ public final class SuperviseCommand implements Callable<Integer> {
             logs,
             line -> context.output().say(LogTime.text(Instant.now()) + " INFO supervisor " + line))
         .run(ProcessHandle.current().pid());
-    return ExitCode.OK;
   }
 }

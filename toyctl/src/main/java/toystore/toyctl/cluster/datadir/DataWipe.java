@@ -59,6 +59,7 @@ public final class DataWipe {
     }
     new RotatedLog(NodeLog.path(data, RunFiles.SUPERVISOR)).delete();
     Files.deleteIfExists(runs.supervisorPath());
+    new StartObstacles(data).clear();
     Files.deleteIfExists(runs.firstProductsPath());
     for (String program : MonitoringData.PROGRAMS) {
       new RotatedLog(NodeLog.path(data, program)).delete();

@@ -2,6 +2,7 @@ package toystore.toyctl.cluster.datadir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the reason why the process of a node ended, in the log of the node. */
@@ -18,6 +19,11 @@ public final class ExitReason {
   /** A JVM prints this prefix if the operating system gives the JVM no more memory. */
   private static final String NO_MEMORY = "# There is insufficient memory";
 
+  /** How the output begins if the JDK is damaged, or refuses its options or the class path. */
+  private static final Pattern NO_JAVA =
+      Pattern.compile(
+          "setsid: |Error: |Error occurred during |Unrecognized |/.*: error while loading ");
+
   /** The number of bytes at the end of the log that this class searches for a reason. */
   private static final int TAIL = 16_384;
 
@@ -29,7 +35,12 @@ public final class ExitReason {
    * @param outputStart where the output of the process begins, as a byte offset in the log
    */
   public static @Nullable String of(Path log, long outputStart) {
-    String logged = lastIn(tail(log, outputStart));
+    String output = tail(log, outputStart);
+    // A tail of the full length can begin anywhere in the output.
+    if (output.length() < TAIL / 2 && NO_JAVA.matcher(output).lookingAt()) {
+      return "Java did not start: " + String.join("; ", output.lines().limit(2).toList());
+    }
+    String logged = lastIn(output);
     return logged == null ? lastIn(tail(NodeLog.reservePath(log), 0)) : logged;
   }
 

@@ -95,8 +95,19 @@ public record RunFile(
   private boolean startedAsRecorded(ProcessHandle process) {
     Optional<ProcessStat> stat = ProcessStat.read(pid);
     if (startTicks != UNKNOWN && stat.isPresent()) {
-      return stat.get().startTicks() == startTicks;
+      // If only the ticks agree, either the clock was set, or the machine has booted again and has
+      // given the same pid to another program at the same moment of its start.
+      return stat.get().startTicks() == startTicks && (startedAtSameTime(process) || namesNode());
     }
+    return startedAtSameTime(process);
+  }
+
+  private boolean namesNode() {
+    String name = node.equals(RunFiles.SUPERVISOR) ? "supervise" : node;
+    return ServedDirectory.arguments(pid).stream().anyMatch(word -> word.contains(name));
+  }
+
+  private boolean startedAtSameTime(ProcessHandle process) {
     return process
         .info()
         .startInstant()

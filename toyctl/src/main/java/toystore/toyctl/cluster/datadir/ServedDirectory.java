@@ -44,7 +44,7 @@ public final class ServedDirectory {
         : Optional.of(Path.of(arguments.get(option + 1))).filter(Path::isAbsolute);
   }
 
-  private static List<String> arguments(long pid) {
+  static List<String> arguments(long pid) {
     try {
       // On Linux, ProcessHandle knows only command lines of up to 4 KiB.
       byte[] line = Files.readAllBytes(proc(pid).resolve("cmdline"));

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import toystore.db.log.files.DurableFiles;
 
 /**
@@ -32,7 +31,6 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
 
   private static final String WITHOUT_PROFILES = "without-profiles";
   private static final String NEW = ".new";
-  private static final int STAMP_SECONDS = 30;
 
   public AotCaches {
     jars = List.copyOf(jars);
@@ -103,26 +101,7 @@ public record AotCaches(Path directory, Path script, List<String> jars, Use use)
 
   /** Returns the present stamp, and gives the jars the modification time that all caches expect. */
   public String stamp() throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(script.toString(), "cache-stamp").redirectErrorStream(true);
-    builder.command().addAll(jars);
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    Process process = builder.start();
-    try {
-      if (!process.waitFor(STAMP_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException(script + " took too long to compute the stamp of the jars");
-      }
-      String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-      if (process.exitValue() != 0) {
-        throw new IOException(script + " cannot compute the stamp of the jars: " + output.strip());
-      }
-      return output;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      process.destroyForcibly();
-    }
+    return LauncherScript.ask(script, "cache-stamp", jars, "compute the stamp of the jars");
   }
 
   /** Stores the {@linkplain #stamp() stamp} from the time when the training began. */

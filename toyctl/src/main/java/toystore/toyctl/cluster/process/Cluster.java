@@ -27,6 +27,7 @@ import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.NodeLog;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.nodes.NodeClient;
 
 /** Starts and stops the processes of a store on this host, and waits until nodes are ready. */
@@ -103,6 +104,7 @@ public final class Cluster {
           runs.write(runFile(process));
         }
       }
+      new StartObstacles(data).clear();
       return started;
     } catch (InterruptedException | RuntimeException e) {
       stopper.undo(started, e);
@@ -113,7 +115,7 @@ public final class Cluster {
           ExitCode.FAILED,
           "data directory " + data,
           "the directory cannot be used: " + FailureText.reasonWithPath(e),
-          "toyctl --data OTHER_DIRECTORY up",
+          hasCatalog() ? "toyctl doctor" : "toyctl --data OTHER_DIRECTORY up",
           e);
     }
   }
@@ -187,6 +189,7 @@ public final class Cluster {
         stopper.end(launched);
         throw e;
       }
+      new StartObstacles(data).clear();
       return true;
     }
   }
@@ -204,15 +207,34 @@ public final class Cluster {
 
   /**
    * Makes this process the supervisor, and starts the nodes without waiting until they are ready.
-   * If an earlier supervisor was killed, for example by a power loss, this method starts no nodes:
-   * the supervisor restarts those that no user has stopped.
+   * If an earlier supervisor was killed, for example by a power loss, the new one restarts the
+   * nodes that no user has stopped. This method then starts only those whose run files were
+   * emptied.
+   *
+   * @param timeout the time limit of each step
    */
-  public void becomeSupervisor(List<Node> nodes, @Nullable Path catalog, Deadline deadline)
+  public void becomeSupervisor(List<Node> nodes, @Nullable Path catalog, Duration timeout)
       throws IOException, InterruptedException {
-    if (!supervisor.wasKilled()) {
-      var _ = launch(nodes, catalog, deadline);
+    boolean continues = supervisor.wasKilled();
+    List<String> recorded = runs.nodes();
+    kill(stopper.stillStopping(recorded, Deadline.in(timeout)), "the last stop has not ended");
+    List<Node> wanted =
+        continues
+            ? nodes.stream()
+                .filter(node -> recorded.contains(node.name()) && runs.read(node.name()).isEmpty())
+                .toList()
+            : nodes;
+    if (!wanted.isEmpty()) {
+      var _ = launch(wanted, catalog, Deadline.in(timeout));
     }
-    supervisor.become(deadline);
+    supervisor.become(Deadline.in(timeout));
+  }
+
+  private void kill(List<String> nodes, String why) throws InterruptedException {
+    if (!nodes.isEmpty()) {
+      stopper.kill(nodes);
+      notices.accept(why + "; killed " + String.join(", ", nodes));
+    }
   }
 
   /**
@@ -329,6 +351,28 @@ public final class Cluster {
     StopResult first = stop(frontEnds, false, deadline);
     List<String> others = runs.nodes().stream().filter(name -> !frontEnds.contains(name)).toList();
     return first.and(stop(others, false, deadline));
+  }
+
+  /**
+   * Does the same as {@link #stopAll}, and kills the processes if that fails: a node can hang, a
+   * hung supervisor can hold the lock, and on a read-only disk nobody can take the lock.
+   */
+  public StopResult stopAllOrKill(Duration timeout) throws IOException, InterruptedException {
+    List<String> running = withProcess();
+    try {
+      StopResult result = stopAll(Deadline.in(timeout));
+      result.requireGone(false);
+      return result;
+    } catch (IOException | ToyctlException e) {
+      runs.supervisor().flatMap(RunFile::process).ifPresent(ProcessHandle::destroyForcibly);
+      kill(withProcess(), FailureText.reasonWithPath(e));
+      // This deletes the run files.
+      return new StopResult(running, stopAll(Deadline.in(timeout)).stillRunning());
+    }
+  }
+
+  private List<String> withProcess() throws IOException {
+    return runs.nodes().stream().filter(node -> runs.process(node).isPresent()).toList();
   }
 
   /**

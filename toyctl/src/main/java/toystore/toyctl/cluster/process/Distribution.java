@@ -18,6 +18,7 @@ import java.util.zip.ZipOutputStream;
 import toystore.config.ReplicationSettings;
 import toystore.config.Role;
 import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.FailureText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 
@@ -122,8 +123,20 @@ public record Distribution(Path home, String classPath, Map<Role, String> mains)
     return command;
   }
 
-  static String javaExecutable() {
-    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  /** The Java of this process. If an update has removed that one, the launcher finds another. */
+  String javaExecutable() {
+    Path own = Path.of(System.getProperty("java.home"), "bin", "java");
+    if (Files.isExecutable(own)) {
+      return own.toString();
+    }
+    try {
+      String other =
+          LauncherScript.ask(home.resolve("bin/toyctl"), "java-home", List.of(), "find another");
+      return Path.of(other.strip(), "bin", "java").toString();
+    } catch (IOException e) {
+      throw new ToyctlException(
+          ExitCode.FAILED, "JDK", own + " is gone, and " + FailureText.reason(e), null, e);
+    }
   }
 
   private boolean hasOnlyItsJars() {

@@ -20,6 +20,9 @@ final class NodeStopper {
   /** How long nodes of a failed launch may take to stop before they are killed. */
   private static final Duration UNDO_TIME = Duration.ofSeconds(5);
 
+  /** A killed process that takes longer is waiting for a disk that hangs. */
+  private static final Duration KILL_TIME = Duration.ofSeconds(20);
+
   private final RunFiles runs;
 
   NodeStopper(RunFiles runs) {
@@ -46,11 +49,17 @@ final class NodeStopper {
         runs.markAsStopping(run.node());
       }
     }
-    return stopProcesses(stopping, kill, deadline);
+    StopResult result = stopProcesses(stopping, kill, deadline);
+    for (RunFile run : stopping) {
+      if (!result.stillRunning().contains(run.node())) {
+        runs.deleteStopped(run.node());
+      }
+    }
+    return result;
   }
 
-  private StopResult stopProcesses(List<RunFile> stopping, boolean kill, Deadline deadline)
-      throws IOException, InterruptedException {
+  private static StopResult stopProcesses(List<RunFile> stopping, boolean kill, Deadline deadline)
+      throws InterruptedException {
     Map<String, ProcessHandle> processes = new LinkedHashMap<>();
     stopping.forEach(run -> run.process().ifPresent(process -> processes.put(run.node(), process)));
     for (Map.Entry<String, ProcessHandle> entry : processes.entrySet()) {
@@ -63,11 +72,6 @@ final class NodeStopper {
     for (Map.Entry<String, ProcessHandle> entry : processes.entrySet()) {
       if (!ProcessLiveness.awaitEnd(entry.getValue(), deadline)) {
         stillRunning.add(entry.getKey());
-      }
-    }
-    for (RunFile run : stopping) {
-      if (!stillRunning.contains(run.node())) {
-        runs.deleteStopped(run.node());
       }
     }
     return new StopResult(
@@ -96,6 +100,11 @@ final class NodeStopper {
    * @throws ToyctlException if a process is still running when the deadline passes
    */
   void awaitStopping(List<String> nodes, Deadline deadline) throws InterruptedException {
+    new StopResult(List.of(), stillStopping(nodes, deadline)).requireGone(false);
+  }
+
+  /** Waits as {@link #awaitStopping} does, and returns the nodes that have not ended. */
+  List<String> stillStopping(List<String> nodes, Deadline deadline) throws InterruptedException {
     List<String> stillRunning = new ArrayList<>();
     for (String node : nodes) {
       Optional<ProcessHandle> process =
@@ -106,7 +115,13 @@ final class NodeStopper {
         stillRunning.add(node);
       }
     }
-    new StopResult(List.of(), stillRunning).requireGone(false);
+    return stillRunning;
+  }
+
+  /** Kills nodes and waits for their end. This method needs no lock, and changes no run file. */
+  void kill(List<String> nodes) throws InterruptedException {
+    List<RunFile> files = nodes.stream().flatMap(node -> runs.read(node).stream()).toList();
+    stopProcesses(files, true, Deadline.in(KILL_TIME)).requireGone(true);
   }
 
   /**

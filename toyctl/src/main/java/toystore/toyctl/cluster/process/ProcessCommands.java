@@ -56,7 +56,7 @@ final class ProcessCommands {
   List<String> nodes(List<Node> nodes, @Nullable Path catalog) {
     Node node = nodes.getFirst();
     List<String> command = new ArrayList<>();
-    command.add(Distribution.javaExecutable());
+    command.add(distribution.javaExecutable());
     addJvmOptions(command, nodes);
     command.addAll(settingsProperties());
     if (nodes.size() == 1) {

@@ -21,6 +21,7 @@ import toystore.toyctl.cluster.datadir.MonitoringData;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 
 /**
  * Restarts nodes whose processes ended although no user stopped the nodes. A supervisor can be
@@ -96,6 +97,8 @@ public final class Supervisor {
       List<ProcessHandle> running = List.of();
       try {
         if (runs.supervisor().map(RunFile::pid).filter(pid -> pid == ownPid).isEmpty()) {
+          log.accept(
+              "ends, because " + runs.supervisorPath() + " is gone or names another process");
           return;
         }
         checkAll();
@@ -147,6 +150,7 @@ public final class Supervisor {
       } catch (IOException | ToyctlException | ConfigException e) {
         // The reason might be temporary, such as a port that is not free yet. The supervisor tries
         // again.
+        new StartObstacles(data).recordFailure(e);
         logFailure(history, node + " could not be started: " + FailureText.reasonWithPath(e));
       }
     }

@@ -22,6 +22,7 @@ import toystore.protocol.message.RehearsalState;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.datadir.RunFile;
 import toystore.toyctl.cluster.datadir.RunFiles;
+import toystore.toyctl.cluster.datadir.StartObstacles;
 import toystore.toyctl.cluster.doctor.CertificateChecks;
 import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
@@ -94,6 +95,9 @@ public final class StatusReader {
     List<String> warnings = new ArrayList<>(SettingsChecks.differences(config, running));
     certificates.forEach(finding -> warnings.add(finding.details()));
     foreign.find(TIMEOUT).ifPresent(problem -> warnings.add(problem.why()));
+    if (observed.values().stream().anyMatch(NodeObservation::stopped)) {
+      new StartObstacles(data).find().ifPresent(warnings::add);
+    }
     return new Inspection(
         report.withWarnings(warnings).withRehearsals(rehearsals(answering)), running, certificates);
   }

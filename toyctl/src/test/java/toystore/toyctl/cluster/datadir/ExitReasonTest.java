@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExitReasonTest {
   @TempDir private Path directory = Path.of("");
@@ -45,5 +46,23 @@ class ExitReasonTest {
 
     NodeLog.reserve(log);
     assertThat(ExitReason.of(log, Files.size(log))).isNull();
+  }
+
+  @ParameterizedTest
+  @DisplayName("If Java itself does not start, its first lines are the reason")
+  @ValueSource(
+      strings = {
+        "setsid: failed to execute /jdk/bin/java: Permission denied",
+        "/jdk/bin/java: error while loading shared libraries: libjli.so",
+        "Error: could not open `/jdk/lib/jvm.cfg'",
+        "Error occurred during initialization of VM\nToo small maximum heap",
+        "Unrecognized VM option 'Old'\nError: Could not create the Java Virtual Machine."
+      })
+  void javaDoesNotStart(String output, @TempDir Path logs) throws IOException {
+    Path file = Files.writeString(logs.resolve("node.log"), "earlier\n" + output + "\n");
+
+    assertThat(ExitReason.of(file, "earlier\n".length()))
+        .isEqualTo("Java did not start: " + output.replace("\n", "; "));
+    assertThat(ExitReason.of(file, 0)).isNull();
   }
 }

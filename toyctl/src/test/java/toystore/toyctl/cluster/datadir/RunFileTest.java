@@ -51,11 +51,28 @@ class RunFileTest {
 
   @Test
   @DisplayName("The process of a node is still found after a change of the machine's clock")
-  void nodeIsFoundAfterClockChange() {
+  void nodeIsFoundAfterClockChange() throws IOException {
     assumeTrue(Files.exists(Path.of("/proc/self/stat")), "this system has no /proc");
+    Process node = new ProcessBuilder("/bin/sh", "-c", "echo; read line", "order-1").start();
+    try {
+      assertThat(node.getInputStream().read()).isEqualTo('\n');
+      long ticks = RunFile.of("order-1", node.toHandle(), "", 0).startTicks();
+
+      assertThat(
+              new RunFile("order-1", node.pid(), 0, ticks, "", 0, RunFile.DesiredState.RUN, 0)
+                  .process())
+          .isPresent();
+    } finally {
+      node.destroyForcibly();
+    }
+  }
+
+  @Test
+  @DisplayName("After a reboot, another program with the same pid and start tick is not the node")
+  void twinAfterRebootIsNotTheNode() {
     RunFile mine = RunFile.of("order-1", self, "http://127.0.0.1:1", 0);
 
-    assertThat(withStart(mine.startedAt() - 3_600_000, mine.startTicks()).process()).isPresent();
+    assertThat(withStart(mine.startedAt() - 3_600_000, mine.startTicks()).process()).isEmpty();
   }
 
   private RunFile withStart(long startedAt, long startTicks) {

@@ -1,0 +1,100 @@
+package toystore.toyctl.cluster.datadir;
+
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import toystore.config.RecordedSettings;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.FailureText;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** What keeps the nodes of a data directory from starting, before any of them can log a reason. */
+public final class StartObstacles {
+  /** A disk on which writes fail can still report a few free blocks. */
+  private static final long FULL_BYTES = 1 << 20;
+
+  private final Path data;
+  private final Path failureFile;
+
+  /** This file is empty, because a restore refuses a directory with content. */
+  private final Path newStorePermit;
+
+  public StartObstacles(Path data) {
+    this.data = data;
+    this.failureFile = new RunFiles(data).directory().resolve("start-failure");
+    this.newStorePermit = data.resolve("new-store");
+  }
+
+  /** Says so if the directory has no store, as the mount point of a missing disk has none. */
+  public Optional<String> missingStore() throws IOException {
+    return Files.notExists(RecordedSettings.file(data)) && MembershipMarkers.names(data).isEmpty()
+        ? Optional.of(data + " contains no store; if it should, check that its disk is mounted")
+        : Optional.empty();
+  }
+
+  /** Lets the service create a store in this directory. The next start of nodes uses this up. */
+  public void permitNewStore() throws IOException {
+    DurableFiles.replaceShared(newStorePermit, new byte[0]);
+  }
+
+  /** Refuses a directory in which the service would create a store that nobody has asked for. */
+  public void requireStore() throws IOException {
+    Optional<String> missing = missingStore();
+    if (missing.isPresent() && !Files.exists(newStorePermit)) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "nothing was started",
+          missing.get() + "; 'toyctl backup restore' or 'toyctl up' creates a store",
+          "findmnt --target " + ShellWord.quoted(data));
+    }
+  }
+
+  /** Keeps the reason why the supervisor could not start nodes, until nodes are started. */
+  public void recordFailure(Exception failure) {
+    try {
+      Files.writeString(failureFile, FailureText.reasonWithPath(failure));
+    } catch (IOException _) {
+      // The supervisor also prints the reason, and find() examines the disk itself.
+    }
+  }
+
+  /** Deletes the recorded failure and the permit for a new store. */
+  public void clear() throws IOException {
+    Files.deleteIfExists(failureFile);
+    Files.deleteIfExists(newStorePermit);
+  }
+
+  /** A sentence about the first obstacle, or empty if none is known. */
+  public Optional<String> find() {
+    try {
+      return missingStore().or(this::diskProblem).or(this::recordedFailure);
+    } catch (IOException e) {
+      return Optional.of(FailureText.reasonWithPath(e));
+    }
+  }
+
+  private Optional<String> diskProblem() {
+    try {
+      FileStore disk = Files.getFileStore(data);
+      return disk.isReadOnly() || disk.getUsableSpace() < FULL_BYTES
+          ? Optional.of("the disk of " + data + (disk.isReadOnly() ? " is read-only" : " is full"))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.of("the disk of " + data + " cannot be examined: " + FailureText.reason(e));
+    }
+  }
+
+  private Optional<String> recordedFailure() {
+    try {
+      return Optional.of(Files.readString(failureFile).trim())
+          .filter(reason -> !reason.isEmpty())
+          .map(reason -> "the supervisor could not start nodes: " + reason);
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+}
