@@ -57,7 +57,7 @@ public final class CatalogMain {
             "catalog",
             CatalogTables.MIGRATIONS,
             (database, flushPolicy) -> new CatalogState(database, flushPolicy, missedState),
-            (state, term, _, files) -> CatalogRecovery.reconcile(state, term, files));
+            new CatalogRecovery());
     // An invalid file ends the process here, before it accepts requests.
     List<ProductCsv.Item> firstProducts =
         replica.state().isEmpty() ? readFirstProducts(node) : List.of();
@@ -78,7 +78,8 @@ public final class CatalogMain {
             replica.state(), proposer, opening, publisher, accounted, clock, node.metrics());
     LeaderClient orders = LeaderClient.of(caller, node::config, Role.ORDER, LeaderObserver.NONE);
     OrderComparison comparison =
-        new OrderComparison(service, opening, replica.state(), accounted, orders);
+        new OrderComparison(
+            service, opening, replica.state(), accounted, orders, replica::requireHeal);
     service.onUnknownHold(comparison::start);
     PoolRoutes pools = new PoolRoutes(replica, service, opening, clock, config);
     replica.onLeadership(opening);

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogState;
 import toystore.client.Deadline;
@@ -49,6 +50,11 @@ final class OrderComparison implements LeadershipListener {
   private final AccountedOrders accounted;
   private final LeaderClient orders;
 
+  /**
+   * Hears that the order log has lost changes which the stock reflects, before they are forgotten.
+   */
+  private final Consumer<String> onLoss;
+
   /** The value of {@link AccountedOrders#below} at the last check for gaps. */
   private long lastBelow = -1;
 
@@ -57,12 +63,14 @@ final class OrderComparison implements LeadershipListener {
       CatalogOpening opening,
       CatalogState state,
       AccountedOrders accounted,
-      LeaderClient orders) {
+      LeaderClient orders,
+      Consumer<String> onLoss) {
     this.service = service;
     this.opening = opening;
     this.state = state;
     this.accounted = accounted;
     this.orders = orders;
+    this.onLoss = onLoss;
   }
 
   @Override
@@ -159,16 +167,23 @@ final class OrderComparison implements LeadershipListener {
       service.observe(page);
       end = Math.min(end, page.count());
       if (page.count() < from) {
-        LOG.log(
-            Level.ERROR,
-            "the stock reflects {0} records of the journal, but the order log contains only {1}",
-            from,
-            page.count());
+        reportLoss(from + " records of the journal", page.count());
         service.rewind(page.count());
       } else if (!page.moves().isEmpty()) {
         var _ = service.follow(page, List.of(), List.of());
       }
     }
+  }
+
+  private void reportLoss(String reflected, long left) {
+    String loss =
+        "the stock reflects "
+            + reflected
+            + ", but the order log contains only "
+            + left
+            + ": the log has lost its end, or its files were replaced by older ones";
+    LOG.log(Level.ERROR, loss);
+    onLoss.accept(loss);
   }
 
   private void reportShortfalls() {
@@ -190,12 +205,7 @@ final class OrderComparison implements LeadershipListener {
       long from = accounted.below();
       page = fetch(from);
       if (page.count() < from) {
-        LOG.log(
-            Level.ERROR,
-            "the stock accounts for {0} orders, but the order log contains only {1}: orders were"
-                + " lost, or the files of the order replicas were replaced by older ones",
-            from,
-            page.count());
+        reportLoss(from + " orders", page.count());
         accounted.forgetFrom(page.count());
         return;
       }

@@ -136,6 +136,7 @@ class OrderComparisonTest {
   @TempDir private Path directory = Path.of("");
 
   private final List<OrdersSince.Sale> orders = Collections.synchronizedList(new ArrayList<>());
+  private final List<String> losses = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger calls = new AtomicInteger();
   private final AccountedOrders accounted = new AccountedOrders();
   private volatile boolean orderLeaderResponds = true;
@@ -223,7 +224,8 @@ class OrderComparisonTest {
             opening,
             stock,
             accounted,
-            new LeaderClient(this::call, config, config.nodes(Role.ORDER), LeaderObserver.NONE));
+            new LeaderClient(this::call, config, config.nodes(Role.ORDER), LeaderObserver.NONE),
+            losses::add);
     opening.leadershipStarted(1);
     opening.awaitOpen(SOON);
     compare();
@@ -360,8 +362,10 @@ class OrderComparisonTest {
     sell(10, 1, true);
     compare();
     assertThat(state().ordersBelow()).isEqualTo(10);
+    assertThat(losses).isEmpty();
     orders.subList(4, 10).clear();
     compare();
+    assertThat(losses).singleElement().asString().contains("10 orders", "only 4");
     assertThat(state().ordersBelow()).isEqualTo(4);
 
     sell(2, 1, true);

@@ -1,6 +1,7 @@
 package toystore.config;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,19 +13,18 @@ import toystore.protocol.codec.Json;
 import toystore.protocol.journal.RestoreEffects;
 
 /**
- * The directory {@code recovery} in a data directory, through which {@code toyctl recover} and the
- * processes of the replicas talk. While it contains the plan, some logs may belong to the old
- * groups and some to the new ones, so no node starts.
+ * The directory {@code recovery} in a data directory, through which {@code toyctl recover} or
+ * {@code heal} and the processes of the replicas talk. While it contains the plan, some logs may
+ * belong to the old groups and some to the new ones, so no node starts.
  */
 public record RecoveryFiles(Path data) {
-  /** Why no node starts while the plan exists. */
-  public static final String UNFINISHED =
-      "the recovery of this store was interrupted; complete it first";
 
   /** What the process of a stopped replica does, as the value of its argument {@code --recover}. */
   public enum Task {
     /** Reports the {@link End} of its files, and changes nothing. */
     INSPECT,
+    /** Fails if the replica could not go on alone, and moves no file. */
+    CHECK,
     /**
      * Becomes the only member of a new group. The files are a copy, from which a backup is made.
      */
@@ -78,6 +78,22 @@ public record RecoveryFiles(Path data) {
 
   public boolean hasPlan() {
     return Files.exists(file("plan"));
+  }
+
+  /** Whether there is a plan that leaves no node behind. */
+  public boolean isHeal() {
+    try {
+      return hasPlan() && plan().lost().isEmpty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Why no node starts while the plan exists. */
+  public String unfinished() {
+    return isHeal()
+        ? "this store may have lost its last changes, and its stock is not corrected yet"
+        : "the recovery of this store was interrupted; complete it first";
   }
 
   /** The nodes that the recovery leaves behind. */

@@ -8,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.FailureText;
@@ -24,23 +25,40 @@ public final class RememberedSettings {
     return data.resolve("settings-file");
   }
 
+  /**
+   * A second pointer. Without its settings, a store would refill the products that are sold out.
+   */
+  public static Path sparePointer(Path data) {
+    return data.resolve("settings-file.copy");
+  }
+
   /** The settings file of the store, or null if the store has none. The file may be missing. */
   public static @Nullable Path file(Path data) {
+    Path first = target(pointer(data));
+    Path spare = first != null && Files.isRegularFile(first) ? null : target(sparePointer(data));
+    return spare == null ? first : spare;
+  }
+
+  private static @Nullable Path target(Path pointer) {
     try {
-      return data.resolve(Files.readString(pointer(data)).replaceFirst("\n\\z", ""));
+      String line = new String(Files.readAllBytes(pointer), UTF_8);
+      // Damage must give a path that does not exist, rather than an invalid one.
+      return pointer.resolveSibling(
+          line.replaceFirst("\n\\z", "").replaceAll("[\\x00\\x{FFFD}]", "?"));
     } catch (NoSuchFileException _) {
       return null;
     } catch (IOException | InvalidPathException e) {
-      throw new ConfigException(pointer(data) + ": " + FailureText.reason(e), e);
+      throw new ConfigException(pointer + ": " + FailureText.reason(e), e);
     }
   }
 
   /** Records the settings file. Writes nothing if it is recorded, since the disk may be full. */
   public static void remember(Path data, Path file) throws IOException {
     byte[] line = (file.toAbsolutePath() + "\n").getBytes(UTF_8);
-    Path pointer = pointer(data);
-    if (!Files.exists(pointer) || !Arrays.equals(line, Files.readAllBytes(pointer))) {
-      DurableFiles.replaceShared(pointer, line);
+    for (Path pointer : List.of(sparePointer(data), pointer(data))) {
+      if (!Files.exists(pointer) || !Arrays.equals(line, Files.readAllBytes(pointer))) {
+        DurableFiles.replaceShared(pointer, line);
+      }
     }
   }
 
@@ -53,6 +71,7 @@ public final class RememberedSettings {
   public static void rememberCopy(Path data, Path file) throws IOException {
     Files.write(restored(data), Files.readAllBytes(file));
     Files.writeString(pointer(data), restored(data).getFileName() + "\n");
+    Files.write(sparePointer(data), Files.readAllBytes(pointer(data)));
   }
 
   /**

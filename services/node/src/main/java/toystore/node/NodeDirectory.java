@@ -10,6 +10,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
+import toystore.config.Rescues;
 import toystore.node.failure.StartRefusedException;
 
 /**
@@ -60,7 +61,9 @@ final class NodeDirectory implements AutoCloseable {
                 + owner.strip()
                 + ", but this node is "
                 + self
-                + "; use another --data DIR");
+                + "; use another --data DIR. If that name is only damaged, run '"
+                + Rescues.moveAside(directory.resolve(OWNER_FILE))
+                + "'");
       }
       return new NodeDirectory(channel);
     } catch (IOException | RuntimeException e) {

@@ -41,7 +41,7 @@ class NodeDirectoryTest {
 
     assertThatThrownBy(() -> NodeDirectory.claim(directory, "other", "order-1"))
         .isInstanceOf(StartRefusedException.class)
-        .hasMessage(
+        .hasMessageStartingWith(
             directory
                 + " belongs to store/order-1, but this node is other/order-1; use another --data"
                 + " DIR");

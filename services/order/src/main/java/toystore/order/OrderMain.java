@@ -113,7 +113,7 @@ public final class OrderMain {
             OrderTables.MIGRATIONS,
             (database, flushPolicy) ->
                 new OrderLog(database, flushPolicy, missedOrders, OrderMain::features),
-            OrderRecovery::reconcile);
+            new OrderRecovery());
     OrderLog log = replica.state();
     replica.onLeadership(log.leaderObserver());
     replica.onLeadership(log);

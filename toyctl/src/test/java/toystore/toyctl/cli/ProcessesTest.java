@@ -260,13 +260,25 @@ class ProcessesTest {
   }
 
   @Test
-  @DisplayName("A node without other replicas is healed with its own files")
-  void healsNodeWithoutOtherReplicas() {
-    CliHarness.Result healed = cli.run("heal", "catalog");
+  @DisplayName(
+      "The only order replica is not healed while the stock of some catalog would stay wrong")
+  void refusesHealThatCannotCorrectTheStock() throws IOException {
+    Path file =
+        Files.writeString(
+            cli.data.resolveSibling("store.yaml"),
+            """
+            catalog: {replicas: 3}
+            nodes:
+              - {name: catalog, role: catalog, id: 1, host: 127.0.0.1, port-offset: 1}
+              - {name: order-1, role: order, id: 1, host: 127.0.0.1, port-offset: 2}
+              - {name: frontend, role: frontend, id: 1, host: 127.0.0.1, port-offset: 3}
+            """);
 
-    assertThat(healed.exitCode()).as(healed.err()).isZero();
-    assertThat(healed.err()).contains("its last changes may be lost");
-    assertThat(cli.runs().process("catalog")).isPresent();
+    CliHarness.Result refused = cli.run("heal", "order-1", "--config", file.toString());
+
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(refused.err()).contains("cannot be healed in place", "backup create --stopped");
+    assertThat(cli.runs().nodes()).isEmpty();
   }
 
   @Test

@@ -53,6 +53,18 @@ class RememberedSettingsTest {
   }
 
   @Test
+  @DisplayName("A store keeps its settings if the file with their path is damaged or missing")
+  void survivesTheLossOfThePath() throws IOException {
+    Path pointer = cli.data.resolve("settings-file");
+    Files.delete(pointer);
+    assertThat(cli.run("config", "show").out()).containsPattern("restock-interval +1d");
+    for (byte[] damaged : List.of(new byte[0], new byte[] {'/', 'x'}, new byte[] {-1, 0})) {
+      Files.write(pointer, damaged);
+      assertThat(cli.run("config", "show").out()).containsPattern("restock-interval +1d");
+    }
+  }
+
+  @Test
   @DisplayName("While the settings file is invalid or missing, nodes stop but do not start")
   void unusableFileStartsNothing() throws IOException {
     Files.writeString(file, "cache: {size: 0}");

@@ -18,27 +18,31 @@ import toystore.catalog.product.ProductRow;
 import toystore.catalog.state.CatalogState;
 import toystore.config.RecoveryFiles;
 import toystore.config.RecoveryFiles.Units;
+import toystore.config.Rescues;
 import toystore.db.storage.StorageException;
 import toystore.node.replica.ReplicaRecovery;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.RestockPolicy;
 
 /**
- * The part of a catalog in a recovery from the last host. Its log and the order log may have ended
- * at different moments, so the catalog keeps only what was stocked, and takes the rest from the
- * orders.
+ * The part of a catalog in a recovery from the last host, or in a heal of the only replicas. Its
+ * log and the order log may have ended at different moments, so the catalog keeps only what was
+ * stocked, and takes the rest from the orders.
  */
-public final class CatalogRecovery {
+public final class CatalogRecovery implements ReplicaRecovery.Reconciliation<CatalogState> {
   private static final System.Logger LOG = System.getLogger(CatalogRecovery.class.getName());
 
-  private CatalogRecovery() {}
-
-  /** See {@link ReplicaRecovery.Reconciliation}. */
-  public static void reconcile(CatalogState state, long term, RecoveryFiles files)
-      throws IOException {
-    if (state.isEmpty()) {
-      throw new StorageException("it has no products. Restore a backup");
+  @Override
+  public void check(CatalogState state, boolean complete) {
+    if (complete && state.isEmpty()) {
+      throw new StorageException("it has no products. " + Rescues.RESTORE);
     }
+  }
+
+  @Override
+  public void apply(CatalogState state, long term, RecoveryFiles.Task task, RecoveryFiles files)
+      throws IOException {
+    check(state, true);
     RecoveryFiles.Sales sales = files.sales();
     List<String> warnings = new ArrayList<>();
     List<ProductRow> products = recounted(state.products(), state.followed(), sales, warnings::add);

@@ -86,6 +86,10 @@ final class DataFile<S extends ReplicatedState> {
     return StoredFiles.exists(path());
   }
 
+  void recordDamage(String damage) {
+    recordDamage(file, damage);
+  }
+
   /** Writes the damage record of an H2 file, so that the next start treats the file as damaged. */
   static void recordDamage(Path file, String damage) {
     Path damageRecord = damageRecord(file);

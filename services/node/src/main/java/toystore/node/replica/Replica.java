@@ -16,8 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import toystore.call.SocketNodeCaller;
 import toystore.config.EngineChange;
+import toystore.config.NodeChanges;
 import toystore.config.RecoveryFiles;
 import toystore.config.ReplicationSettings.Engine;
+import toystore.config.Rescues;
 import toystore.config.Role;
 import toystore.config.StorageSettings;
 import toystore.config.Topology;
@@ -131,8 +133,9 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     String target = node.argument("--convert-to");
     String task = node.argument("--recover");
     RecoveryFiles recoveryFiles = new RecoveryFiles(dataDirectory(node));
+    Rescues rescues = new Rescues(node.config(), dataDirectory(node));
     if (task == null && recoveryFiles.hasPlan()) {
-      throw new StorageException(RecoveryFiles.UNFINISHED + "; run 'toyctl recover' again");
+      throw new StorageException(recoveryFiles.unfinished() + "; run '" + rescues.resume() + "'");
     }
 
     Path raft = node.directory().resolve(LOG_DIRECTORY);
@@ -153,7 +156,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
               new RejoinPeers(node.config(), node.self(), caller),
               () ->
                   AnnouncementServer.start(node.config(), node.self(), caller, () -> waiting(node)),
-              ReplicaStartup.Timeouts.DEFAULT);
+              ReplicaStartup.Timeouts.DEFAULT,
+              () -> remedies(rescues, node.self(), task != null));
       if (target != null) {
         startup.moveLog(move, engines, EngineChange.engine(target));
         throw node.end();
@@ -163,6 +167,8 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
             new ReplicaRecovery<>(engines.get(engine), members, raft, data, recoveryFiles);
         if (RecoveryFiles.Task.valueOf(task) == RecoveryFiles.Task.INSPECT) {
           recovery.inspect();
+        } else if (RecoveryFiles.Task.valueOf(task) == RecoveryFiles.Task.CHECK) {
+          recovery.check(startup, reconciliation);
         } else {
           LogGroup next =
               ReplicaGroup.alone(node.config().withChanges(recoveryFiles.plan()), node.self());
@@ -181,6 +187,39 @@ public final class Replica<S extends ReplicatedState> implements AutoCloseable {
     Database database = node.onStop("database", ready.opened().database());
     node.onStop("compaction", FileCompaction.start(database));
     return node.onStop("raft", new Replica<>(node, group, storageFailure, ready));
+  }
+
+  /** In a recovery, toyctl chooses what to restore, because it knows the state of both groups. */
+  private static ReplicaStartup.Remedies remedies(
+      Rescues rescues, Topology.Node self, boolean inRecovery) {
+    String how = ": '" + rescues.restore(self) + "'";
+    return new ReplicaStartup.Remedies(
+        rescues.heal(self), Rescues.RESTORE + (inRecovery ? "" : how));
+  }
+
+  /**
+   * Halts this node, and keeps the store from starting until an operator heals it. Does nothing in
+   * a store with further replicas.
+   *
+   * @param loss what shows that the order replica has lost acknowledged changes
+   */
+  public void requireHeal(String loss) {
+    Rescues rescues = new Rescues(node.config(), dataDirectory(node));
+    if (rescues.healsBothGroups()) {
+      try {
+        // New records would soon hide the loss from the next start.
+        new RecoveryFiles(dataDirectory(node)).writePlan(NodeChanges.NONE);
+        node.halt(
+            loss
+                + ". Unless a backup has them, continue without the lost changes: '"
+                + rescues.resume()
+                + "'",
+            null);
+      } catch (IOException e) {
+        node.halt(loss, e);
+      }
+      throw new StorageException(loss);
+    }
   }
 
   /** The status of a node that waits for other members before it creates its files. */

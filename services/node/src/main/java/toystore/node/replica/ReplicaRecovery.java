@@ -13,6 +13,7 @@ import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
 import toystore.db.log.ReplicatedState;
 import toystore.db.log.StoredFiles;
+import toystore.db.storage.DamagedFileException;
 import toystore.db.storage.Database;
 import toystore.db.storage.StorageException;
 import toystore.node.engine.LogMove;
@@ -27,8 +28,15 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
   private static final System.Logger LOG = System.getLogger(ReplicaRecovery.class.getName());
 
   /** Makes the state of one group agree with that of the other group. */
-  @FunctionalInterface
   public interface Reconciliation<S> {
+    /**
+     * Fails if {@link #apply} would, and changes nothing.
+     *
+     * @param complete whether the log has nothing to add to this state
+     * @throws IOException if a row is damaged
+     */
+    void check(S state, boolean complete) throws IOException;
+
     /**
      * Changes a state that has applied the whole log, and moves it to a later position.
      *
@@ -93,6 +101,25 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
           });
       files.writeEnd(node, new RecoveryFiles.End(end[0].term(), end[0].index()));
     }
+  }
+
+  /** Fails if {@link #recover} would refuse the files. Moves none of them. */
+  void check(ReplicaStartup<S> startup, Reconciliation<S> reconciliation) {
+    long logEnd =
+        engine.open(old, raft) instanceof CheckedLogFiles.Intact log
+            ? log.lastIndex()
+            : Long.MAX_VALUE;
+    var _ =
+        startup.requireHealable(
+            state -> {
+              try {
+                reconciliation.check(state, state.recoveredPosition().index() >= logEnd);
+              } catch (IOException e) {
+                // With this record, a log that still has its beginning rebuilds the file.
+                data.recordDamage(String.valueOf(e.getMessage()));
+                throw new DamagedFileException(data.path() + ": " + e.getMessage(), e);
+              }
+            });
   }
 
   /**

@@ -1,21 +1,26 @@
 package toystore.node.replica;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import toystore.config.ReplicationSettings.Engine;
 import toystore.db.log.CheckedLogFiles;
 import toystore.db.log.LogContent;
 import toystore.db.log.LogEngine;
 import toystore.db.log.LogGroup;
 import toystore.db.log.LogPosition;
+import toystore.db.log.LogStorageException;
 import toystore.db.log.MemberRejoin;
 import toystore.db.log.ReplicatedState;
+import toystore.db.log.StoredFiles;
+import toystore.db.log.files.DurableFiles;
 import toystore.db.storage.DamagedFileException;
+import toystore.db.storage.Database;
 import toystore.db.storage.LogPositionTable;
 import toystore.db.storage.Quarantine;
 import toystore.db.storage.StorageException;
@@ -48,6 +53,23 @@ final class ReplicaStartup<S extends ReplicatedState> {
         new Timeouts(Duration.ofSeconds(60), Duration.ofSeconds(8), Duration.ofSeconds(20));
   }
 
+  /**
+   * What a refusal recommends.
+   *
+   * @param heal a command
+   * @param restore a sentence
+   */
+  record Remedies(String heal, String restore) {}
+
+  /** A refusal of the {@link StartPolicy}. Other failures, such as a full disk, show no loss. */
+  private static final class RefusedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    RefusedException(String reason) {
+      super(reason);
+    }
+  }
+
   private final String node;
   private final LogEngine engine;
   private final LogGroup group;
@@ -58,6 +80,7 @@ final class ReplicaStartup<S extends ReplicatedState> {
   private final Supplier<NewGroupCheck.Announcements> announcements;
   private final Timeouts timeouts;
   private final StartPolicy policy;
+  private final Supplier<Remedies> remedies;
 
   /**
    * Creates an object for one start of a member.
@@ -74,7 +97,8 @@ final class ReplicaStartup<S extends ReplicatedState> {
       DataFile<S> data,
       MemberRejoin.Peers peers,
       Supplier<NewGroupCheck.Announcements> announcements,
-      Timeouts timeouts) {
+      Timeouts timeouts,
+      Supplier<Remedies> remedies) {
     this.node = group.self().name();
     this.engine = engine;
     this.group = group;
@@ -84,6 +108,7 @@ final class ReplicaStartup<S extends ReplicatedState> {
     this.peers = peers;
     this.announcements = announcements;
     this.timeouts = timeouts;
+    this.remedies = remedies;
     this.policy = new StartPolicy(group, raft, data.path());
   }
 
@@ -100,6 +125,34 @@ final class ReplicaStartup<S extends ReplicatedState> {
    * @throws StorageException if the member must not start
    */
   Ready<S> start() {
+    try {
+      return open();
+    } catch (RefusedException e) {
+      throw withRemedy(e);
+    }
+  }
+
+  private StorageException withRemedy(RefusedException refusal) {
+    return new StorageException(refusal.getMessage() + ". " + remedy());
+  }
+
+  private String remedy() {
+    String heal = "'" + remedies.get().heal() + "'";
+    if (!group.hasOneMember()) {
+      return "It can rejoin while all other members run: " + heal;
+    }
+    try {
+      return decideHeal(inspectData(_ -> {})) instanceof StartDecision.Refuse
+          ? remedies.get().restore()
+          : "Continue with the data that are left, which may lack the last changes: " + heal;
+    } catch (StorageException | LogStorageException e) {
+      return "Its remaining files cannot be checked now: "
+          + e.getMessage()
+          + (e.getCause() == null ? "" : ": " + e.getCause().getMessage());
+    }
+  }
+
+  private Ready<S> open() {
     CheckedLogFiles found = engine.open(group, raft);
     boolean wasMember = marker.exists();
     if (found instanceof CheckedLogFiles.Intact log) {
@@ -171,7 +224,7 @@ final class ReplicaStartup<S extends ReplicatedState> {
 
   private static void requireAllowed(StartDecision decision) {
     if (decision instanceof StartDecision.Refuse refusal) {
-      throw new StorageException(refusal.message());
+      throw new RefusedException(refusal.message());
     }
   }
 
@@ -219,9 +272,16 @@ final class ReplicaStartup<S extends ReplicatedState> {
    *     members first
    */
   void moveLog(LogMove move, LogEngines engines, Engine target) throws IOException {
-    if (move.isDone(target)) {
-      return;
+    try {
+      if (!move.isDone(target)) {
+        moveIntactLog(move, engines, target);
+      }
+    } catch (RefusedException e) {
+      throw withRemedy(e);
     }
+  }
+
+  private void moveIntactLog(LogMove move, LogEngines engines, Engine target) throws IOException {
     CheckedLogFiles found = engine.open(group, raft);
     boolean wasMember = marker.exists();
     requireAllowed(policy.decide(found, dataState(), wasMember));
@@ -317,45 +377,73 @@ final class ReplicaStartup<S extends ReplicatedState> {
    */
   private Ready<S> healOnlyMember() {
     try {
-      return start();
-    } catch (StorageException e) {
+      return open();
+    } catch (RefusedException e) {
       LOG.log(Level.WARNING, String.valueOf(e.getMessage()));
     }
-    DataFileState dataState = dataState();
-    DataFile.@Nullable Opened<S> opened = null;
-    if (data.exists()) {
-      try {
-        opened = data.open();
-        dataState = openState(opened);
-      } catch (DamagedFileException e) {
-        dataState = new DataFileState.Damaged(String.valueOf(e.getMessage()));
-      }
+    DataFileState dataState = requireHealable(_ -> {});
+    LogPosition applied = applied(dataState);
+    CheckedLogFiles.Intact log = engine.replaceDamaged(group, raft, applied);
+    if (dataState instanceof DataFileState.Damaged damaged) {
+      data.quarantine(damaged.reason());
+    }
+    LOG.log(
+        Level.WARNING,
+        "{0} continues after entry {1}; later entries are lost",
+        node,
+        Long.toString(Math.max(log.lastIndex(), applied.index())));
+    return new Ready<>(data.open(), log);
+  }
+
+  /**
+   * Fails unless the only member of a group can be healed. Moves no file.
+   *
+   * @param check receives the state in the H2 file, if the file opens
+   */
+  DataFileState requireHealable(Consumer<S> check) {
+    DataFileState dataState = inspectData(check);
+    if (decideHeal(dataState) instanceof StartDecision.Refuse refusal) {
+      throw new StorageException(refusal.message() + ". " + remedies.get().restore());
+    }
+    return dataState;
+  }
+
+  private DataFileState inspectData(Consumer<S> check) {
+    if (!data.exists()) {
+      return new DataFileState.Absent();
     }
     try {
-      LogPosition applied = opened == null ? LogPosition.NONE : opened.state().recoveredPosition();
-      CheckedLogFiles.Intact log = engine.replaceDamaged(group, raft, applied);
-      StartDecision decision = policy.decideWithRemains(log, dataState);
-      if (decision instanceof StartDecision.Refuse && Files.exists(raft)) {
-        // The next start must not take the remains for the log of a new member.
-        var _ = Quarantine.setAside(raft);
+      DataFile.Opened<S> opened = data.open();
+      try (Database _ = opened.database()) {
+        check.accept(opened.state());
+        return openState(opened);
       }
-      requireAllowed(decision);
-      if (dataState instanceof DataFileState.Damaged damaged) {
-        data.quarantine(damaged.reason());
+    } catch (DamagedFileException e) {
+      return new DataFileState.Damaged(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static LogPosition applied(DataFileState dataState) {
+    return dataState instanceof DataFileState.Open open ? open.applied() : LogPosition.NONE;
+  }
+
+  /** An engine renames the log that it repairs, so it gets a directory of links for this trial. */
+  private StartDecision decideHeal(DataFileState dataState) {
+    StartDecision normal = policy.decide(engine.open(group, raft), dataState, true);
+    if (!(normal instanceof StartDecision.Refuse)) {
+      return normal;
+    }
+    Path trial = raft.resolveSibling(raft.getFileName() + ".trial");
+    try (Closeable _ = () -> DurableFiles.deleteTree(trial)) {
+      DurableFiles.deleteTree(trial);
+      Path links = Files.createDirectories(trial.resolve("log"));
+      for (Path entry : StoredFiles.list(raft)) {
+        Files.createSymbolicLink(links.resolve(entry.getFileName()), entry.toAbsolutePath());
       }
-      Ready<S> ready = new Ready<>(opened == null ? data.open() : opened, log);
-      LOG.log(
-          Level.WARNING,
-          "{0} continues after entry {1}; later entries are lost",
-          node,
-          Long.toString(
-              Math.max(log.lastIndex(), ready.opened().state().recoveredPosition().index())));
-      return ready;
-    } catch (RuntimeException e) {
-      if (opened != null) {
-        opened.database().close();
-      }
-      throw e;
+      return policy.decideWithRemains(
+          engine.replaceDamaged(group, links, applied(dataState)), dataState);
+    } catch (IOException e) {
+      throw new StorageException("cannot write " + trial, e);
     }
   }
 

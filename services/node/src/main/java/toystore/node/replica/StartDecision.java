@@ -31,7 +31,7 @@ sealed interface StartDecision {
   /**
    * Do not start the member.
    *
-   * @param message the reason for the refusal, and what the operator can do
+   * @param message the reason for the refusal
    */
   record Refuse(String message) implements StartDecision {}
 }

@@ -21,8 +21,6 @@ import toystore.db.log.LogGroup;
  * <p>A log with damage only in old entries counts as beginning after them.
  */
 final class StartPolicy {
-  private static final String RESTORE =
-      "Restore the store, or only its catalog, from a backup with 'toyctl backup restore'";
 
   private final String node;
   private final boolean onlyMember;
@@ -132,9 +130,7 @@ final class StartPolicy {
             + " cannot be healed: "
             + why
             + ", and its log "
-            + (log.isEmpty() ? "contains no entry" : "begins at entry " + log.firstIndex())
-            + ". "
-            + RESTORE);
+            + (log.isEmpty() ? "contains no entry" : "begins at entry " + log.firstIndex()));
   }
 
   /** Whether a lost H2 file can be rebuilt from this log or from another member. */
@@ -148,33 +144,20 @@ final class StartPolicy {
             + " cannot be rebuilt: "
             + why
             + ". This node is the only member of its group, and its log begins at entry "
-            + log.firstIndex()
-            + ". "
-            + remedyForOnlyMember());
+            + log.firstIndex());
   }
 
   private StartDecision.Refuse mayHaveForgotten(String what, String why) {
-    String remedy =
-        onlyMember
-            ? "This node is the only member of its group, so no other member has its data."
-                + " "
-                + remedyForOnlyMember()
-            : "Start all other members, then run 'toyctl heal " + node + "'";
+
     return new StartDecision.Refuse(
         node
             + " must not take part in its group: "
             + what
             + " ("
             + why
-            + "). This node may have forgotten a vote, or entries that it acknowledged. "
-            + remedy);
-  }
-
-  private String remedyForOnlyMember() {
-    return RESTORE
-        + ". Or continue with the data that are left, which may"
-        + " lack the last changes: 'toyctl heal "
-        + node
-        + "'";
+            + "). This node may have forgotten a vote, or entries that it acknowledged"
+            + (onlyMember
+                ? ". This node is the only member of its group, so no other member has its data"
+                : ""));
   }
 }

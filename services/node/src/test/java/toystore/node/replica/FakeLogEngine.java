@@ -14,6 +14,7 @@ import toystore.db.log.LogPosition;
 import toystore.db.log.LogSettings;
 import toystore.db.log.ReplicatedLog;
 import toystore.db.log.ReplicatedState;
+import toystore.db.log.files.DurableFiles;
 
 /**
  * A log engine that reports the log files that the test has specified. Instead of a log, it creates
@@ -84,6 +85,9 @@ final class FakeLogEngine implements LogEngine {
   public CheckedLogFiles.Intact replaceDamaged(
       LogGroup group, Path directory, LogPosition applied) {
     try {
+      if (Files.exists(directory)) {
+        var _ = DurableFiles.setAside(directory);
+      }
       Files.createDirectories(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

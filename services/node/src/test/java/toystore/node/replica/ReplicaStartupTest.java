@@ -56,11 +56,6 @@ class ReplicaStartupTest {
   /** The H2 files that were created, by their description. A copy is cheaper than a new file. */
   private static final Map<String, byte[]> DATA_FILES = new ConcurrentHashMap<>();
 
-  private static final String ONLY_MEMBER_REMEDY =
-      " Restore the store, or only its catalog, from a backup with 'toyctl backup restore'."
-          + " Or continue with the data that are left, which may"
-          + " lack the last changes: 'toyctl heal order-2'";
-
   /** The files of one member, and simulated other members. */
   private final class Fixture {
     final Path home;
@@ -71,6 +66,7 @@ class ReplicaStartupTest {
     final FetchedState.Sources sources = new FetchedState.Sources();
     final Peers peers = new Peers();
     byte[] dataBefore = new byte[0];
+    boolean hasEntries;
 
     Fixture(int members) throws IOException {
       Path root = Files.createTempDirectory(temporary, "member");
@@ -100,6 +96,7 @@ class ReplicaStartupTest {
       if (data.equals("none")) {
         return;
       }
+      hasEntries = data.startsWith("applied") || data.startsWith("fetched");
       byte[] created = DATA_FILES.get(data);
       if (created == null) {
         createWithH2(data.split(" ", -1));
@@ -129,7 +126,7 @@ class ReplicaStartupTest {
     }
 
     ReplicaStartup<FetchedState> startup(CheckedLogFiles log) {
-      return startup(log, log);
+      return startup(log, log instanceof CheckedLogFiles.Intact ? log : log("empty, term 3"));
     }
 
     ReplicaStartup<FetchedState> startup(CheckedLogFiles log, CheckedLogFiles remains) {
@@ -142,7 +139,8 @@ class ReplicaStartupTest {
           peers,
           () -> peers,
           new ReplicaStartup.Timeouts(
-              Duration.ofMillis(200), Duration.ofMillis(200), Duration.ofMillis(200)));
+              Duration.ofMillis(200), Duration.ofMillis(200), Duration.ofMillis(200)),
+          () -> new ReplicaStartup.Remedies("toyctl heal order-2", "Restore a backup"));
     }
 
     /** The message of the exception for the damaged file. */
@@ -437,6 +435,7 @@ class ReplicaStartupTest {
           none    | empty, term 3 | empty     | refuses: no source | kept
           none    | empty, term 3 | none      | refuses: no source | none
           none    | empty, term 3 | damaged   | refuses: no source | kept
+          5-9     | 5-9           | damaged   | refuses: no source | kept
           0-9     | 0-9           | applied 4 | starts after 4     | kept
           0-9     | 0-9           | damaged   | starts after -1    | replaced
           """)
@@ -445,13 +444,20 @@ class ReplicaStartupTest {
     Fixture fixture = new Fixture(1);
     fixture.createData(data);
 
+    Path segment =
+        Files.writeString(Files.createDirectory(fixture.raft).resolve("log_0"), "entries");
+
     String actual = run(() -> fixture.startup(log(log), log(remains)).heal());
 
     if (result.startsWith("starts")) {
       assertThat(actual).isEqualTo(result);
     } else {
-      assertThat(actual).startsWith("order-2 cannot be healed: ").contains("from a backup");
-      assertThat(fixture.raft).as("a log with which the next start would succeed").doesNotExist();
+      assertThat(actual).startsWith("order-2 cannot be healed: ").endsWith("Restore a backup");
+      assertThat(fixture.raftAfter(true)).isEqualTo("kept");
+      assertThat(segment).hasContent("entries");
+      assertThat(run(() -> fixture.startup(log(log), log(remains)).start()))
+          .endsWith("Restore a backup")
+          .doesNotContain("toyctl heal");
     }
     assertThat(fixture.dataAfter()).isEqualTo(dataAfter);
     assertThat(fixture.marker.exists()).isTrue();
@@ -724,15 +730,17 @@ class ReplicaStartupTest {
         + ". This node may have forgotten a vote, or entries that it acknowledged. "
         + (fixture.group.hasOneMember()
             ? "This node is the only member of its group, so no other member has its data."
-                + ONLY_MEMBER_REMEDY
-            : "Start all other members, then run 'toyctl heal order-2'");
+                + (fixture.hasEntries
+                    ? " Continue with the data that are left, which may lack the last changes: 'toyctl heal order-2'"
+                    : " Restore a backup")
+            : "It can rejoin while all other members run: 'toyctl heal order-2'");
   }
 
   private static String noSource(String why) {
     return "order-2 cannot be rebuilt: "
         + why
         + ". This node is the only member of its group, and its log begins at entry 5."
-        + ONLY_MEMBER_REMEDY;
+        + " Restore a backup";
   }
 
   /** Runs a start, and describes its result: the position of the data, or the refusal. */

@@ -356,7 +356,7 @@ class JournalReplicaTest {
     RecoveryFiles files = new RecoveryFiles(directory);
 
     for (long term = 2; term <= 3; term++) {
-      OrderRecovery.reconcile(log, term, RecoveryFiles.Task.STORE, files);
+      new OrderRecovery().apply(log, term, RecoveryFiles.Task.STORE, files);
 
       assertThat(files.sales().products())
           .isEqualTo(Map.of("Family", new RecoveryFiles.Units(1, 0, 100)));

@@ -209,7 +209,7 @@ final class RandomHistory implements AutoCloseable {
       case RESTORE -> restore();
       case RECOVER -> {
         var files = new RecoveryFiles(newDirectory());
-        OrderRecovery.reconcile(state(), 1, RecoveryFiles.Task.STORE, files);
+        new OrderRecovery().apply(state(), 1, RecoveryFiles.Task.STORE, files);
         leader = new PlayedLeader(log, catalog);
       }
     }

@@ -54,33 +54,6 @@ class DamagedReplicaTest {
     return store;
   }
 
-  @Test
-  @Tag("long")
-  @DisplayName("A replica whose database is damaged or missing rebuilds the database without help")
-  void rebuildsDamagedOrMissingData() throws IOException {
-    Path data = home().resolve("orders.mv.db");
-
-    store().kill(NODE);
-    overwrite(data, 8_192, Integer.MAX_VALUE);
-    buy(store(), 2);
-    store().startNode(NODE);
-    assertThat(quarantined("orders.mv.db")).as("flipped bytes").hasSize(1);
-
-    store().kill(NODE);
-    try (RandomAccessFile file = new RandomAccessFile(data.toFile(), "rw")) {
-      file.setLength(9_000);
-    }
-    buy(store(), 2);
-    store().startNode(NODE);
-
-    store().kill(NODE);
-    Files.delete(data);
-    buy(store(), 2);
-    store().startNode(NODE);
-
-    assertAllEqual();
-  }
-
   // Published bug that this test would find:
   // - A member restarts with an empty directory as if it had never taken part.
   //   https://github.com/sofastack/sofa-jraft/issues/952
@@ -138,28 +111,6 @@ class DamagedReplicaTest {
 
     assertThat(refused.exitCode()).isEqualTo(6);
     assertThat(refused.err()).contains("toyctl stop order-1");
-  }
-
-  @Test
-  @Tag("long")
-  @DisplayName("The only catalog node that has lost its log is healed with the data that are left")
-  void healsTheOnlyCatalogWithItsData() throws IOException {
-    store().kill("catalog");
-    deleteTree(store().data().resolve("catalog").resolve("raft"));
-
-    ToyctlProcess.Outcome refused = store().toyctl().run("start", "catalog");
-
-    assertThat(refused.exitCode()).isEqualTo(1);
-    assertThat(refused.err())
-        .contains("only member of its group")
-        .contains("backup")
-        .contains("toyctl heal catalog");
-    store().toyctl().run("heal", "catalog").succeeded();
-    buy(store(), 1);
-    assertAllEqual();
-    store().kill("catalog");
-    store().startNode("catalog");
-    buy(store(), 1);
   }
 
   @Test

@@ -47,7 +47,8 @@ import toystore.lab.store.ThrowawayStorePlan;
 
 /**
  * Injects every kind of fault into one store under load, and checks every promise after each fault
- * (P1 to P6). {@code toyctl chaos --duration 1h} is the long form of this test.
+ * (P1 to P6). {@code toyctl chaos --duration 1h} is the long form of this test. {@link
+ * FileFaultMatrixTest} has the faults that damage files.
  */
 @Order(3)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

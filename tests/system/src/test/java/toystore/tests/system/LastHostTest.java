@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.StoreAccess;
 import toystore.client.ToyStore;
+import toystore.config.RecoveryFiles;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
@@ -239,7 +240,7 @@ class LastHostTest {
         message.toByteArray());
   }
 
-  /** The order replica gets its new log, but the catalog finds its directory in use. */
+  /** A first attempt is refused. In the second, only the order replica gets its new log. */
   private void interruptRecovery() throws IOException {
     try (FileChannel owner =
             FileChannel.open(data(SURVIVOR).resolve("catalog-2/owner"), StandardOpenOption.WRITE);
@@ -247,6 +248,15 @@ class LastHostTest {
       assertThat(on(SURVIVOR, "recover", "--yes").err())
           .contains("catalog-2", "run the same command again");
     }
+    assertThat(new RecoveryFiles(data(SURVIVOR)).hasPlan())
+        .as("a refusal blocks no start")
+        .isFalse();
+    Path marker = data(SURVIVOR).resolve("members/catalog-2");
+    Files.delete(marker);
+    Files.createDirectory(marker);
+    assertThat(on(SURVIVOR, "recover", "--yes").err())
+        .contains("catalog-2", "run the same command again");
+    Files.delete(marker);
     assertThat(up(SURVIVOR).err()).contains("recovery of this store was interrupted");
   }
 

@@ -88,7 +88,7 @@ public final class LoopDisk {
   }
 
   /** Uses all free space of the file system. */
-  void fill() throws IOException, InterruptedException {
+  public void fill() throws IOException, InterruptedException {
     long left = Files.getFileStore(mountPoint).getUsableSpace();
     if (left > MEBIBYTE) {
       ExternalProgram.run("fallocate", "-l", Long.toString(left - MEBIBYTE), filler().toString());
@@ -112,7 +112,7 @@ public final class LoopDisk {
   }
 
   /** Frees the space that {@link #fill} used. */
-  void free() throws IOException {
+  public void free() throws IOException {
     Files.deleteIfExists(filler());
   }
 

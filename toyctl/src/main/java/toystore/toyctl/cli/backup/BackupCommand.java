@@ -360,9 +360,7 @@ public final class BackupCommand {
                       + data
                       + " in "
                       + secondsSince(begin)
-                      + (catalogOnly
-                          ? "; 'toyctl start " + String.join(" ", replicas) + "' starts it"
-                          : "; 'toyctl up' starts the store"));
+                      + "; 'toyctl up && toyctl verify' starts and checks the store");
       return ExitCode.OK;
     }
 

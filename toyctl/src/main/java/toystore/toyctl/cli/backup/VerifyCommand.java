@@ -2,9 +2,13 @@ package toystore.toyctl.cli.backup;
 
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import toystore.config.Rescues;
+import toystore.config.Role;
 import toystore.config.StoreConfig;
+import toystore.config.Topology.Node;
 import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.verify.Verifier;
 import toystore.toyctl.cluster.verify.VerifyReport;
@@ -36,7 +40,18 @@ public final class VerifyCommand implements Callable<Integer> {
               "verify: stopped waiting at the time limit (--timeout) and checked the catalog's"
                   + " last answer, in which stock was still held");
     }
-    if (report.result() != VerifyReport.Result.EQUAL) {
+    List<Node> catalogs = config.nodes(Role.CATALOG);
+    if (report.result() == VerifyReport.Result.DIVERGED
+        && catalogs.size() == 1
+        && report.replicas().stream().allMatch(one -> one.result() == VerifyReport.Result.EQUAL)) {
+      context
+          .output()
+          .warn(
+              "the orders are intact, so a restore of the catalog corrects the stock; it loses the changes of products after the backup");
+      context
+          .output()
+          .hint(new Rescues(config, context.dataDirectory()).restore(catalogs.getFirst()));
+    } else if (report.result() != VerifyReport.Result.EQUAL) {
       context.output().hint("toyctl status");
     }
     return report.result().exitCode();

@@ -18,6 +18,7 @@ import toystore.config.ConfigException;
 import toystore.config.RecordedSettings;
 import toystore.config.RecoveryFiles;
 import toystore.config.RememberedSettings;
+import toystore.config.Rescues;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -245,12 +246,13 @@ public final class CommandContext {
   }
 
   private void requireStartable(StoreConfig config) {
-    if (new RecoveryFiles(options.data).hasPlan()) {
+    RecoveryFiles recovery = new RecoveryFiles(options.data);
+    if (recovery.hasPlan()) {
       throw new ToyctlException(
           ExitCode.FAILED,
           "data directory " + options.data,
-          RecoveryFiles.UNFINISHED,
-          "toyctl recover");
+          recovery.unfinished(),
+          new Rescues(config, options.data).resume());
     }
     ClusterFile.requireNoEngineChange(options.data);
     RestoreDirectory.requireNone(options.data);

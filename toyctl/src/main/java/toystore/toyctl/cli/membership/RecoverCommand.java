@@ -19,10 +19,12 @@ import picocli.CommandLine.Option;
 import toystore.client.Deadline;
 import toystore.config.NodeChanges;
 import toystore.config.RecoveryFiles;
+import toystore.config.Rescues;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.toyctl.cli.context.CommandContext;
+import toystore.toyctl.cli.context.FinalVerification;
 import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
@@ -39,7 +41,7 @@ import toystore.toyctl.cluster.recovery.LastHost;
     name = "recover",
     description = {
       "Makes this host the whole store, after the other hosts are lost for good.",
-      "It keeps all orders, checkouts and cancellations that this host has, corrects the stock, and starts the nodes. What only the other hosts had is lost, and they can never return with their data. If the command is interrupted, run it again.",
+      "It keeps all orders, checkouts and cancellations that this host has, corrects the stock, starts the nodes, and verifies the store. What only the other hosts had is lost, and they can never return with their data. If the command is interrupted, run it again.",
       "Afterwards, 'toyctl member replace' adds hosts."
     })
 public final class RecoverCommand implements Callable<Integer> {
@@ -93,20 +95,22 @@ public final class RecoverCommand implements Callable<Integer> {
     LastHost host = new LastHost(config, data);
     var _ = context.localNodes(config, host.replicas().stream().map(Node::name).toList());
     try {
-      boolean interrupted = new RecoveryFiles(data).hasPlan();
+      RecoveryFiles files = new RecoveryFiles(data);
+      boolean interrupted = files.hasPlan() && !files.isHeal();
       if (!interrupted && host.hasMajorities()) {
-        if (config.topology().changes().lost().isEmpty() || !host.elsewhere().isEmpty()) {
+        if (files.isHeal()
+            || config.topology().changes().lost().isEmpty()
+            || !host.elsewhere().isEmpty()) {
           throw new ToyctlException(
               ExitCode.USAGE,
               "nothing to recover",
               "this host has a majority of the order replicas and of the catalog replicas",
-              "toyctl up");
+              files.isHeal() ? new Rescues(config, data).resume() : "toyctl up");
         }
-        start(config, null);
-      } else {
-        LastHost.Result result = recover(config, host);
-        start(result.config(), result);
+        return start(config, null);
       }
+      LastHost.Result result = recover(config, host);
+      return start(result.config(), result);
     } catch (InterruptedException e) {
       throw new ToyctlException(
           ExitCode.FAILED,
@@ -115,7 +119,6 @@ public final class RecoverCommand implements Callable<Integer> {
           "toyctl recover",
           e);
     }
-    return ExitCode.OK;
   }
 
   private LastHost.Result recover(StoreConfig config, LastHost host)
@@ -165,7 +168,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private void start(StoreConfig config, LastHost.@Nullable Result result)
+  private int start(StoreConfig config, LastHost.@Nullable Result result)
       throws IOException, InterruptedException {
     RestoreReport report =
         result == null
@@ -195,11 +198,13 @@ public final class RecoverCommand implements Callable<Integer> {
             report == null ? null : report.tokens(),
             report == null ? null : report.waiting());
     context.output().outcome(recovered, recovered::text);
+    int exitCode = FinalVerification.run(context, config);
     context
         .output()
         .hint(
             "toyctl config pack NEW --replaces "
                 + ShellWord.quoted(changes.lostNodes().getLast().host())
                 + "   # one host tolerates no failure");
+    return exitCode;
   }
 }

@@ -13,6 +13,7 @@ import toystore.config.ConfigException;
 import toystore.config.EngineChange;
 import toystore.config.RecordedSettings;
 import toystore.config.ReplicationSettings.Engine;
+import toystore.config.Rescues;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -47,8 +48,15 @@ public final class ClusterFile {
       throw new ToyctlException(
           ExitCode.IN_USE,
           "data directory " + data,
-          RecordedSettings.file(data) + " cannot be read: " + ErrorText.reason(e),
-          "toyctl --data OTHER_DIRECTORY up",
+          RecordedSettings.file(data)
+              + " cannot be read: "
+              + ErrorText.reason(e)
+              + (e instanceof ConfigException
+                  ? ". If it is damaged, move it aside; the next start writes it from the settings"
+                  : ""),
+          e instanceof ConfigException
+              ? Rescues.moveAside(RecordedSettings.file(data))
+              : "ls -l " + ShellWord.quoted(data),
           e);
     }
   }

@@ -27,7 +27,7 @@ public final class DataWipe {
    */
   private static final Pattern MADE_BY_NODES =
       Pattern.compile(
-          "(orders|catalog)\\.((mv|trace)\\.db|unsynced|damaged|opening).*|raft(\\.converted|\\.previous)?(\\.new|\\.quarantine-.*)?|owner|"
+          "(orders|catalog)\\.((mv|trace)\\.db|unsynced|damaged|opening).*|raft(\\.converted|\\.previous|\\.trial)?(\\.new|\\.quarantine-.*)?|owner(\\.old\\d*)?|"
               + RehearsalCue.DIRECTORY);
 
   private static final Pattern MADE_BY_MONITORING =
@@ -75,6 +75,7 @@ public final class DataWipe {
     new RecoveryFiles(data).delete();
     Files.deleteIfExists(NodeChanges.file(data));
     Files.deleteIfExists(RememberedSettings.pointer(data));
+    Files.deleteIfExists(RememberedSettings.sparePointer(data));
     Files.deleteIfExists(RememberedSettings.restored(data));
     RestoreDirectory.deleteAbandoned(RestoreDirectory.wholeStore(data));
     // The cluster file is deleted after the data. If the deletion is interrupted, this file still

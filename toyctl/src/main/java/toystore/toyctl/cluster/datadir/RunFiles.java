@@ -22,6 +22,7 @@ import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
@@ -170,7 +171,7 @@ public final class RunFiles {
           ExitCode.STATE_UNKNOWN,
           "run file " + file,
           ErrorText.reason(e) + "; delete the file if the node is not running",
-          "toyctl status",
+          "rm " + ShellWord.quoted(file),
           e);
     }
   }

@@ -138,9 +138,7 @@ public final class Cluster {
    * other members.
    */
   public ReadyNode heal(Node node, Deadline deadline) throws InterruptedException {
-    if (runs.process(node.name()).isPresent()) {
-      throw running(node);
-    }
+
     HealPrecondition.requireOtherReplicas(config, node, client, runs, this::exitReason, deadline);
     List<NodeProcess> started = launch(List.of(node), null, true, deadline);
     if (started.isEmpty()) {
@@ -149,17 +147,29 @@ public final class Cluster {
     return awaitCaughtUp(List.of(node), started, deadline).getFirst();
   }
 
+  /** Refuses to heal a node that runs. A node that the supervisor restarts in vain is stopped. */
+  public void stopForHeal(Node node, Deadline deadline) throws IOException, InterruptedException {
+    boolean restarted = runs.read(node.name()).filter(run -> run.restarts() > 0).isPresent();
+    if (runs.process(node.name()).isPresent()
+        && !(restarted && client.probe(node, PROBE_TIMEOUT) instanceof ProbeResult.Refused)) {
+      throw running(node);
+    }
+    if (restarted) {
+      stopper.stop(List.of(node.name()), true, deadline).requireGone(true);
+    }
+  }
+
   private @Nullable String exitReason(String node) {
     RunFile run = runs.read(node).orElse(null);
     return run == null ? null : runs.exitReason(run);
   }
 
-  private static ToyctlException running(Node node) {
+  private ToyctlException running(Node node) {
     return new ToyctlException(
         ExitCode.IN_USE,
         node.name(),
         "the node is running; only a stopped node can be healed",
-        "toyctl stop " + node.name());
+        "toyctl stop " + String.join(" ", sharing.inProcessOf(node.name())));
   }
 
   /**

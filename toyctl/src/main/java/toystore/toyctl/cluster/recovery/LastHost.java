@@ -15,6 +15,7 @@ import toystore.client.Deadline;
 import toystore.cluster.ProbeResult;
 import toystore.config.NodeChanges;
 import toystore.config.RecoveryFiles;
+import toystore.config.Rescues;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
@@ -33,6 +34,7 @@ import toystore.toyctl.cluster.process.NodeProcess;
  * <p>It changes the files in place, so it needs no space for a copy. Each step can be repeated:
  *
  * <ol>
+ *   <li>Both replicas check their files. A refusal up to here has moved nothing.
  *   <li>The order replica applies its whole log, because it cannot know which entries were
  *       committed. It adds the records of a restore.
  *   <li>The catalog applies its whole log. That log may end earlier or later than the order log, so
@@ -43,7 +45,8 @@ import toystore.toyctl.cluster.process.NodeProcess;
  *
  * <p>A replica that was fetching rows is refused, because it can have checkouts without their
  * orders. {@code backup create --stopped} takes the same steps on copies, without the records of a
- * restore.
+ * restore. {@code heal} takes them in a store with one replica in each group, and leaves no node
+ * behind.
  */
 public final class LastHost {
   /** The time limit only ends a process that hangs. */
@@ -164,7 +167,18 @@ public final class LastHost {
    */
   public Result recover(NodeLauncher launcher, RecoveryFiles.Task task, Consumer<String> progress)
       throws IOException, InterruptedException {
-    NodeChanges plan = files.hasPlan() ? files.plan() : plan(launcher);
+    return recover(files.hasPlan() ? files.plan() : plan(launcher), launcher, task, progress);
+  }
+
+  /** Like {@link #recover}, for a store that {@link Rescues#healsBothGroups}. */
+  public Result heal(NodeLauncher launcher, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    return recover(NodeChanges.NONE, launcher, RecoveryFiles.Task.STORE, progress);
+  }
+
+  private Result recover(
+      NodeChanges plan, NodeLauncher launcher, RecoveryFiles.Task task, Consumer<String> progress)
+      throws IOException, InterruptedException {
     if (plan.removed().containsAll(config.nodes(Role.FRONTEND))) {
       throw new ToyctlException(
           ExitCode.USAGE,
@@ -173,8 +187,13 @@ public final class LastHost {
           "toyctl --config FILE start NODE");
     }
     StoreConfig recovered = config.withChanges(plan);
-    files.writePlan(plan);
+
     List<Node> kept = GROUPS.stream().map(role -> recovered.nodes(role).getFirst()).toList();
+    if (task == RecoveryFiles.Task.STORE) {
+      progress.accept("checking the files of both replicas");
+      check(kept, plan, launcher);
+    }
+    files.writePlan(plan);
     for (Node replica : kept) {
       progress.accept(
           replica.name()
@@ -182,11 +201,7 @@ public final class LastHost {
               + (replica.role() == Role.ORDER ? "orders" : "stock"));
       String failure = run(launcher, replica, task);
       if (failure != null) {
-        throw new ToyctlException(
-            ExitCode.FAILED,
-            "the replica cannot go on alone",
-            failure + "; run the same command again when the cause is gone",
-            "toyctl backup restore --help");
+        throw failed(failure, "toyctl backup restore --help");
       }
     }
     for (Node replica : kept) {
@@ -196,6 +211,39 @@ public final class LastHost {
     recovered.topology().changes().recordIn(data);
     files.delete();
     return result;
+  }
+
+  private void check(List<Node> kept, NodeChanges plan, NodeLauncher launcher)
+      throws IOException, InterruptedException {
+    Node orders = kept.getFirst();
+    for (Node replica : kept) {
+      String failure = run(launcher, replica, RecoveryFiles.Task.CHECK);
+      if (failure != null && !failure.contains(Rescues.RESTORE)) {
+        // A process halts at a damaged page. The next one knows whether the log can replace the
+        // file.
+        failure = run(launcher, replica, RecoveryFiles.Task.CHECK);
+      }
+      if (failure == null) {
+        continue;
+      }
+      if (!plan.lost().isEmpty()) {
+        throw failed(failure, "toyctl backup restore --help");
+      }
+      boolean ordersStart =
+          !replica.equals(orders)
+              && !files.hasPlan()
+              && run(launcher, orders, RecoveryFiles.Task.INSPECT) == null;
+      throw failed(failure, new Rescues(config, data).restore(ordersStart ? replica : orders));
+    }
+  }
+
+  private static ToyctlException failed(String failure, String restore) {
+    boolean forGood = failure.contains(Rescues.RESTORE);
+    return new ToyctlException(
+        ExitCode.FAILED,
+        "the replica cannot go on alone",
+        failure + (forGood ? "" : "; run the same command again when the cause is gone"),
+        forGood ? restore : null);
   }
 
   /** Leaves behind all nodes except one replica of each group and the front ends of this host. */

@@ -143,7 +143,7 @@ public final class ReplicaCopies {
             Files.walk(data.resolve(replica.name()), FileVisitOption.FOLLOW_LINKS)) {
           for (Path path : paths.toList()) {
             Path relative = data.relativize(path);
-            if (!relative.toString().matches(".*[.](quarantine-|previous).*")) {
+            if (!relative.toString().matches(".*[.](quarantine-|previous|trial).*")) {
               Files.copy(path, work.resolve(relative));
             }
           }

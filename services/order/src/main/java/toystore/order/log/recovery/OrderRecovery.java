@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import toystore.config.RecoveryFiles;
 import toystore.config.RecoveryFiles.Units;
+import toystore.config.Rescues;
 import toystore.db.log.LogPosition;
 import toystore.db.storage.StorageException;
 import toystore.node.replica.MissedStateFetcher;
@@ -23,19 +24,34 @@ import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.journal.RestoreEffects;
 import toystore.protocol.message.LoggedOrder;
 
-/** The part of an order replica in a recovery from the last host. */
-public final class OrderRecovery {
-  private OrderRecovery() {}
+/**
+ * The part of an order replica in a recovery from the last host, or in a heal of the only replicas.
+ */
+public final class OrderRecovery implements ReplicaRecovery.Reconciliation<OrderLog> {
+  @Override
+  public void check(OrderLog log, boolean complete) throws IOException {
+    if (complete) {
+      requireAllOrders(log);
+    }
+    var _ = sales(log, 0, _ -> {});
+  }
 
-  /** See {@link ReplicaRecovery.Reconciliation}. Counts the units that the catalog must reflect. */
-  public static void reconcile(
-      OrderLog log, long term, RecoveryFiles.Task task, RecoveryFiles files) throws IOException {
+  private static void requireAllOrders(OrderLog log) {
+    JournalRecord record = log.journal().last();
+    if (record != null && record.ordersAfter() > log.head().orders()) {
+      throw new StorageException(
+          "it was still copying missed orders from another replica, and has checkouts without their orders. "
+              + Rescues.RESTORE);
+    }
+  }
+
+  /** Counts the units that the catalog must reflect. */
+  @Override
+  public void apply(OrderLog log, long term, RecoveryFiles.Task task, RecoveryFiles files)
+      throws IOException {
+    requireAllOrders(log);
     long orders = log.head().orders();
     JournalRecord record = log.journal().last();
-    if (record != null && record.ordersAfter() > orders) {
-      throw new StorageException(
-          "it was still copying missed orders from another replica, and has checkouts without their orders. Restore a backup");
-    }
     LoggedOrder order = orders == 0 ? null : log.lookup().byNumber(orders - 1);
     // An interrupted catch-up leaves rows from entries after the position.
     long index =
@@ -118,8 +134,7 @@ public final class OrderRecovery {
     }
   }
 
-  private static StorageException damaged(LogPrefix intact) {
-    return new StorageException(
-        "order " + intact.orders() + " is damaged or missing in the H2 file. Restore a backup");
+  private static IOException damaged(LogPrefix intact) {
+    return new IOException("order " + intact.orders() + " is damaged or missing in the H2 file");
   }
 }

@@ -1,0 +1,113 @@
+package toystore.config;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import toystore.config.Topology.Node;
+
+/**
+ * The commands that rescue a replica of a store. Each line begins with the steps without which its
+ * last command would refuse. Messages put it in single quotes, so paths are escaped with
+ * backslashes.
+ */
+public record Rescues(StoreConfig config, Path data) {
+  /** What a replica says if its files are beyond repair. */
+  public static final String RESTORE = "Restore a backup";
+
+  /** Whether each group has one replica, on the same host, so that both are healed together. */
+  public boolean healsBothGroups() {
+    List<Node> replicas =
+        config.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
+    return replicas.size() == 2 && replicas.getFirst().host().equals(replicas.getLast().host());
+  }
+
+  /** Whether heal refuses this replica, because it could not count the stock of every catalog. */
+  public boolean needsCopies(Node replica) {
+    return config.nodes(Role.ORDER).equals(List.of(replica)) && !healsBothGroups();
+  }
+
+  /** Continues with the data that the replica's group still has. */
+  public String heal(Node replica) {
+    if (needsCopies(replica)) {
+      return "toyctl down && toyctl backup create --stopped && " + replaceStore();
+    }
+    return startOthers(replica.role(), replica) + "toyctl heal " + replica.name();
+  }
+
+  /** Replaces the only replica of a group from a backup, and keeps the present files. */
+  public String restore(Node replica) {
+    String line =
+        replica.role() == Role.ORDER ? "toyctl down && " + replaceStore() : replaceCatalog(replica);
+    // Nothing may be moved before it is known that there is a backup.
+    return hasDefaultBackups()
+        ? line
+        : "toyctl backup check --dir BACKUP_DIRECTORY && " + line + " --dir BACKUP_DIRECTORY";
+  }
+
+  private boolean hasDefaultBackups() {
+    String[] backups =
+        new File(absolute(data) + "-backups").list((_, name) -> name.matches("[\\d-]+"));
+    return backups != null && backups.length > 0;
+  }
+
+  private String replaceCatalog(Node catalog) {
+    List<String> process =
+        config.nodes().stream()
+            .filter(
+                node ->
+                    config.jvm().oneProcess()
+                        ? node.host().equals(catalog.host())
+                        : node.equals(catalog))
+            .map(Node::name)
+            .toList();
+    return "toyctl stop "
+        + String.join(" ", process)
+        + " && "
+        + startOthers(Role.ORDER, catalog)
+        + moveAside(data.resolve(catalog.name()))
+        + " && toyctl backup restore --catalog";
+  }
+
+  /** Completes the recovery whose plan is in the data directory. */
+  public String resume() {
+    return new RecoveryFiles(data).isHeal()
+        ? heal(config.nodes(Role.ORDER).getFirst())
+        : "toyctl recover";
+  }
+
+  private String replaceStore() {
+    Path settings = RememberedSettings.file(data);
+    boolean stays = settings != null && !absolute(settings).startsWith(absolute(data));
+    return moveAside(data)
+        + " && toyctl backup restore"
+        + (stays ? " --config " + word(String.valueOf(settings)) : "");
+  }
+
+  private String startOthers(Role role, Node replica) {
+    List<String> names =
+        config.nodes(role).reversed().stream()
+            .filter(node -> !node.equals(replica) && node.host().equals(replica.host()))
+            .map(Node::name)
+            .toList();
+    return names.isEmpty() ? "" : "toyctl start " + String.join(" ", names) + " && ";
+  }
+
+  /** Gives a file or directory a name that is free. */
+  public static String moveAside(Path path) {
+    String from = absolute(path).toString();
+    String to = from + ".old";
+    for (int number = 2; Files.exists(Path.of(to)); number++) {
+      to = from + ".old" + number;
+    }
+    return "mv " + word(from) + " " + word(to);
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
+  }
+
+  private static String word(String text) {
+    return text.replaceAll("[^\\p{L}\\p{N}_@%+=:,./-]", "\\\\$0");
+  }
+}
