@@ -175,14 +175,16 @@ class ReleasedPoolBytesTest {
   }
 
   /** Also fails unless each value is read as it was written. */
-  static List<String> lines() throws IOException {
+  static List<String> lines(
+      List<OrderLogCommand> commands, List<JournalEntry> entries, List<Object> messages)
+      throws IOException {
     HexFormat hex = HexFormat.of();
     List<String> lines = new ArrayList<>();
-    for (OrderLogCommand command : COMMANDS) {
+    for (OrderLogCommand command : commands) {
       lines.add("command " + hex.formatHex(command.encode()));
       assertThat(OrderLogCommand.decode(command.encode())).isEqualTo(command);
     }
-    for (JournalEntry entry : ENTRIES) {
+    for (JournalEntry entry : entries) {
       var record = new JournalRecord(4, new JournalRecord.Stamp(1, NOW, NOW + 1), 1, entry, "");
       byte[] bytes = CborWriter.bytes(record);
       String json = new String(record.toJson(), UTF_8);
@@ -192,7 +194,7 @@ class ReleasedPoolBytesTest {
       assertThat(CborReader.read(bytes, 0, JournalRecord::read)).isEqualTo(record);
       assertThat(JournalRecord.fromJson(json)).isEqualTo(record);
     }
-    for (Object message : MESSAGES) {
+    for (Object message : messages) {
       byte[] bytes = MessageCodec.toCbor(message);
       lines.add("message " + hex.formatHex(bytes));
       assertThat(MessageCodec.fromCbor(bytes, message.getClass())).isEqualTo(message);
@@ -204,7 +206,7 @@ class ReleasedPoolBytesTest {
   @DisplayName("Commands, records and messages of pools and queues have the released bytes")
   void keepsReleasedBytes() throws IOException {
     try (InputStream in = requireNonNull(getClass().getResourceAsStream("released-pools.txt"))) {
-      assertThat(lines())
+      assertThat(lines(COMMANDS, ENTRIES, MESSAGES))
           .containsExactlyElementsOf(new String(in.readAllBytes(), UTF_8).lines().toList());
     }
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.awaitility.Awaitility;
 
 /** Steps that the tests of all recorded stores share. */
 final class RecordedStore {
@@ -15,6 +16,19 @@ final class RecordedStore {
     Files.writeString(
         cluster,
         Files.readString(cluster).replaceFirst("(?<=\"port.base\":)\\d+", "" + store.portBase()));
+  }
+
+  static boolean isForOneServer(TestStore store) {
+    return Files.exists(store.directory().resolve(StoredDataRecorder.ONE_SERVER_SETTINGS));
+  }
+
+  /** Like {@link TestStore#awaitHealthy}, also for a store that has only one order replica. */
+  static void awaitHealthy(TestStore store) {
+    if (isForOneServer(store)) {
+      Awaitility.await().until(() -> store.status().get("health").asText(), "healthy"::equals);
+    } else {
+      store.awaitHealthy();
+    }
   }
 
   /** Checks the archive, and returns the number of its orders. */

@@ -1,12 +1,16 @@
 package toystore.tests.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +28,9 @@ import toystore.tests.system.Transcript.Request;
  * and {@linkplain Transcript transcripts} of the answers before the kill and after a restore of the
  * first backup.
  *
+ * <p>A store for one server has the settings of {@code config init --one-server}, which lie beside
+ * its data. Its only process is killed after the second sale.
+ *
  * <p>A report skips the stored sums of a block with archived orders, so {@code ReleasedSumsTest}
  * records a file of its own.
  *
@@ -34,6 +41,7 @@ final class StoredDataRecorder {
   /** The files of a store name this directory, so it must say nothing about the machine. */
   static final Path CERTIFICATES = Path.of("/tmp/toystore-recorded-certificates");
 
+  static final String ONE_SERVER_SETTINGS = "store.yaml";
   static final String AT_KILL = "at-kill.jsonl";
   static final String BACKUP_AT_KILL = "backup-at-kill";
   static final String AFTER_RESTORE = "after-restore.jsonl";
@@ -56,14 +64,18 @@ final class StoredDataRecorder {
   private final TestStore store;
   private final Transcript transcript;
   private final String operator;
+  private final boolean oneServer;
+  private int exchanges;
 
   /** The requests whose answers a transcript has. A repetition changes only versions. */
   private final List<Request> requests = new ArrayList<>();
 
-  private StoredDataRecorder(TestStore store, Transcript transcript, String operator) {
+  private StoredDataRecorder(
+      TestStore store, Transcript transcript, String operator, boolean oneServer) {
     this.store = store;
     this.transcript = transcript;
     this.operator = operator;
+    this.oneServer = oneServer;
   }
 
   /** The settings of a recorded store. */
@@ -73,19 +85,21 @@ final class StoredDataRecorder {
   }
 
   /** Records a store with a copy of these certificates. */
-  static void record(String engine, Path certificates) throws IOException {
+  static void record(String engine, boolean oneServer, Path certificates) throws IOException {
     Files.createDirectory(CERTIFICATES);
     try (TestStore store = TestStore.prepare()) {
       for (Path file : list(certificates)) {
         Files.copy(file, CERTIFICATES.resolve(file.getFileName()));
       }
       Path settings = store.directory().resolve("settings.yaml");
-      Files.writeString(settings, settings(engine, CERTIFICATES));
+      Files.writeString(
+          settings, oneServer ? initOneServer(store, engine) : settings(engine, CERTIFICATES));
       // The order log takes this token over from the file.
       String operator =
           secret(store, "create", "operator", "--role=operate", "--config=" + settings);
       try (Transcript transcript = new Transcript(store, CERTIFICATES)) {
-        new StoredDataRecorder(store, transcript, operator).fillAndPack(engine, settings);
+        new StoredDataRecorder(store, transcript, operator, oneServer)
+            .fillAndPack(engine, settings);
       }
     } finally {
       for (Path file : list(CERTIFICATES)) {
@@ -93,6 +107,20 @@ final class StoredDataRecorder {
       }
       Files.delete(CERTIFICATES);
     }
+  }
+
+  /** Writes the settings file of a store for one server, and returns its text. */
+  private static String initOneServer(TestStore store, String engine) throws IOException {
+    Path file = store.directory().resolve(ONE_SERVER_SETTINGS);
+    new ToyctlInTest(List.of("--data=" + store.data()))
+        .run("config", "init", file.toString(), "--one-server")
+        .succeeded();
+    String text =
+        Files.readString(file)
+            .replace("engine: builtin", "engine: " + engine)
+            .replaceFirst("certificates: '.*'", "certificates: '" + CERTIFICATES + "'");
+    Files.writeString(file, text);
+    return text;
   }
 
   private static List<Path> list(Path directory) throws IOException {
@@ -118,13 +146,19 @@ final class StoredDataRecorder {
     store.down();
 
     up(Files.writeString(settings, Files.readString(settings) + "storage: {flush-interval: 1h}"));
-    run("stop", "order-1", "catalog");
+    if (!oneServer) {
+      run("stop", "order-1", "catalog");
+    }
     sell(UNWRITTEN, "Fox");
     transcript.write(directory.resolve(AT_KILL), withReads(requests), NOTHING);
-    run("stop", "--kill", "order-3", "catalog-3", "order-2", "catalog-2", "frontend");
+    if (oneServer) {
+      run("stop", "--kill", "order-1", "catalog", "frontend");
+    } else {
+      run("stop", "--kill", "order-3", "catalog-3", "order-2", "catalog-2", "frontend");
+    }
     run("backup", "create", "--stopped", "--dir=" + directory.resolve(BACKUP_AT_KILL));
-    Path zip = ReleaseFiles.newFile("sale-" + engine + "-*.zip");
-    ZipFiles.add(zip, directory, OMITTED.asPredicate().negate());
+    Path zip = ReleaseFiles.newFile((oneServer ? "sale-one-server-" : "sale-") + engine + "-*.zip");
+    ZipFiles.add(zip, directory, OMITTED.asPredicate().negate().or(ONE_SERVER_SETTINGS::equals));
 
     // A backup has the same format on both engines.
     if (engine.equals("builtin")) {
@@ -141,14 +175,14 @@ final class StoredDataRecorder {
 
   private void up(Path settings) {
     run("up", "--config=" + settings, "--skip-cache");
-    store.awaitHealthy();
+    RecordedStore.awaitHealthy(store);
   }
 
   private void restore(String backups) {
     run("down", "--wipe", "--yes");
     run("backup", "restore", backups);
     run("up", "--skip-cache");
-    store.awaitHealthy();
+    RecordedStore.awaitHealthy(store);
   }
 
   private static String secret(TestStore store, String... arguments) {
@@ -168,6 +202,8 @@ final class StoredDataRecorder {
     usePools(sale, shop);
     queue(sale, shop);
     useTickets(sale, shop);
+    beginExchanges(sale, shop);
+    beginCallOff(sale, shop);
     cancel(sale, shop, ticket);
   }
 
@@ -353,6 +389,82 @@ final class StoredDataRecorder {
     expect(200, Request.get(shop, order + "/tickets"));
     expect(200, Request.get(shop, refunds + "?view=all"));
     expect(200, Request.get(door, "/admissions?at=" + sale + "%20Hall"));
+  }
+
+  /** Sends the requests of the box office, and interrupts an exchange after each step. */
+  private void beginExchanges(String sale, String shop) {
+    addEvent(sale + " Matinee");
+    for (String stage : RecordedTasks.EXCHANGES) {
+      JsonNode old =
+          post(shop, "/orders", sale + "-old-" + stage, purchase(sale + " Matinee seat", 2, stage))
+              .get("order_number");
+      String customer = "box-office-exchange-" + ++exchanges;
+      String terms =
+          ",'reference':'exchange:%s:2:20.00','expected_total':50.00,'expires_in':86400"
+              .formatted(old);
+      String checkout =
+          reserve(
+              operator, sale + "-new-" + stage, basket(sale + " Matinee pass", customer, terms));
+      String refunds = "/orders/" + old + "/cancellations";
+      if (!stage.equals("begun")) {
+        String id = checkout.substring("/checkouts/".length());
+        post(
+            operator,
+            refunds,
+            sale + "-give-up-" + stage,
+            RecordedTasks.CANCEL_OLD_TICKET.formatted(id));
+      }
+      if (stage.equals("bought")) {
+        post(operator, checkout + "/confirm", null, "{'if_expired':'retry'}");
+      } else if (stage.equals("owed")) {
+        post(operator, checkout + "/release", null, "{}");
+      }
+      expect(200, Request.get(operator, "/checkouts?customer=" + customer));
+      expect(200, Request.get(operator, refunds + "?view=all"));
+    }
+  }
+
+  /** Sends the requests of a call-off that has reached one of the two orders of each product. */
+  private void beginCallOff(String sale, String shop) {
+    String pool = sale + " Gala";
+    addEvent(pool);
+    List<String> refunds = new ArrayList<>();
+    for (String progress : List.of("refunded", "due")) {
+      for (String product : List.of("seat", "pass")) {
+        String key = sale + "-" + product + "-" + progress;
+        JsonNode order = post(shop, "/orders", key, purchase(pool + " " + product, 2, progress));
+        refunds.add("/orders/" + order.get("order_number") + "/cancellations");
+      }
+    }
+    change(
+        sale + "-call-off",
+        "{'action':'set','name':'%s','closes_at':'2002-01-01T00:00:00Z'}".formatted(pool));
+    String label = ",'reason':'called off','once':'" + callOffLabel(pool) + "'}";
+    post(operator, refunds.get(0), sale + "-seat-off", "{'quantity':2,'restock':true" + label);
+    post(operator, refunds.get(1), sale + "-pass-off", "{'quantity':0,'amount':15.00" + label);
+    refunds.forEach(path -> expect(200, Request.get(operator, path + "?view=all")));
+  }
+
+  private static String callOffLabel(String pool) {
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(pool.getBytes(UTF_8));
+      return "call-off:" + HexFormat.of().formatHex(hash, 0, 16);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void addEvent(String pool) {
+    change(
+        pool,
+        """
+        {'action':'add-pool','name':'%1$s','quantity':20},
+        {'action':'add','name':'%1$s seat','price':20,'quantity':20,
+         'uses':[{'name':'%1$s','quantity':1}]},
+        {'action':'add','name':'%1$s pass','price':50,'quantity':20,
+         'uses':[{'name':'%1$s','quantity':1}]}
+        """
+            .formatted(pool));
   }
 
   private void change(String key, String changes) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.codec.Json;
 import toystore.tests.system.Transcript.Request;
 
@@ -48,34 +49,42 @@ class StoredDataTest {
         .run("certs", "init")
         .succeeded();
     if (ReleaseFiles.isRecording()) {
-      StoredDataRecorder.record("builtin", certificates());
-      StoredDataRecorder.record("ratis", certificates());
+      StoredDataRecorder.record("builtin", false, certificates());
+      StoredDataRecorder.record("ratis", false, certificates());
+      StoredDataRecorder.record("builtin", true, certificates());
     }
   }
 
   static List<Path> stores() throws IOException {
-    return ReleaseFiles.matching("sale-*.zip");
+    return ReleaseFiles.matching("sale-*-[0-9]*.zip");
   }
 
   static List<Path> backups() throws IOException {
-    return ReleaseFiles.matching("sale-builtin-*.zip");
+    return ReleaseFiles.matching("sale-*builtin-*.zip");
   }
 
   @ParameterizedTest
   @MethodSource("stores")
   @DisplayName("A killed store of a release has all its data and keys, and its sale continues")
   void killedStoreOpens(Path zip, @TempDir Path copy) throws IOException {
-    // H2 keeps the files that this JVM reads locked, so the check uses a copy.
-    ZipFiles.unpack(zip, copy);
-    assertStoppedReplicasLackTheSecondSale(copy);
     try (TestStore store = TestStore.prepare();
         Transcript transcript = new Transcript(store, certificates())) {
       ZipFiles.unpack(zip, store.directory());
+      // H2 keeps the files that this JVM reads locked, so the check uses a copy.
+      ZipFiles.unpack(zip, copy);
       RecordedStore.adoptPorts(store);
       Path cluster = store.data().resolve("cluster.json");
       Files.writeString(cluster, withNewCertificates(cluster));
 
-      List<Request> requests = open(store, transcript, StoredDataRecorder.AT_KILL);
+      if (RecordedStore.isForOneServer(store)) {
+        Path settings = store.directory().resolve(StoredDataRecorder.ONE_SERVER_SETTINGS);
+        Files.writeString(settings, withNewCertificates(settings));
+        store.toyctl().run("up", "--skip-cache", "--config=" + settings).succeeded();
+      } else {
+        assertStoppedReplicasLackTheSecondSale(copy);
+        store.toyctl().run("up", "--skip-cache").succeeded();
+      }
+      List<Request> requests = assertOpened(store, transcript, StoredDataRecorder.AT_KILL);
 
       Path released = backup(copy, StoredDataRecorder.BACKUP_AT_KILL);
       assertBackupBeginsWith(store, released);
@@ -89,13 +98,14 @@ class StoredDataTest {
           next += 2;
         }
       }
-      for (String sale : salesWithQueues(requests)) {
+      for (String sale : salesWith("drawn", requests)) {
         RecordedQueues queues = new RecordedQueues(transcript, requests, sale);
         queues.assertNextInLineHasItsTurn();
         queues.assertOpeningDraws(true);
       }
       assertHasTickets(transcript, requests, WRITTEN);
       assertHasTickets(transcript, requests, UNWRITTEN);
+      next += assertTasksEnd(store, transcript, requests, true);
       assertSells(store, transcript, requests, next);
       assertThat(RecordedStore.checkArchive(store)).isEqualTo(ARCHIVED_ORDERS);
       store.toyctl().run("archive", "create", "--keep=1").succeeded();
@@ -116,21 +126,31 @@ class StoredDataTest {
       Files.writeString(settings, withNewCertificates(released.resolve("settings.yaml")));
 
       store.toyctl().run("backup", "restore", "--config=" + settings).succeeded();
-      List<Request> requests = open(store, transcript, StoredDataRecorder.AFTER_RESTORE);
+      store.toyctl().run("up", "--skip-cache").succeeded();
+      List<Request> requests = assertOpened(store, transcript, StoredDataRecorder.AFTER_RESTORE);
 
       assertBackupBeginsWith(store, released);
       for (String state : List.of("reserved", "extended", "expired")) {
         JsonNode refused = confirm(transcript, withKey(requests, WRITTEN + "-" + state)).json();
         assertThat(refused.at("/error/reason").asText()).as("%s", refused).isEqualTo("expired");
       }
-      for (String sale : salesWithQueues(requests)) {
+      for (String sale : salesWith("drawn", requests)) {
         new RecordedQueues(transcript, requests, sale).assertOpeningDraws(false);
       }
       assertHasTickets(transcript, requests, WRITTEN);
+      assertTasksEnd(store, transcript, requests, false);
       assertSells(store, transcript, requests, manifest(released).at("/orders/count").asLong());
       String operator = requests.getLast().secret();
       FeedSums.assertReported(path -> transcript.send(Request.get(operator, path)));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @Tag("long")
+  @DisplayName("A killed store of the release without pools opens too")
+  void killedStoreWithoutPoolsOpens(String engine, @TempDir Path copy) throws IOException {
+    killedStoreOpens(ReleaseFiles.DIRECTORY.resolve("sale-" + engine + "-ad13d045.zip"), copy);
   }
 
   private static String withNewCertificates(Path file) throws IOException {
@@ -156,11 +176,14 @@ class StoredDataTest {
         .noneMatch(name -> name.startsWith(UNWRITTEN));
   }
 
-  /** Starts the store, and fails unless it answers as the release did. Returns the requests. */
-  private static List<Request> open(TestStore store, Transcript transcript, String answers)
+  /** Fails unless the started store answers as the release did. Returns the requests. */
+  private static List<Request> assertOpened(TestStore store, Transcript transcript, String answers)
       throws IOException {
-    store.toyctl().run("up", "--skip-cache").succeeded();
-    store.awaitHealthy();
+    RecordedStore.awaitHealthy(store);
+    if (RecordedStore.isForOneServer(store)) {
+      List<String> processes = store.status().at("/cluster/nodes").findValuesAsText("pid");
+      assertThat(processes).containsOnly(processes.getFirst());
+    }
     store.assertExact();
     return transcript.assertSameAnswers(store.directory().resolve(answers));
   }
@@ -180,10 +203,23 @@ class StoredDataTest {
     }
   }
 
-  /** Empty for a release without pools. */
-  private static List<String> salesWithQueues(List<Request> requests) {
+  /** Returns the number of new orders. */
+  private static int assertTasksEnd(
+      TestStore store, Transcript transcript, List<Request> requests, boolean keepsReservations) {
+    int orders = 0;
+    for (String sale : salesWith("call-off", requests)) {
+      RecordedTasks tasks = new RecordedTasks(transcript, requests, sale);
+      tasks.assertAdmissionsAndAmountsBind();
+      orders += tasks.assertExchangesEnd(keepsReservations);
+      tasks.assertCallOffEnds(store.toyctl());
+    }
+    return orders;
+  }
+
+  /** The sales that have used this key. Empty for a release that lacked the feature. */
+  private static List<String> salesWith(String key, List<Request> requests) {
     return Stream.of(WRITTEN, UNWRITTEN)
-        .filter(sale -> requests.stream().anyMatch(r -> (sale + "-drawn").equals(r.key())))
+        .filter(sale -> requests.stream().anyMatch(r -> (sale + "-" + key).equals(r.key())))
         .toList();
   }
 
@@ -218,7 +254,7 @@ class StoredDataTest {
                 made.get("number") + " " + made.get("units") + " " + made.get("amount").asDouble())
         .containsExactly("1 [4] 13.75", "2 [2,3] 27.5", "3 [] 10.0");
 
-    if (salesWithQueues(requests).contains(sale)) {
+    if (salesWith("drawn", requests).contains(sale)) {
       JsonNode family = transcript.data(withKey(requests, sale + "-family"));
       assertThat(
               transcript.data(
