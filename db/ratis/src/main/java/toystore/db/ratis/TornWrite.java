@@ -1,6 +1,9 @@
 package toystore.db.ratis;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.WireFormat;
 
 /**
  * Distinguishes a write that a crash interrupted from damage. Ratis does not record which entries
@@ -9,8 +12,8 @@ import java.nio.ByteBuffer;
  * byte. Everything else counts as damage of an acknowledged entry.
  */
 final class TornWrite {
-  /** The first byte of each entry's message. Looking for it spares most checksums. */
-  private static final byte TERM_TAG = 0x08;
+  private static final int TERM_TAG = 0x08;
+  private static final int INDEX_TAG = 0x10;
 
   private TornWrite() {}
 
@@ -28,45 +31,36 @@ final class TornWrite {
     EntryFrame entry = EntryFrame.at(bytes, start);
     return entry.end() > written
         && !entry.contradictsItsChecksum(bytes, written)
-        && !isIntactButForItsLength(bytes, start, written)
-        && !hasLaterEntry(bytes, start, written);
+        && (written <= start + EntryFrame.MAX_LENGTH_BYTES
+            || hasRightLength(bytes, entry, written));
   }
 
-  /** A damaged length can make an entry seem to reach beyond all later ones. */
-  private static boolean hasLaterEntry(ByteBuffer bytes, int start, int written) {
-    for (int offset = start + 1; offset < written; offset++) {
-      EntryFrame later = EntryFrame.at(bytes, offset);
-      if (later.message() >= 0
-          && later.message() < written
-          && bytes.get(later.message()) == TERM_TAG
-          && later.isIntact(bytes)) {
-        return true;
-      }
+  /**
+   * A damaged length can make an entry seem to reach beyond all later ones. But the message begins
+   * with the term, the index and the length of its rest, so the two lengths must agree. The rest is
+   * not examined, because a buyer's text can look like entries.
+   */
+  private static boolean hasRightLength(ByteBuffer bytes, EntryFrame entry, int written) {
+    if (entry.message() < 0) {
+      return false;
     }
-    return false;
-  }
-
-  /** If the length of an intact entry is damaged, the entry can look like an interrupted write. */
-  private static boolean isIntactButForItsLength(ByteBuffer bytes, int start, int written) {
-    // The checksum may end with zeros.
-    int lastEnd = Math.min(written + EntryFrame.CHECKSUM_BYTES, bytes.limit());
-    for (int end = written; end <= lastEnd; end++) {
-      for (int digits = 1; digits <= EntryFrame.MAX_LENGTH_BYTES; digits++) {
-        int length = end - EntryFrame.CHECKSUM_BYTES - digits - start;
-        if (length > 0 && withLength(bytes, start, end, length, digits)) {
-          return true;
+    int present = written - entry.message();
+    CodedInputStream fields = CodedInputStream.newInstance(bytes.slice(entry.message(), present));
+    try {
+      int tag = fields.readRawVarint32();
+      for (int expected : new int[] {TERM_TAG, INDEX_TAG}) {
+        // A field with the value 0 is absent.
+        if (tag == expected) {
+          fields.skipField(tag);
+          tag = fields.readRawVarint32();
         }
       }
+      return WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED
+          && fields.readRawVarint32() + fields.getTotalBytesRead()
+              == entry.end() - EntryFrame.CHECKSUM_BYTES - entry.message();
+    } catch (IOException _) {
+      // The write has ended within these fields, unless a number is malformed.
+      return fields.getTotalBytesRead() == present;
     }
-    return false;
-  }
-
-  private static boolean withLength(ByteBuffer bytes, int start, int end, int length, int digits) {
-    ByteBuffer repaired = ByteBuffer.allocate(end - start).put(0, bytes, start, end - start);
-    for (int i = 0; i < digits; i++) {
-      int more = i < digits - 1 ? 0x80 : 0;
-      repaired.put(i, (byte) (((length >> (7 * i)) & 0x7f) | more));
-    }
-    return new EntryFrame(0, digits, end - start).isIntact(repaired);
   }
 }

@@ -54,6 +54,12 @@ public record LogEntry(long term, long index, byte[] encoded, int commandStart) 
     return encode(SEGMENT_HEADER, term, index, new byte[0]);
   }
 
+  /** Like {@link #segmentHeader(long, long)}, with the secret of the segment's sync marks. */
+  public static LogEntry segmentHeader(long term, long index, long secret) {
+    return encode(
+        SEGMENT_HEADER, term, index, ByteBuffer.allocate(Long.BYTES).putLong(secret).array());
+  }
+
   /** Whether a record that begins with this byte is an entry. */
   public static boolean isKindOfEntry(byte kind) {
     return kind == ENTRY || kind == MEMBER_LIST;

@@ -25,6 +25,7 @@ public final class Segment {
   private final LogPosition base;
   private SegmentFile file;
   private final SegmentIndex index;
+  private final long secret;
   private boolean open;
 
   /** The index in the last sync mark. */
@@ -33,23 +34,26 @@ public final class Segment {
   /** Whether the file has the first format, to which no sync mark may be appended. */
   private boolean firstFormat;
 
-  private Segment(LogPosition base, SegmentFile file, SegmentIndex index, boolean open) {
+  private Segment(
+      LogPosition base, SegmentFile file, SegmentIndex index, long secret, boolean open) {
     this.base = base;
     this.file = file;
     this.index = index;
+    this.secret = secret;
     this.open = open;
     this.markedIndex = base.index();
   }
 
   /** Creates a segment without entries. After a crash, the file is either complete or absent. */
   static Segment create(Path directory, LogPosition base) throws IOException {
-    byte[] header = LogEntry.segmentHeader(base.term(), base.index()).encoded();
+    long secret = SyncMark.newSecret();
+    byte[] header = LogEntry.segmentHeader(base.term(), base.index(), secret).encoded();
     ByteBuffer bytes = ByteBuffer.allocate(SegmentReader.MAGIC.length + header.length);
     bytes.put(SegmentReader.MAGIC).put(header).flip();
     SegmentIndex index = new SegmentIndex(bytes.limit());
     SegmentFile file = SegmentFile.create(directory.resolve(TEMPORARY_NAME));
     file.reserve(0, index.end());
-    return new Segment(base, fill(file, base, bytes), index, true);
+    return new Segment(base, fill(file, base, bytes), index, secret, true);
   }
 
   /** Creates the file of an open segment. Replaces an existing file of this segment atomically. */
@@ -75,7 +79,8 @@ public final class Segment {
   public static Segment read(SegmentName name) throws IOException {
     SegmentReader content = SegmentReader.read(name);
     SegmentFile file = new SegmentFile(name.file(), content.length());
-    Segment segment = new Segment(content.base(), file, content.index(), name.open());
+    Segment segment =
+        new Segment(content.base(), file, content.index(), content.secret(), name.open());
     segment.firstFormat = content.isFirstFormat();
     return segment;
   }
@@ -114,7 +119,7 @@ public final class Segment {
     SegmentReader copy = content.copy();
     try {
       SegmentFile file = createFile(directory, copy.base(), copy.content());
-      return new Segment(copy.base(), file, copy.index(), true);
+      return new Segment(copy.base(), file, copy.index(), copy.secret(), true);
     } catch (IOException e) {
       throw new LogStorageException("the log in " + directory + " cannot be written", e);
     }
@@ -205,7 +210,7 @@ public final class Segment {
     file.reserve(index.end(), index.end() + (long) length);
     ByteBuffer bytes = ByteBuffer.allocate(length);
     if (markBytes > 0) {
-      SyncMark.write(bytes, syncedIndex);
+      SyncMark.write(bytes, syncedIndex, secret);
     }
     entries.forEach(entry -> bytes.put(entry.encoded()));
     file.write(bytes.flip(), index.end());

@@ -24,17 +24,21 @@ final class SegmentReader {
   private final ByteBuffer bytes;
   private final LogPosition base;
   private final int start;
+  private final long secret;
   private final SegmentIndex index;
 
   /**
    * @param base the position before the first entry to read
    * @param start the offset after the record at this position
+   * @param secret the secret of each {@link SyncMark}
    */
-  private SegmentReader(SegmentName name, ByteBuffer bytes, LogPosition base, int start) {
+  private SegmentReader(
+      SegmentName name, ByteBuffer bytes, LogPosition base, int start, long secret) {
     this.name = name;
     this.bytes = bytes;
     this.base = base;
     this.start = start;
+    this.secret = secret;
     this.index = new SegmentIndex(start);
   }
 
@@ -47,7 +51,9 @@ final class SegmentReader {
       throw new IOException("it has no header that matches the first entry " + name.firstIndex());
     }
     LogPosition base = new LogPosition(header.term(), header.index());
-    return new SegmentReader(name, bytes, base, header.end());
+    boolean hasSecret = header.end() - header.commandStart() > LogEntry.CHECKSUM_BYTES;
+    long secret = hasSecret ? bytes.getLong(header.commandStart()) : SyncMark.NO_SECRET;
+    return new SegmentReader(name, bytes, base, header.end(), secret);
   }
 
   private static boolean hasMagic(ByteBuffer bytes, byte[] magic) {
@@ -128,6 +134,9 @@ final class SegmentReader {
    * base. Otherwise the term of the entry before it is unknown, and the position of the first
    * intact entry becomes the base.
    *
+   * <p>The command in a damaged record can contain what looks like entries. So a row of entries
+   * counts only if it follows the header, has a sync mark, or reaches the end of the data.
+   *
    * @param previous the position of the last known entry before this segment, or null
    * @throws IOException if no intact entry follows the damage
    */
@@ -138,6 +147,16 @@ final class SegmentReader {
     int offset = 0;
     long firstIndex = name.firstIndex();
     LogPosition known = previous;
+    int headerEnd = -1;
+    long secret;
+    try {
+      SegmentReader header = afterHeader(name, bytes);
+      headerEnd = header.start;
+      secret = header.secret;
+    } catch (IOException _) {
+      // No mark has this secret.
+      secret = SyncMark.newSecret();
+    }
     while (true) {
       RecordExtent record = RecordExtent.firstEntry(bytes, offset, end, firstIndex);
       LogEntry.Header entry =
@@ -147,18 +166,33 @@ final class SegmentReader {
       }
       SegmentReader reader =
           known != null && entry.index() == known.index() + 1 && entry.term() >= known.term()
-              ? new SegmentReader(name, bytes, known, entry.start())
+              ? new SegmentReader(name, bytes, known, entry.start(), secret)
               : new SegmentReader(
-                  name, bytes, new LogPosition(entry.term(), entry.index()), entry.end());
-      try {
-        reader.readSyncedEntries();
-        reader.requireLastEntry();
-        return reader;
-      } catch (IOException e) {
-        offset = reader.index.end() + 1;
+                  name, bytes, new LogPosition(entry.term(), entry.index()), entry.end(), secret);
+      boolean isLast = reader.readsLastEntry();
+      int rowEnd = reader.index.end();
+      if (entry.start() == headerEnd
+          || rowEnd >= end
+          || SyncMark.isBetween(
+              bytes, entry.start() - SyncMark.BYTES, rowEnd, name.firstIndex(), secret)) {
+        if (isLast) {
+          return reader;
+        }
         firstIndex = reader.lastIndex() + 1;
         known = reader.last();
       }
+      offset = rowEnd + 1;
+    }
+  }
+
+  /** Reads entries, and returns false if damage follows them. */
+  private boolean readsLastEntry() {
+    try {
+      readSyncedEntries();
+      requireLastEntry();
+      return true;
+    } catch (IOException _) {
+      return false;
     }
   }
 
@@ -186,7 +220,7 @@ final class SegmentReader {
       readEntries();
     } catch (IOException e) {
       TornTail tail = new TornTail(bytes, index.end(), lastIndex() + 1);
-      if (!name.open() || !tail.wasNeverSynced(hasMagic(bytes, MAGIC))) {
+      if (!name.open() || !tail.wasNeverSynced(hasMagic(bytes, MAGIC), secret)) {
         throw e;
       }
       LOG.log(
@@ -242,6 +276,10 @@ final class SegmentReader {
     return index;
   }
 
+  long secret() {
+    return secret;
+  }
+
   /** Whether the file has the first format. */
   boolean isFirstFormat() {
     return hasMagic(bytes, FIRST_MAGIC);
@@ -257,7 +295,9 @@ final class SegmentReader {
    * a file of its own.
    */
   SegmentReader copy() throws IOException {
-    byte[] header = LogEntry.segmentHeader(base.term(), base.index()).encoded();
+    // A new secret voids the old marks, but the next mark covers their entries too.
+    long next = secret == SyncMark.NO_SECRET ? SyncMark.newSecret() : secret;
+    byte[] header = LogEntry.segmentHeader(base.term(), base.index(), next).encoded();
     ByteBuffer copy = ByteBuffer.allocate(MAGIC.length + header.length + index.end() - start);
     copy.put(MAGIC).put(header).put(bytes.slice(start, index.end() - start)).flip();
     return read(name.openSibling(base.index() + 1), copy);

@@ -1,6 +1,7 @@
 package toystore.db.raft.log;
 
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.zip.CRC32C;
 import toystore.db.raft.core.LogEntry;
 
@@ -11,6 +12,9 @@ import toystore.db.raft.core.LogEntry;
  *
  * <p>A mark has the same framing as an entry: a length, a body and a CRC-32C of both. The body is
  * the index, in eight bytes. The body of an entry is always longer.
+ *
+ * <p>After a lost sector, a reader must search for marks, and a buyer's text can look like one. So
+ * the index is stored XOR a random secret, which the header of the segment contains.
  */
 final class SyncMark {
   private static final int BODY_BYTES = Long.BYTES;
@@ -18,11 +22,19 @@ final class SyncMark {
   /** The size of a mark in the file. */
   static final int BYTES = 1 + BODY_BYTES + LogEntry.CHECKSUM_BYTES;
 
+  /** The secret of a segment that a release before 1.3.0 has created. */
+  static final long NO_SECRET = 0;
+
   private SyncMark() {}
 
-  static void write(ByteBuffer to, long syncedIndex) {
+  /** The secret is positive, because a record with a negative body is no mark. */
+  static long newSecret() {
+    return new SecureRandom().nextLong(1, Long.MAX_VALUE);
+  }
+
+  static void write(ByteBuffer to, long syncedIndex, long secret) {
     int start = to.position();
-    to.put((byte) BODY_BYTES).putLong(syncedIndex);
+    to.put((byte) BODY_BYTES).putLong(syncedIndex ^ secret);
     to.putInt(checksum(to, start));
   }
 
@@ -31,8 +43,20 @@ final class SyncMark {
     return length == BODY_BYTES;
   }
 
-  /** Returns the index in the mark at this offset, or -1 if no mark starts there. */
-  static long read(ByteBuffer from, int start) {
+  /** Whether a mark with this secret and at least this index starts between two offsets. */
+  static boolean isBetween(ByteBuffer bytes, int start, int end, long minIndex, long secret) {
+    for (int offset = Math.max(0, start); offset < end; offset++) {
+      long index = read(bytes, offset) ^ secret;
+      // No file has more entries than bytes. With a wrong secret, the index is far too high.
+      if (index >= minIndex && index <= minIndex + bytes.limit()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the body of the mark at this offset, or -1 if no mark starts there. */
+  private static long read(ByteBuffer from, int start) {
     return start + BYTES <= from.limit()
             && from.get(start) == BODY_BYTES
             && from.getInt(start + 1 + BODY_BYTES) == checksum(from, start)

@@ -42,22 +42,14 @@ final class TornTail {
    * Whether the missing entry was never synced.
    *
    * @param marks whether the segment contains sync marks
+   * @param secret the secret of these marks
    */
-  boolean wasNeverSynced(boolean marks) {
+  boolean wasNeverSynced(boolean marks, long secret) {
     boolean synced =
         marks
-            ? isCoveredByLaterMark()
+            ? SyncMark.isBetween(bytes, start, written, missingIndex, secret)
             : RecordExtent.firstEntry(bytes, start, written, missingIndex) != null;
     return !synced && isInterruptedWrite();
-  }
-
-  private boolean isCoveredByLaterMark() {
-    for (int offset = start; offset < written; offset++) {
-      if (SyncMark.read(bytes, offset) >= missingIndex) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private boolean isInterruptedWrite() {

@@ -59,7 +59,7 @@ class SegmentRecoveryTest {
 
   private static byte[] mark(long syncedIndex) {
     ByteBuffer mark = ByteBuffer.allocate(SyncMark.BYTES);
-    SyncMark.write(mark, syncedIndex);
+    SyncMark.write(mark, syncedIndex, SyncMark.NO_SECRET);
     return mark.array();
   }
 
