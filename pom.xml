@@ -44,8 +44,8 @@
     <jar.lists.libraries>false</jar.lists.libraries>
 
     <helidon.version>4.5.0</helidon.version>
-    <!-- 2.5.x only when TornCommitTest passes on it. -->
-    <h2.version>2.4.240</h2.version>
+    <!-- docs/internals/design/storage.md says what to check before you change this version. -->
+    <h2.version>2.5.252</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <!-- 2.21 has long-term support. -->
     <jackson.version>2.21.9</jackson.version>

@@ -22,12 +22,11 @@ import org.h2.engine.Constants;
  * this callback must halt the process. A restarted replica is correct, but a replica that continues
  * after a failed write may be wrong.
  *
- * <p>H2 2.4.240 syncs only for {@code CHECKPOINT SYNC} and when it shortens the file. Its lock does
- * not protect against a second opening in the same JVM. A statement during a shutdown fails as if
- * the file were damaged, so closing ignores the errors of readers.
+ * <p>H2 syncs only for {@code CHECKPOINT SYNC} and when it shortens the file. Its lock does not
+ * protect against a second opening in the same JVM. A statement during a shutdown fails as if the
+ * file were damaged, so closing ignores the errors of readers.
  *
- * <p>Closing is a checkpoint and {@code SHUTDOWN IMMEDIATELY}, so it is bounded, and every start
- * resembles one after a crash.
+ * <p>Closing is a checkpoint and {@code SHUTDOWN IMMEDIATELY}, so it is bounded.
  */
 public final class Database implements AutoCloseable {
   /** The suffix that H2 appends to the name of a database file. */

@@ -75,7 +75,7 @@ final class H2Channel extends FileBaseDefault {
   @Override
   public synchronized void force(boolean metadata) throws IOException {
     file.force(metadata);
-    unsynced.synced(H2Chunk.fileId(file));
+    unsynced.synced(H2Header.fileId(file));
   }
 
   @Override

@@ -20,9 +20,6 @@ final class H2Chunk {
   private static final int MAX_TEXT_BYTES = 1024;
   private static final Pattern VERSION =
       Pattern.compile("chunk:[^\n]*?,version:([0-9a-f]{1,15})[,\n ]");
-  private static final int FOOTER_BYTES = 128;
-  private static final Pattern BLOCKS = Pattern.compile("chunk:[^\n]*?,len:([0-9a-f]{1,8}),");
-  private static final Pattern CREATED = Pattern.compile("[^\n]*?created:([0-9a-f]{1,15})[,\n ]");
 
   private H2Chunk() {}
 
@@ -38,41 +35,10 @@ final class H2Chunk {
 
   /** The version of the chunk that begins at the position of the buffer, or -1 if none does. */
   static long version(ByteBuffer bytes) {
-    return bytes.hasRemaining() && bytes.get(bytes.position()) == 'c' ? number(VERSION, bytes) : -1;
-  }
-
-  /** The version of the last chunk in the file that has its header and its footer, or -1. */
-  static long lastVersion(UninterruptibleFile file) throws IOException {
-    for (long end = file.size() / BLOCK_BYTES; end > HEADER_BLOCKS; end--) {
-      ByteBuffer footer = read(file, end * BLOCK_BYTES - FOOTER_BYTES, FOOTER_BYTES);
-      long version = version(footer);
-      long first = end - number(BLOCKS, footer);
-      if (version >= 0
-          && first >= HEADER_BLOCKS
-          && version(read(file, first * BLOCK_BYTES, MAX_TEXT_BYTES)) == version) {
-        return version;
-      }
-    }
-    return -1;
-  }
-
-  private static long number(Pattern pattern, ByteBuffer bytes) {
     byte[] start = new byte[Math.min(MAX_TEXT_BYTES, bytes.remaining())];
     bytes.get(bytes.position(), start);
-    Matcher matcher = pattern.matcher(new String(start, US_ASCII));
+    Matcher matcher = VERSION.matcher(new String(start, US_ASCII));
     return matcher.lookingAt() ? Long.parseLong(matcher.group(1), 16) : -1;
-  }
-
-  /**
-   * A number that distinguishes an H2 file from a file that replaced it: the time at which H2
-   * created the file. It is -1 if both headers are unreadable.
-   */
-  static long fileId(UninterruptibleFile file) throws IOException {
-    long id = -1;
-    for (int block = 0; id < 0 && block < HEADER_BLOCKS; block++) {
-      id = number(CREATED, read(file, (long) block * BLOCK_BYTES, MAX_TEXT_BYTES));
-    }
-    return id;
   }
 
   /** Reads bytes, fewer if the file ends before. */

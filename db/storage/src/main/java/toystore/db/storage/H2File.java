@@ -8,8 +8,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
-import org.h2.mvstore.MVStore;
-import org.h2.mvstore.MVStoreException;
 import org.h2.store.fs.FilePath;
 import toystore.db.log.StoredFiles;
 import toystore.db.log.files.DurableFiles;
@@ -74,7 +72,7 @@ record H2File(Path path, String h2Path, int cacheKb) {
   WriterConnection openForWriting(Migrations migrations) throws SQLException, IOException {
     Path file = path.resolveSibling(path.getFileName() + SUFFIX);
     boolean isNew = !StoredFiles.exists(file) || Files.size(file) == 0;
-    H2FileRecovery.run(file, this::newestVersion);
+    H2FileRecovery.beforeOpening(file);
     // H2 already commits while it opens the file, before a WriterConnection can protect the state
     // of the last sync.
     Connection connection =
@@ -107,41 +105,14 @@ record H2File(Path path, String h2Path, int cacheKb) {
     }
   }
 
-  /**
-   * Deletes the list of unsynced writes after the file was synced and closed. Other programs may
-   * then change the file or replace it by a backup.
-   */
-  void deleteUnsyncedWrites() throws IOException {
-    Files.deleteIfExists(UnsyncedWrites.pathFor(path.resolveSibling(path.getFileName() + SUFFIX)));
+  /** Records that the file was synced and closed. */
+  void markAsClosed() throws IOException {
+    H2FileRecovery.afterClosing(path.resolveSibling(path.getFileName() + SUFFIX));
   }
 
   /** Opens a new connection to the file. */
   Connection connect() throws SQLException {
     return DriverManager.getConnection(url(), USER, PASSWORD);
-  }
-
-  /**
-   * Reads the version of the newest chunk in an existing file, without writing to the file. Checks
-   * that the file contains tables, because H2 itself would treat a file without a valid chunk as a
-   * new file and overwrite it.
-   */
-  private long newestVersion() throws IOException {
-    try (MVStore store = new MVStore.Builder().fileName(h2Path + SUFFIX).readOnly().open()) {
-      if (store.getMapNames().isEmpty()) {
-        throw new DamagedFileException(
-            "the file has " + store.getFileStore().size() + " bytes but contains no tables");
-      }
-      return store.getCurrentVersion();
-    } catch (MVStoreException | DamagedFileException e) {
-      throw e;
-    } catch (RuntimeException | AssertionError e) {
-      // H2 does not check every number that it reads from the file.
-      DamagedFileException damage = new DamagedFileException(name() + " cannot be read", e);
-      if (DamageClassifier.isDamageAtOpening(damage)) {
-        throw damage;
-      }
-      throw e;
-    }
   }
 
   /** Returns an exception whose message names the failed operation, the file and the cause. */

@@ -12,31 +12,33 @@ import toystore.db.log.files.UninterruptibleFile;
 /**
  * The header of an H2 file, which names the chunk from which H2 begins to read. The first two
  * blocks of the file contain one copy each.
- *
- * <p>If a power loss has removed the named chunk, H2 may open a state that is older than the last
- * sync, without an error. Therefore {@link H2FileRecovery} writes the header again.
  */
 final class H2Header {
   static final int BYTES = H2Chunk.HEADER_BLOCKS * H2Chunk.BLOCK_BYTES;
+
+  /**
+   * This entry says that the file was closed normally, and that the header names the last chunk.
+   */
+  static final String CLEAN = "clean";
+
   private static final String CHECKSUM = ",fletcher:";
 
   private H2Header() {}
 
   /**
-   * Writes a header that names a chunk. Does not sync the file.
+   * Returns both copies of a header with which H2 opens a chunk, and looks for no later one.
    *
    * @param position where the chunk begins in the file
    * @throws DamagedFileException if the file has no header, or if no chunk begins at this position
    */
-  static void write(UninterruptibleFile file, long position) throws IOException {
+  static ByteBuffer naming(UninterruptibleFile file, long position) throws IOException {
     HashMap<String, String> header = new HashMap<>(read(file));
     ByteBuffer chunk = H2Chunk.read(file, position, H2Chunk.BLOCK_BYTES);
     if (H2Chunk.version(chunk) < 0) {
       throw new DamagedFileException("no chunk begins at " + position);
     }
     Map<String, String> named = DataUtils.parseMap(line(chunk));
-    // This entry says that the file was closed normally, and that the header names the last chunk.
-    header.remove("clean");
+    header.put(CLEAN, "1");
     header.put("block", Long.toHexString(position / H2Chunk.BLOCK_BYTES));
     header.put("chunk", named.get("chunk"));
     header.put("version", named.get("version"));
@@ -45,35 +47,19 @@ final class H2Header {
     int checksum = DataUtils.getFletcher32(content, 0, content.length);
     text.append(CHECKSUM).append(Integer.toHexString(checksum)).append('\n');
     byte[] copy = text.toString().getBytes(ISO_8859_1);
-    file.write(
-        ByteBuffer.allocate(BYTES).put(copy).position(H2Chunk.BLOCK_BYTES).put(copy).rewind(), 0);
+    return ByteBuffer.allocate(BYTES).put(copy).position(H2Chunk.BLOCK_BYTES).put(copy).rewind();
   }
 
   /**
-   * Searches for a chunk as H2 does: begins at the chunk that the header names, and follows the
-   * chunks, each of which names the next one.
-   *
-   * @return the position of the chunk, or {@link H2Chunk.Place#UNKNOWN}
+   * A number that distinguishes an H2 file from a file that replaced it: the time at which H2
+   * created the file.
    */
-  static long find(UninterruptibleFile file, long version) throws IOException {
-    String block = read(file).get("block");
-    long last = -1;
-    while (block != null) {
-      long position = Long.parseLong(block, 16) * H2Chunk.BLOCK_BYTES;
-      ByteBuffer chunk = H2Chunk.read(file, position, H2Chunk.BLOCK_BYTES);
-      long found = H2Chunk.version(chunk);
-      if (found == version) {
-        return position;
-      }
-      // Otherwise damaged chunks could form a circle.
-      block = found > last && found < version ? DataUtils.parseMap(line(chunk)).get("next") : null;
-      last = found;
-    }
-    return H2Chunk.Place.UNKNOWN;
+  static long fileId(UninterruptibleFile file) throws IOException {
+    return DataUtils.readHexLong(read(file), "created", 0);
   }
 
   /** Reads the first copy with the right checksum. */
-  private static Map<String, String> read(UninterruptibleFile file) throws IOException {
+  static Map<String, String> read(UninterruptibleFile file) throws IOException {
     for (int block = 0; block < H2Chunk.HEADER_BLOCKS; block++) {
       ByteBuffer bytes =
           H2Chunk.read(file, (long) block * H2Chunk.BLOCK_BYTES, H2Chunk.BLOCK_BYTES);

@@ -45,11 +45,16 @@ final class UnsyncedWrites implements Closeable {
   /**
    * The content of the file.
    *
-   * @param fileId the {@linkplain H2Chunk#fileId id} of the H2 file, or 0 if it was never synced
+   * @param fileId the {@linkplain H2Header#fileId id} of the H2 file, or 0 if it was never synced
    * @param synced the newest chunk at the last sync
    * @param writes all writes since then, in order
    */
-  record Content(long generation, long fileId, H2Chunk.Place synced, List<Write> writes) {}
+  record Content(long generation, long fileId, H2Chunk.Place synced, List<Write> writes) {
+    /** Whether this list describes the file with this id, which may have replaced another one. */
+    boolean belongsTo(long id) {
+      return fileId == id || (fileId <= 0 && !writes.isEmpty());
+    }
+  }
 
   private final UninterruptibleFile file;
   private long generation;

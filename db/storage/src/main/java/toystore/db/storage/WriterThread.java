@@ -181,7 +181,7 @@ final class WriterThread {
       }
     }
     if (synced) {
-      file.deleteUnsyncedWrites();
+      file.markAsClosed();
     }
   }
 }

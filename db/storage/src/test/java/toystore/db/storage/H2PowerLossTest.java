@@ -2,6 +2,8 @@ package toystore.db.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -16,19 +18,17 @@ import org.junit.jupiter.api.Timeout;
 import toystore.tests.disk.SimulatedDisk;
 
 /**
- * Runs H2 on a disk in memory, which loses power at any write or sync. The system properties {@code
- * storage.power-losses} and {@code storage.seed} set the number of power losses and the seed.
+ * Runs H2 on a disk in memory, which loses power at any write or sync. Some rows imitate the
+ * headers of the files. The system properties {@code storage.power-losses} and {@code storage.seed}
+ * set the number of power losses and the seed.
  */
-@Timeout(600)
+@Timeout(1800)
 @Tag("slow")
 class H2PowerLossTest {
-  private static final int POWER_LOSSES = Integer.getInteger("storage.power-losses", 40);
+  private static final int POWER_LOSSES = Integer.getInteger("storage.power-losses", 80);
   private static final int TABLES = 3;
   private static final int ROWS = 300;
   private static final int MAX_STEPS = 12;
-
-  /** With this seed, H2 once found a commit that an earlier power loss had undone. */
-  private static final long UNDONE_COMMIT = 14516597074641L;
 
   private Random random = new Random();
   private final FatalErrorRecorder fatal = new FatalErrorRecorder();
@@ -50,17 +50,8 @@ class H2PowerLossTest {
   @Test
   @DisplayName(
       "Whenever the power fails, the file has a whole commit that is not older than the sync")
-  void fileSurvivesEachPowerLoss() throws SQLException {
-    losePower(Long.getLong("storage.seed", System.nanoTime()));
-  }
-
-  @Test
-  @DisplayName("H2 never continues with a commit that an earlier power loss has undone")
-  void undoneCommitsStayUndone() throws SQLException {
-    losePower(UNDONE_COMMIT);
-  }
-
-  private void losePower(long seed) throws SQLException {
+  void fileSurvivesEachPowerLoss() throws IOException {
+    long seed = Long.getLong("storage.seed", System.nanoTime());
     System.out.println("seed " + seed);
     random = new Random(seed);
     SimulatedDisk disk = new SimulatedDisk();
@@ -90,18 +81,19 @@ class H2PowerLossTest {
   }
 
   /** Opens the file, checks it, and changes it until the power fails. */
-  private void work(SimulatedDisk disk, String scheme) throws SQLException {
+  private void work(SimulatedDisk disk, String scheme) throws IOException {
     FilePath root = SimulatedH2Path.register(scheme, disk);
     H2File file = new H2File(disk.root().resolve("db"), scheme + ":/db", 1_024);
     WriterThread writer = WriterThread.open(file, TestSchemas.of(), new FirstFailure(fatal));
     try {
       long found = writer.submit(H2PowerLossTest::value).join();
-      assertThat(found).isBetween(synced, written);
+      assertThat(found).as(scheme).isBetween(synced, written);
+      assertThat(writer.submit(H2Imitations::changedRows).join()).as(scheme).isZero();
       // The start has synced what it found.
       synced = found;
       written = found;
       for (int step = 0; left == null && step < MAX_STEPS; step++) {
-        change(writer);
+        change(writer, disk);
       }
     } finally {
       writer.close();
@@ -109,12 +101,18 @@ class H2PowerLossTest {
     }
   }
 
-  private void change(WriterThread writer) {
-    switch (random.nextInt(8)) {
+  private void change(WriterThread writer, SimulatedDisk disk) throws IOException {
+    switch (random.nextInt(10)) {
       case 0 -> {
         writer.sync().join();
         synced = written;
+        if (left == null && random.nextInt(4) == 0) {
+          // A normal stop of release 1.2.0 leaves such a file: nothing names its newest commit.
+          left = new Left(disk.afterPowerLoss(random), synced, written);
+          Files.delete(left.disk().root().resolve("db.unsynced"));
+        }
       }
+      case 2, 3 -> writer.submit(connection -> H2Imitations.store(connection, random)).join();
       case 1 -> writer.submit(c -> WriterConnection.store(c).compact(90, 1 << 20)).join();
       default -> {
         long next = ++last;
@@ -131,6 +129,7 @@ class H2PowerLossTest {
       // H2 may then reuse the space of replaced data at once.
       statement.execute("SET RETENTION_TIME 0");
       statement.execute("CREATE TABLE IF NOT EXISTS latest(v BIGINT, changed INT)");
+      H2Imitations.createTable(connection);
       for (int table = 0; table < TABLES; table++) {
         statement.execute(
             "CREATE TABLE IF NOT EXISTS t"

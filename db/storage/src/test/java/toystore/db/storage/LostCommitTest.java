@@ -8,52 +8,185 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import org.h2.mvstore.DataUtils;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.db.log.files.DurableFiles;
+import toystore.db.log.files.UninterruptibleFile;
 import toystore.tests.disk.SimulatedDisk;
 
-/** Tests the list of unsynced commits. {@link H2PowerLossTest} tests power losses. */
+/** Tests which commit a file has after a crash. {@link H2PowerLossTest} tests power losses. */
 @Timeout(90)
 class LostCommitTest {
-  private static final int PAGE_BYTES = 4096;
+  private static final int BLOCK = H2Chunk.BLOCK_BYTES;
+  private static final int LIST_HEADER_BYTES = 44;
   private static final String FILE = "db.mv.db";
   private static final String LIST = "db.unsynced";
 
-  @TempDir private Path directory = Path.of("");
+  @TempDir private Path closed = Path.of("");
+  @TempDir private Path crashed = Path.of("");
   private final FatalErrorRecorder fatal = new FatalErrorRecorder();
+  private final Random random = new Random(1);
+
+  /** Makes three commits with imitations, of which the second is the last synced one. */
+  @BeforeEach
+  void writeFiles() throws IOException {
+    try (Database database = open(closed)) {
+      database.write(this::commit).join();
+      database.write(this::commit).join();
+      database.checkpoint().join();
+      database.write(this::commit).join();
+      Files.copy(closed.resolve(FILE), crashed.resolve(FILE));
+      Files.copy(closed.resolve(LIST), crashed.resolve(LIST));
+    }
+  }
 
   private Database open(Path home) {
-    return Database.open(home.resolve("db"), TestSchemas.of(), TestSchemas.SMALL, fatal);
+    return Database.open(home.resolve("db"), TestSchemas.ENTRIES, TestSchemas.SMALL, fatal);
   }
 
-  private static Void change(Connection connection) throws SQLException {
+  private int commit(Connection connection) throws SQLException {
+    H2Imitations.createTable(connection);
+    for (int row = 0; row < 6; row++) {
+      H2Imitations.store(connection, random);
+    }
     try (Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE t(id INT)");
-      return null;
+      return statement.executeUpdate("INSERT INTO entries SELECT COUNT(*), 0 FROM entries");
     }
   }
 
-  /** Otherwise the next start would remove what another program has written since. */
+  private long commitsIn(Path home) {
+    try (Database database = open(home)) {
+      return database.write(LostCommitTest::commits).join();
+    }
+  }
+
+  private static long commits(Connection connection) throws SQLException {
+    assertThat(H2Imitations.changedRows(connection)).isZero();
+    return Database.queryNumber(connection, "SELECT COUNT(*) FROM entries");
+  }
+
+  private UnsyncedWrites.Content list() throws IOException {
+    return Objects.requireNonNull(UnsyncedWrites.read(crashed.resolve(LIST)));
+  }
+
+  private int lastCommit() throws IOException {
+    return (int) list().writes().getLast().position();
+  }
+
+  private static void cut(Path file, int length) throws IOException {
+    Files.write(file, Arrays.copyOf(Files.readAllBytes(file), length));
+  }
+
+  private byte[] flipBit(long position) throws IOException {
+    byte[] content = Files.readAllBytes(crashed.resolve(FILE));
+    content[(int) position] ^= 1;
+    Files.write(crashed.resolve(FILE), content);
+    return content;
+  }
+
+  private static List<Path> copiesIn(Path home) throws IOException {
+    try (Stream<Path> files = Files.list(home)) {
+      return files.filter(file -> file.toString().contains(".overwritten-")).sorted().toList();
+    }
+  }
+
   @Test
-  @DisplayName("After a normal stop there is no list")
-  void normalStopDeletesTheList() {
-    try (Database database = open(directory)) {
-      database.write(LostCommitTest::change).join();
+  @DisplayName("After a normal stop there is no list, and another program can change the file")
+  void normalStopDeletesTheList() throws IOException, SQLException {
+    assertThat(closed.resolve(LIST)).doesNotExist();
+    assertThat(commitsIn(closed)).isEqualTo(3);
+    assertThat(copiesIn(closed)).isEmpty();
+
+    try (Connection other =
+        DriverManager.getConnection("jdbc:h2:" + closed + "/db;DB_CLOSE_DELAY=0", "sa", "")) {
+      commit(other);
     }
 
-    assertThat(directory.resolve(LIST)).doesNotExist();
+    assertThat(commitsIn(closed)).isEqualTo(4);
+  }
+
+  @ParameterizedTest(name = "with the list: {0}")
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A killed process loses no commit")
+  void killLosesNothing(boolean withList) throws IOException {
+    if (!withList) {
+      Files.delete(crashed.resolve(LIST));
+    }
+
+    assertThat(commitsIn(crashed)).isEqualTo(3);
+  }
+
+  @Test
+  @DisplayName("An append that ends after any block loses only its commit, also without the list")
+  void shortAppendLosesOnlyItself() throws IOException {
+    byte[] content = Files.readAllBytes(crashed.resolve(FILE));
+    byte[] list = Files.readAllBytes(crashed.resolve(LIST));
+    for (int end = lastCommit() + BLOCK; end < content.length; end += BLOCK) {
+      for (byte[] listed : List.of(list, new byte[0])) {
+        Files.write(crashed.resolve(FILE), Arrays.copyOf(content, end));
+        Files.write(crashed.resolve(LIST), listed);
+
+        assertThat(commitsIn(crashed)).as("cut at %d", end).isEqualTo(2);
+      }
+    }
+    assertThat(copiesIn(crashed)).hasSize(OverwrittenBytes.KEPT);
+  }
+
+  /** H2 would trust a length in the lost middle of such a commit, and run out of memory. */
+  @Test
+  @DisplayName("H2 never sees a commit whose record in the list is lost")
+  void unlistedCommitIsLeftOut() throws IOException {
+    cut(crashed.resolve(LIST), LIST_HEADER_BYTES);
+
+    assertThat(commitsIn(crashed)).isEqualTo(2);
+  }
+
+  @Test
+  @DisplayName("A recovery changes no whole chunk, and its copies give the file as it was")
+  void recoveryCanBeUndone() throws IOException {
+    int torn = lastCommit();
+    byte[] before = flipBit(torn + BLOCK);
+
+    H2FileRecovery.beforeOpening(crashed.resolve(FILE));
+
+    byte[] after = Files.readAllBytes(crashed.resolve(FILE));
+    assertThat(Arrays.copyOfRange(after, H2Header.BYTES, after.length))
+        .isEqualTo(Arrays.copyOfRange(before, H2Header.BYTES, torn));
+    ByteBuffer undone = ByteBuffer.allocate(before.length).put(after);
+    for (Path copy : copiesIn(crashed).reversed()) {
+      int position = Integer.parseInt(copy.toString().replaceFirst(".*-at-", ""));
+      undone.put(position, Files.readAllBytes(copy));
+    }
+    assertThat(undone.array()).isEqualTo(before);
+  }
+
+  @ParameterizedTest(name = "with the list: {0}")
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A damaged old chunk leaves the file unchanged, although an older commit is whole")
+  void damageDoesNotOpenAnOlderCommit(boolean withList) throws IOException {
+    byte[] damaged = flipBit(list().synced().position());
+    if (!withList) {
+      Files.delete(crashed.resolve(LIST));
+    }
+
+    assertThatThrownBy(() -> commitsIn(crashed)).isInstanceOf(DamagedFileException.class);
+
+    assertThat(crashed.resolve(FILE)).hasBinaryContent(damaged);
   }
 
   @Test
@@ -61,109 +194,53 @@ class LostCommitTest {
   void droppedCommitIsWrittenAgain() throws IOException {
     SimulatedDisk disk = new SimulatedDisk();
     Path file = disk.root().resolve(FILE);
-    H2FileRecovery.run(file, () -> 0L);
-    try (H2Channel channel = H2Channel.open(file)) {
-      channel.write(header("H:2,blockSize:1000,created:1f,format:3"), 0);
-      channel.write(chunk(1), 2 * PAGE_BYTES);
-      channel.force(true);
-      channel.write(chunk(2), 3 * PAGE_BYTES);
+    byte[] content = Files.readAllBytes(crashed.resolve(FILE));
+    int start = lastCommit();
+    DurableFiles.replace(file, Arrays.copyOf(content, start));
+    DurableFiles.replace(disk.root().resolve(LIST), Files.readAllBytes(crashed.resolve(LIST)));
+    try (UninterruptibleFile opened = UninterruptibleFile.open(file, StandardOpenOption.WRITE)) {
+      opened.write(ByteBuffer.wrap(content).position(start), start);
       disk.failSyncsAfter(0);
-      assertThatThrownBy(() -> channel.force(true)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> opened.force(true)).isInstanceOf(IOException.class);
       disk.endFailures();
     }
 
-    H2FileRecovery.run(file, () -> 2L);
+    H2FileRecovery.beforeOpening(file);
 
-    SimulatedDisk left = disk.afterPowerLoss(new Random(1));
-    ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(left.root().resolve(FILE)));
-    assertThat(content.slice(3 * PAGE_BYTES, PAGE_BYTES)).isEqualTo(chunk(2));
+    assertThat(Files.readAllBytes(disk.afterPowerLoss(random).root().resolve(FILE)))
+        .endsWith(Arrays.copyOfRange(content, start, content.length));
   }
 
   @Test
   @DisplayName("A damaged length in the list does not use up the memory")
   void damagedLengthIsNotAllocated() throws IOException {
-    SimulatedDisk disk = new SimulatedDisk();
-    Path file = disk.root().resolve(FILE);
-    H2FileRecovery.run(file, () -> 0L);
-    Files.write(file, header("H:2,blockSize:1000,created:1f,format:3").array());
-    ByteBuffer record = ByteBuffer.allocate(UnsyncedWrites.Write.BYTES);
-    record.putLong(2 * PAGE_BYTES).putInt(Integer.MAX_VALUE).putInt(0).putLong(1);
-    record.putInt(UnsyncedWrites.checksum(record.slice(0, record.position())));
-    Path list = disk.root().resolve(LIST);
-    Files.write(list, concat(Files.readAllBytes(list), record.array()));
-    assertThat(Objects.requireNonNull(UnsyncedWrites.read(list)).writes()).hasSize(1);
+    UnsyncedWrites.Write write = new UnsyncedWrites.Write(lastCommit(), Integer.MAX_VALUE, 0, 99);
+    UnsyncedWrites.reset(crashed.resolve(LIST), list().fileId(), list().synced());
+    append(write);
 
-    H2FileRecovery.run(file, () -> 0L);
-
-    assertThat(Objects.requireNonNull(UnsyncedWrites.read(list)).writes()).isEmpty();
+    assertThat(commitsIn(crashed)).isEqualTo(2);
   }
 
   /** A host can lose power directly before the store is updated. */
   @Test
-  @DisplayName("A torn commit is also removed if the list has the first format")
+  @DisplayName("A torn commit is also left out if the list has the first format")
   void listInFirstFormatIsUsed() throws IOException {
-    SimulatedDisk disk = new SimulatedDisk();
-    Path file = disk.root().resolve(FILE);
-    String start = "H:2,block:2,blockSize:1000,chunk:1,created:1f,format:3,version:1";
-    byte[] headers = concat(header(start).array(), header(start).array());
-    byte[] torn = concat(chunk(2).array(), new byte[PAGE_BYTES]);
-    Files.write(file, concat(headers, concat(chunk(1).array(), torn)));
-    ByteBuffer list = ByteBuffer.allocate(36 + UnsyncedWrites.Write.BYTES);
-    list.put("ToyWrts1".getBytes(US_ASCII)).putLong(0).putLong(0x1f).putLong(1);
-    list.putInt(UnsyncedWrites.checksum(list.slice(0, 32)));
-    int checksumOfWholeCommit = 1;
-    list.putLong(3 * PAGE_BYTES).putInt(2 * PAGE_BYTES).putInt(checksumOfWholeCommit).putLong(2);
-    list.putInt(UnsyncedWrites.checksum(list.slice(36, 24)));
-    Files.write(disk.root().resolve(LIST), list.array());
+    UnsyncedWrites.Content list = list();
+    flipBit(lastCommit() + BLOCK);
+    ByteBuffer header = ByteBuffer.allocate(36).put("ToyWrts1".getBytes(US_ASCII));
+    header.putLong(0).putLong(list.fileId()).putLong(list.synced().version());
+    header.putInt(UnsyncedWrites.checksum(header.slice(0, 32)));
+    Files.write(crashed.resolve(LIST), header.array());
+    append(list.writes().getLast());
 
-    H2FileRecovery.run(file, () -> 1L);
-
-    ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
-    assertThat(H2Chunk.version(content.position(3 * PAGE_BYTES))).isEqualTo(-1);
-    assertThat(UnsyncedWrites.read(disk.root().resolve(LIST)))
-        .isEqualTo(
-            new UnsyncedWrites.Content(0, 0x1f, new H2Chunk.Place(1, 2 * PAGE_BYTES), List.of()));
+    assertThat(commitsIn(crashed)).isEqualTo(2);
   }
 
-  /** H2 would trust a length in the lost middle of such a commit, and run out of memory. */
-  @ParameterizedTest(name = "{0}")
-  @DisplayName("H2 never sees a commit whose record in the list is lost")
-  @CsvSource({"as the next one, 2", "at the end of the file, 5"})
-  void unlistedCommitIsRemovedFirst(String where, int version) throws IOException {
-    Path file = new SimulatedDisk().root().resolve(FILE);
-    byte[] start = header("H:2,block:2,blockSize:1000,chunk:1,created:1f,version:1").array();
-    byte[] synced = block("chunk:1,len:1,version:1,next:3\n").array();
-    byte[] unlisted = chunk(version).array();
-    if (version > 2) {
-      String footer = "chunk:5,len:1,version:5,fletcher:0\n";
-      ByteBuffer.wrap(unlisted).put(PAGE_BYTES - 128, footer.getBytes(US_ASCII));
-    }
-    Files.write(file, concat(concat(start, start), concat(synced, unlisted)));
-    UnsyncedWrites.reset(file.resolveSibling(LIST), 0x1f, new H2Chunk.Place(1, 2 * PAGE_BYTES));
-
-    H2FileRecovery.run(
-        file,
-        () -> {
-          ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
-          assertThat(H2Chunk.version(content.position(3 * PAGE_BYTES))).as(where).isEqualTo(-1);
-          return 1L;
-        });
-  }
-
-  private static byte[] concat(byte[] first, byte[] second) {
-    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
-  }
-
-  private static ByteBuffer header(String text) {
-    int checksum = DataUtils.getFletcher32(text.getBytes(US_ASCII), 0, text.length());
-    return block(text + ",fletcher:" + Integer.toHexString(checksum) + "\n");
-  }
-
-  private static ByteBuffer chunk(int version) {
-    return block("chunk:" + version + ",block:" + (version + 1) + ",version:" + version + "\n");
-  }
-
-  private static ByteBuffer block(String text) {
-    return ByteBuffer.wrap(Arrays.copyOf(text.getBytes(US_ASCII), PAGE_BYTES));
+  private void append(UnsyncedWrites.Write write) throws IOException {
+    ByteBuffer record = ByteBuffer.allocate(UnsyncedWrites.Write.BYTES).putLong(write.position());
+    record.putInt(write.length()).putInt(write.checksum()).putLong(write.version());
+    record.putInt(UnsyncedWrites.checksum(record.slice(0, record.position())));
+    Files.write(crashed.resolve(LIST), record.array(), StandardOpenOption.APPEND);
+    assertThat(list().writes()).containsExactly(write);
   }
 }

@@ -21,13 +21,14 @@ import toystore.protocol.message.RehearsalCue;
 /** Deletes the files that a store has created in its data directory, and no others. */
 public final class DataWipe {
   /**
-   * Matches the files of a node: the database, the list of its unsynced writes, records of its
-   * damage and of its opening, the Raft log, incomplete and quarantined copies of these files, the
-   * file {@code owner}, and what a crash has left of a rehearsal.
+   * Matches the files of a node: the database, the list of its unsynced writes, what recoveries
+   * have overwritten, records of its damage and of its opening, the Raft log, incomplete and
+   * quarantined copies of these files, the file {@code owner}, and what a crash has left of a
+   * rehearsal.
    */
   private static final Pattern MADE_BY_NODES =
       Pattern.compile(
-          "(orders|catalog)\\.((mv|trace)\\.db|unsynced|damaged|opening).*|raft(\\.converted|\\.previous|\\.trial)?(\\.new|\\.quarantine-.*)?|owner(\\.old\\d*)?|"
+          "(orders|catalog)\\.((mv|trace)\\.db|unsynced|overwritten|damaged|opening).*|raft(\\.converted|\\.previous|\\.trial)?(\\.new|\\.quarantine-.*)?|owner(\\.old\\d*)?|"
               + RehearsalCue.DIRECTORY);
 
   private static final Pattern MADE_BY_MONITORING =

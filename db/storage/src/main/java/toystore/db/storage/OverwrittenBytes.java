@@ -1,0 +1,71 @@
+package toystore.db.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import toystore.db.log.StoredFiles;
+import toystore.db.log.files.DurableFiles;
+import toystore.db.log.files.UninterruptibleFile;
+
+/**
+ * Copies of the bytes that recoveries have overwritten or cut off in an H2 file. The file {@code
+ * NAME.overwritten-N-at-P} is copy number N, and its bytes began at position P. The newest 16
+ * copies stay.
+ */
+final class OverwrittenBytes {
+  static final int KEPT = 16;
+  private static final int PIECE_BYTES = 1 << 20;
+
+  private final Path directory;
+  private final String prefix;
+  private final UninterruptibleFile file;
+
+  OverwrittenBytes(Path path, UninterruptibleFile file) {
+    this.directory = Objects.requireNonNull(path.toAbsolutePath().getParent());
+    this.prefix = String.valueOf(path.getFileName()).replace(H2File.SUFFIX, "") + ".overwritten-";
+    this.file = file;
+  }
+
+  /** Durably copies the bytes between two positions, as far as the file has them. */
+  void keep(long from, long to) throws IOException {
+    long end = Math.min(to, file.size());
+    if (from >= end) {
+      return;
+    }
+    TreeMap<Long, Path> copies = copies();
+    long number = copies.isEmpty() ? 1 : copies.lastKey() + 1;
+    Path path = directory.resolve(prefix + number + "-at-" + from);
+    try (UninterruptibleFile copy =
+        UninterruptibleFile.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      for (long at = from; at < end; at += PIECE_BYTES) {
+        copy.write(H2Chunk.read(file, at, (int) Math.min(PIECE_BYTES, end - at)), at - from);
+      }
+      copy.force(true);
+    } catch (IOException e) {
+      // Otherwise each attempt on a full disk would take the space that was freed for it.
+      Files.deleteIfExists(path);
+      throw e;
+    }
+    for (Path old : copies.headMap(number - KEPT, true).values()) {
+      Files.delete(old);
+    }
+    DurableFiles.syncDirectory(directory);
+  }
+
+  private TreeMap<Long, Path> copies() {
+    Pattern names = Pattern.compile(Pattern.quote(prefix) + "(\\d{1,18})-at-\\d+");
+    TreeMap<Long, Path> copies = new TreeMap<>();
+    for (Path path : StoredFiles.list(directory)) {
+      Matcher name = names.matcher(String.valueOf(path.getFileName()));
+      if (name.matches()) {
+        copies.put(Long.parseLong(name.group(1)), path);
+      }
+    }
+    return copies;
+  }
+}
