@@ -56,7 +56,7 @@ class TornWriteTest {
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("seed " + seed);
     Random random = new Random(seed);
-    long term = 1 + random.nextInt(1 << random.nextInt(16));
+    long term = 1L + random.nextInt(1 << random.nextInt(16));
     long index = random.nextInt(1 << random.nextInt(30));
     ByteArrayOutputStream command = new ByteArrayOutputStream();
     for (int later = 1; command.size() < 2_000; later++) {

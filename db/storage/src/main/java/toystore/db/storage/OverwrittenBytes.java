@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -37,7 +38,7 @@ final class OverwrittenBytes {
     if (from >= end) {
       return;
     }
-    TreeMap<Long, Path> copies = copies();
+    NavigableMap<Long, Path> copies = copies();
     long number = copies.isEmpty() ? 1 : copies.lastKey() + 1;
     Path path = directory.resolve(prefix + number + "-at-" + from);
     try (UninterruptibleFile copy =
@@ -57,9 +58,9 @@ final class OverwrittenBytes {
     DurableFiles.syncDirectory(directory);
   }
 
-  private TreeMap<Long, Path> copies() {
+  private NavigableMap<Long, Path> copies() {
     Pattern names = Pattern.compile(Pattern.quote(prefix) + "(\\d{1,18})-at-\\d+");
-    TreeMap<Long, Path> copies = new TreeMap<>();
+    NavigableMap<Long, Path> copies = new TreeMap<>();
     for (Path path : StoredFiles.list(directory)) {
       Matcher name = names.matcher(String.valueOf(path.getFileName()));
       if (name.matches()) {
