@@ -23,6 +23,7 @@ class ReleasedSurfaceTest {
       doctor
       config show
       config init TEMP/hosts.yaml --hosts=127.0.0.1,127.0.0.2,127.0.0.3
+      config init TEMP/store.yaml --one-server
       config validate TEMP/tls.yaml
       simulate --seed=1 --steps=20 --report=TEMP/simulation.html
       service install --user=root --directory=TEMP
@@ -44,7 +45,10 @@ class ReleasedSurfaceTest {
       token revoke shop --config=TEMP/tls.yaml
       """;
 
-  /** Commands that leave a healthy store with orders. ID stands for the newest checkout. */
+  /**
+   * Commands that leave a healthy store with orders. ID stands for the newest checkout, and CODE
+   * for the newest code of a ticket.
+   */
   private static final String OPENING =
       """
       up
@@ -103,6 +107,24 @@ class ReleasedSurfaceTest {
       product export --with-reserved
       feed --full
       report --by=product --zone=Europe/Berlin
+      pool add Gala --quantity=9
+      product add Stalls --price=20 --quantity=9 --uses=Gala
+      checkout create Stalls 3 --customer=eve
+      checkout confirm ID
+      ticket list --checkout=ID
+      ticket replace 4 1
+      ticket admit CODE --at=Gala
+      ticket admit CODE --at=Gala --key=copy
+      ticket get CODE
+      ticket count --at=Gala
+      ticket admit CODE --at=Gala --undo
+      ticket list 4
+      order cancel 4 0 --amount=2.50
+      pool call-off Gala --refund=Stalls=5 --dry-run
+      pool call-off Gala --cancel-others --yes
+      order get 4 --cancellations
+      feed --all
+      rehearse --stop
       member list
       verify
       events
@@ -159,6 +181,7 @@ class ReleasedSurfaceTest {
       member add, member remove: toyctl.cli.membership.MemberCommand$Members
       member add on another host: toyctl.cli.membership.MemberCommand$RemoteReplica
       pool draw: toyctl.cluster.verify.DrawCheck$Report
+      rehearse, for each front end: protocol.message.RehearsalState
       status: toyctl.cluster.status.StatusReport
       up: toyctl.cli.run.UpCommand$Up
       verify: toyctl.cluster.verify.VerifyReport
@@ -243,16 +266,21 @@ class ReleasedSurfaceTest {
   private static Set<String> run(TestStore store, String commands) throws IOException {
     Set<String> facts = new TreeSet<>();
     String checkout = "";
+    String code = "";
     for (String command : commands.lines().toList()) {
       ToyctlProcess.Outcome outcome =
           store
               .toyctl()
               .run(
-                  Stream.of((command.replace("ID", checkout) + " -o json").split(" "))
+                  Stream.of(
+                          (command.replace("ID", checkout).replace("CODE", code) + " -o json")
+                              .split(" "))
                       .map(word -> word.replace("TEMP", store.directory().toString()))
                       .toArray(String[]::new));
       if (command.startsWith("checkout create") && outcome.exitCode() == 0) {
         checkout = outcome.json().required("id").asText();
+      } else if (command.startsWith("ticket replace")) {
+        code = outcome.succeeded().json().required("code").asText();
       }
       // The exit code of doctor depends on the machine.
       if (!command.equals("doctor")) {
