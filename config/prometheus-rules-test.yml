@@ -486,3 +486,85 @@ tests:
             exp_annotations:
               help: "Run toyctl status: the units return when the order leader reaches a catalog leader"
               summary: "The units of an expired checkout are not back after 50s"
+  - name: BackupTooOld does not fire if one host has a new backup
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_age_seconds{node="order-1"}'
+        values: 'Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf'
+      - series: 'toystore_backup_age_seconds{node="order-2"}'
+        values: '90000+60x11'
+      - series: 'process_uptime_seconds{job="toystore", node="order-1"}'
+        values: '900000x11'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: BackupTooOld
+        exp_alerts: []
+  - name: BackupTooOld does not fire in a new store
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_age_seconds{node="order-1"}'
+        values: 'Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf'
+      - series: 'process_uptime_seconds{job="toystore", node="order-1"}'
+        values: '0+60x11'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: BackupTooOld
+        exp_alerts: []
+  - name: BackupTooOld fires also just after a start
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_age_seconds{node="order-1"}'
+        values: 'Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf'
+      - series: 'toystore_backup_age_seconds{node="order-2"}'
+        values: '94000+60x11'
+      - series: 'process_uptime_seconds{job="toystore", node="order-1"}'
+        values: '0+60x11'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: BackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              help: "toyctl status shows the last good backup, and why a later one has failed"
+              summary: "No good backup of the last 26 hours is known"
+  - name: BackupTooOld fires if no host knows of backups
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_age_seconds{node="order-1"}'
+        values: 'Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf Inf'
+      - series: 'process_uptime_seconds{job="toystore", node="order-1"}'
+        values: '900000x11'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: BackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              help: "toyctl status shows the last good backup, and why a later one has failed"
+              summary: "No good backup of the last 26 hours is known"
+  - name: BackupCheckFailed ends with a good check
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_check_failed{node="order-1"}'
+        values: '0x11'
+      - series: 'toystore_backup_check_failed{node="order-2"}'
+        values: '1x5 0x5'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: BackupCheckFailed
+        exp_alerts: []
+  - name: BackupCheckFailed fires
+    interval: 1m
+    input_series:
+      - series: 'toystore_backup_check_failed{node="order-1"}'
+        values: '0x11'
+      - series: 'toystore_backup_check_failed{node="order-2"}'
+        values: '0x5 1x5'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: BackupCheckFailed
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              help: "toyctl status says why. Make a new backup, and run toyctl backup check"
+              summary: "The last test of a restore has failed"

@@ -159,3 +159,22 @@ groups:
         annotations:
           summary: "The units of an expired checkout are not back after {{ $value | humanizeDuration }}"
           help: "Run toyctl status: the units return when the order leader reaches a catalog leader"
+
+      # The age is infinite if no host knows of backups. A new store then has 26 hours for its first.
+      - alert: BackupTooOld
+        expr: >-
+          min(toystore_backup_age_seconds) > 26 * 3600
+          and (min(toystore_backup_age_seconds) < +Inf
+          or max(process_uptime_seconds{job="toystore"}) > 26 * 3600)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "No good backup of the last 26 hours is known"
+          help: "toyctl status shows the last good backup, and why a later one has failed"
+
+      - alert: BackupCheckFailed
+        expr: max(toystore_backup_check_failed) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The last test of a restore has failed"
+          help: "toyctl status says why. Make a new backup, and run toyctl backup check"

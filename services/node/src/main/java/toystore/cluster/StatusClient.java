@@ -127,6 +127,11 @@ public final class StatusClient {
     return get(config.observeUrl(node), RehearsalState.PATH, RehearsalState.class, limit);
   }
 
+  /** Asks an order replica about backups. Empty in the same cases as {@link #settings}. */
+  public Optional<BackupState> backups(Node node, Duration limit) {
+    return get(config.observeUrl(node), BackupState.PATH, BackupState.class, limit);
+  }
+
   private static <T> Optional<T> get(String url, String path, Class<T> type, Duration limit) {
     try {
       NodeReply answer = overNewConnection(url, path, limit);

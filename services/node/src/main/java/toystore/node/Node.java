@@ -351,6 +351,9 @@ public final class Node {
     } else if (understudy != null) {
       understudy.addTo(routes);
     }
+    if (self.role() == Role.ORDER && endCopy == null) {
+      new BackupMonitor(arguments.data()).addTo(routes, metrics);
+    }
     // A copy notes its requests too, because the compilers must see the same code.
     routes.noteIn(
         understudy == null

@@ -5,225 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import toystore.client.ApiHttpClient;
 import toystore.cluster.NodeSettings;
 import toystore.config.StoreConfig;
-import toystore.config.Topology;
-import toystore.protocol.api.ApiPaths;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.backup.ChangesFile;
-import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.backup.ProductChangeLine;
-import toystore.protocol.message.ArchivedOrders;
-import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.NodeDetails;
-import toystore.protocol.message.NodeStatus;
 import toystore.protocol.message.ProductChanges;
 import toystore.protocol.message.Stock;
 import toystore.toyctl.cli.FakeServer.Reply;
-import toystore.toyctl.cli.FakeServer.Request;
-import toystore.toyctl.clock.TestClock;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
-import toystore.toyctl.cluster.backup.BackupCreator;
-import toystore.toyctl.cluster.backup.BackupDirectory;
-import toystore.toyctl.cluster.nodes.NodeClient;
 
-/** Creates backups of fake replicas. Each file of these backups has at most five orders. */
-@ExtendWith(TestClock.class)
-class BackupCreatorTest {
-  private static final int ORDERS_PER_FILE = 5;
-  private static final int PAGE = 3;
-  private static final long STOCKED = 100;
-
-  @TempDir private Path directory = Path.of("");
-  private CliHarness cli = new CliHarness(directory, 1);
-  private final Map<String, FakeServer> servers = new HashMap<>();
-
-  /** The orders of all replicas. The fence comes after the first {@link #fence} orders. */
-  private final List<LoggedOrder> orders = new ArrayList<>();
-
-  private int fence;
-
-  /** The number of orders that the replicas have dropped. */
-  private int archived;
-
-  /** The numbers after which pages were requested. */
-  private final ConcurrentLinkedQueue<Long> requested = new ConcurrentLinkedQueue<>();
-
-  /** A replica that answers no request for orders. */
-  private String broken = "none";
-
-  private NodeDetails.@Nullable Storage storage;
-
-  @BeforeEach
-  void openStore() throws IOException {
-    cli = CliHarness.onFreePorts(directory);
-    for (Topology.Node node : cli.config().nodes()) {
-      servers.put(
-          node.name(),
-          new FakeServer(cli.config().httpPort(node), request -> answer(node.name(), request)));
-    }
-  }
-
-  @AfterEach
-  void closeStore() {
-    servers.values().forEach(FakeServer::close);
-  }
-
-  private synchronized Reply answer(String node, Request request) {
-    return switch (request.path()) {
-      case ApiPaths.STATUS -> Reply.ok(status(node));
-      case ApiPaths.FENCE ->
-          node.equals("order-3")
-              ? Reply.ok(new LoggedOrder.Fence(30, fence))
-              : Reply.problem(421, "this replica does not lead");
-      case ApiPaths.LOG -> node.equals(broken) ? Reply.problem(500, "broken") : page(request);
-      case ApiPaths.ARCHIVE ->
-          Reply.ok(
-              archived == 0
-                  ? ArchivedOrders.NONE
-                  : new ArchivedOrders(archived, orders.get(archived - 1).hash(), 0, Map.of()));
-      case ApiPaths.STOCK -> {
-        long sold = orders.size();
-        // One piece is held for a purchase that has not become an order.
-        yield Reply.ok(
-            new Stock.Report(
-                12, List.of(new Stock("Tux", 1599, STOCKED, STOCKED - sold - 1, 1, sold, 9))));
-      }
-      // The second change came after the catalog had reported its stock.
-      case ApiPaths.PRODUCT_CHANGES ->
-          Reply.data(
-              Stream.of(change(0, 9), change(1, 10))
-                  .skip(request.parameter("after", -1) + 1)
-                  .toList());
-      default -> Reply.problem(404, "no such path");
-    };
-  }
-
-  private static Map<String, Object> change(long number, long version) {
-    return Map.of(
-        "number",
-        number,
-        "time_ms",
-        7,
-        "user",
-        "ada",
-        "action",
-        "price",
-        "name",
-        "Tux",
-        "price",
-        new BigDecimal("15.99"),
-        "version",
-        version);
-  }
-
-  private Reply page(Request request) {
-    long after = request.parameter("after", -1);
-    requested.add(after);
-    if (after + 1 < archived) {
-      return Reply.problem(410, "archived");
-    }
-    long limit = Math.min(PAGE, request.parameter("limit", PAGE));
-    return Reply.ok(
-        new LoggedOrder.Page(
-            30, orders.stream().filter(o -> o.number() > after).limit(limit).toList()));
-  }
-
-  private NodeStatus status(String node) {
-    return plainStatus(node)
-        .withDetails(new NodeDetails(null, null, null, null, storage, null, null, null));
-  }
-
-  private NodeStatus plainStatus(String node) {
-    return new NodeStatus(
-        node,
-        node.equals("order-3") ? "leader" : "follower",
-        "ready",
-        cli.config().cluster(),
-        "order-3",
-        1L,
-        30L,
-        30L,
-        (long) orders.size(),
-        "hash",
-        null,
-        null,
-        1,
-        1.0,
-        1);
-  }
-
-  /** Places orders, which have other hashes than those of another history. */
-  private synchronized void place(int count, String history) {
-    for (int i = 0; i < count; i++) {
-      int number = orders.size();
-      orders.add(
-          new LoggedOrder(
-              number,
-              new UUID(1, number),
-              new UUID(2, number),
-              "Tux",
-              1,
-              1599,
-              1,
-              1,
-              1,
-              history + number));
-    }
-  }
-
-  private BackupFiles create() throws IOException, InterruptedException {
-    return create("backups");
-  }
-
-  private BackupFiles create(String name) throws IOException, InterruptedException {
-    requested.clear();
-    try (ApiHttpClient http = new ApiHttpClient()) {
-      return new BackupCreator(
-              cli.config(),
-              new NodeClient(http, cli.config()),
-              Duration.ofSeconds(60),
-              ORDERS_PER_FILE,
-              progress -> {})
-          .create(
-              new BackupDirectory(directory.resolve(name), warning -> {}),
-              new BackupDirectory(directory.resolve("archive"), warning -> {}));
-    }
-  }
-
-  private static List<LoggedOrder> read(BackupFiles backup) throws IOException {
-    List<LoggedOrder> read = new ArrayList<>();
-    try (OrderFileReader rows = backup.orders()) {
-      for (LoggedOrder row = rows.next(); row != null; row = rows.next()) {
-        read.add(row);
-      }
-    }
-    return read;
-  }
-
+/** What a backup contains, and where it takes it from. */
+class BackupCreatorTest extends FakeBackupSource {
   @Test
   @DisplayName("Only its owner can read a backup, or a file that is copied out of it")
   void onlyTheOwnerReads() throws IOException, InterruptedException {
@@ -266,35 +70,10 @@ class BackupCreatorTest {
                 9));
     BackupManifest.Orders described = backup.manifest().orders();
     assertThat(described.count()).isEqualTo(11);
-    assertThat(described.hash()).isEqualTo("a10");
+    assertThat(described.hash()).isEqualTo(orders.get(10).hash());
     assertThat(described.files())
         .extracting(BackupManifest.OrderFile::count)
         .containsExactly(5L, 5L, 1L);
-  }
-
-  @Test
-  @DisplayName("Old backups are deleted, unless they are renamed or have orders of their own")
-  void oldBackupsAreDeleted() throws IOException, InterruptedException {
-    place(2, "before a restore");
-    fence = 2;
-    Files.move(create().directory(), directory.resolve("backups/20200101-000000-000"));
-    orders.clear();
-    place(3, "a");
-    for (String name : List.of("20200102-000000-000", "20200104-000000-000", "1-before-upgrade")) {
-      Files.move(create().directory(), directory.resolve("backups").resolve(name));
-    }
-    fence = 3;
-    BackupFiles newest = create();
-    BackupDirectory backups = new BackupDirectory(directory.resolve("backups"), warning -> {});
-
-    assertThat(backups.deleteBefore(Instant.parse("2020-01-03T00:00:00Z"), newest))
-        .containsExactly("20200102-000000-000");
-    assertThat(backups.deleteBefore(Instant.now().plusSeconds(60), newest))
-        .containsExactly("20200104-000000-000");
-    assertThat(backups.path().toFile().list())
-        .containsExactlyInAnyOrder(
-            ".lock", "20200101-000000-000", "1-before-upgrade", BackupDirectory.name(newest));
-    assertThat(read(newest)).isEqualTo(orders);
   }
 
   @Test
@@ -333,10 +112,12 @@ class BackupCreatorTest {
     // The request after order 10 compares the last order of the first backup with the store.
     assertThat(requested).contains(9L, 10L).allMatch(after -> after >= 9);
     Path file = Path.of(first.manifest().orders().files().getFirst().name());
-    assertThat(Files.isSameFile(first.directory().resolve(file), second.directory().resolve(file)))
+    assertThat(
+            Files.isSameFile(first.directory().resolve(file), create().directory().resolve(file)))
         .isTrue();
 
     // A damaged file is copied again.
+    Files.write(first.directory().resolve(file), new byte[] {1});
     Files.write(second.directory().resolve(file), new byte[] {1});
     BackupFiles third = create();
     assertThat(read(third)).isEqualTo(orders);
@@ -442,7 +223,8 @@ class BackupCreatorTest {
     place(5, "a");
     String backups = directory.resolve("backups").toString();
 
-    assertThat(cli.run("archive", "check", "--archive", backups).err()).contains("0-own");
+    assertThat(cli.run("archive", "check", "--archive", backups, "-o", "json").out())
+        .contains("0-own");
     assertThat(cli.run("backup", "restore", "--catalog", "--dir", backups).out())
         .contains("products from 0-own");
   }

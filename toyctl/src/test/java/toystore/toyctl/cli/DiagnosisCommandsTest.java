@@ -233,7 +233,8 @@ class DiagnosisCommandsTest {
             "time zones",
             "clocks",
             "settings",
-            "start-up caches");
+            "start-up caches",
+            "backups");
     assertThat(result.json().get(9).get("details").asText()).contains("none fit", "toyctl train");
     assertThat(result.json().get(6).get("details").asText())
         .containsPattern("version 20\\d\\d[a-z]");

@@ -76,11 +76,18 @@ public final class BackupFiles {
     return new OrderFileReader(directory, manifest.orders().files());
   }
 
-  /** Opens the files whose first order has at least this number. */
-  public OrderFileReader ordersFrom(long first) {
+  /** Opens one file with orders. */
+  public OrderFileReader ordersIn(BackupManifest.OrderFile file) {
+    return new OrderFileReader(directory, List.of(file));
+  }
+
+  /** Opens the file that has the order with this number, and all later files. */
+  public OrderFileReader ordersFrom(long number) {
     return new OrderFileReader(
         directory,
-        manifest.orders().files().stream().filter(file -> file.first() >= first).toList());
+        manifest.orders().files().stream()
+            .filter(file -> file.first() + file.count() > number)
+            .toList());
   }
 
   /**

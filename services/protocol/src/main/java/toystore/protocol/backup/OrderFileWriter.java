@@ -39,8 +39,13 @@ public final class OrderFileWriter implements Closeable {
     this.first = first;
     this.file = new FileOutputStream(directory.resolve(name).toFile());
     this.hashed = new DigestOutputStream(file, BackupFiles.sha256());
-    this.compressed = new FastGzip(hashed);
-    this.rows = BackupCsv.ORDERS.write(compressed);
+    try {
+      this.compressed = new FastGzip(hashed);
+      this.rows = BackupCsv.ORDERS.write(compressed);
+    } catch (IOException e) {
+      file.close();
+      throw e;
+    }
   }
 
   /** The name ends with twelve digits, so that the names of the files have the order of numbers. */
@@ -71,6 +76,9 @@ public final class OrderFileWriter implements Closeable {
 
   @Override
   public void close() throws IOException {
-    rows.close();
+    // On a full disk, a file that stayed open would keep its space after it is deleted.
+    try (file) {
+      rows.close();
+    }
   }
 }

@@ -10,6 +10,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -55,6 +59,56 @@ class BackupCsvTest {
             "number,name\n1,\n",
             "number,name\n,Tux\n")) {
       assertThatThrownBy(() -> read(text)).as(text).isInstanceOf(IOException.class);
+    }
+  }
+
+  record Texts(String first, String last) {}
+
+  @Test
+  @DisplayName(
+      "Text with headers, quotes and line ends stays text, in the first and the last column")
+  void textStaysText() throws IOException {
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("BackupCsvTest: -Dseed=" + seed);
+    Random random = new Random(seed);
+    List<String> pieces =
+        List.of(
+            "first,last",
+            "\n",
+            "\r",
+            "\"",
+            ",",
+            "#",
+            "\\",
+            " ",
+            "\t",
+            "\0",
+            "\ufeff",
+            "\u0085",
+            "\u2028",
+            "null",
+            "é",
+            "🎫",
+            "x".repeat(61));
+    Supplier<String> text =
+        () ->
+            random
+                .ints(random.nextInt(6), 0, pieces.size())
+                .mapToObj(pieces::get)
+                .collect(Collectors.joining());
+    List<Texts> rows =
+        Stream.generate(() -> new Texts(text.get(), text.get()))
+            .limit(Integer.getInteger("rows", 50_000))
+            .toList();
+    BackupCsv<Texts> csv = new BackupCsv<>(Texts.class);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    csv.write(bytes).writeAll(rows).close();
+
+    try (var read = csv.read(new ByteArrayInputStream(bytes.toByteArray()))) {
+      for (Texts row : rows) {
+        assertThat(read.nextValue()).isEqualTo(row);
+      }
+      assertThat(read.hasNextValue()).isFalse();
     }
   }
 }

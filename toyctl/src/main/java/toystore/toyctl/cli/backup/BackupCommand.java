@@ -1,12 +1,12 @@
 package toystore.toyctl.cli.backup;
 
+import static java.util.Objects.requireNonNullElse;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_DIRECTORY;
 import static toystore.toyctl.cli.context.SettingsCheck.OWN_PORTS;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +23,16 @@ import toystore.toyctl.cli.context.DurationConverter;
 import toystore.toyctl.cli.context.RestoreReport;
 import toystore.toyctl.cli.run.UpCommand;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.TextTable;
+import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.backup.BackupCheck;
 import toystore.toyctl.cluster.backup.BackupCreator;
 import toystore.toyctl.cluster.backup.BackupDirectory;
 import toystore.toyctl.cluster.backup.BackupHistory;
+import toystore.toyctl.cluster.backup.BackupNotes;
 import toystore.toyctl.cluster.backup.BackupRestorer;
+import toystore.toyctl.cluster.backup.BackupRetention;
 import toystore.toyctl.cluster.backup.BackupSettings;
 import toystore.toyctl.cluster.nodes.NodeClient;
 import toystore.toyctl.cluster.recovery.ReplicaCopies;
@@ -87,6 +91,10 @@ public final class BackupCommand {
     }
   }
 
+  private static BackupNotes notes(CommandContext context) {
+    return BackupNotes.ofCreate(context.dataDirectory(), context.output()::warn);
+  }
+
   private static String secondsSince(long beginNanos) {
     return UpCommand.tenths(Duration.ofNanos(System.nanoTime() - beginNanos)) + " s";
   }
@@ -98,7 +106,7 @@ public final class BackupCommand {
         "Creates a backup of the running store.",
         "The store continues to sell. The backup contains all orders up to one moment, and the"
             + " stock after exactly these orders, and the settings, but no keys. Orders that an earlier backup in the same"
-            + " directory contains are not copied again. Nevertheless, each backup is complete: you"
+            + " directory contains are checked and reused. Nevertheless, each backup is complete: you"
             + " can delete the others.",
         "Keep it secret, because the codes of all tickets can be computed from it."
       })
@@ -120,43 +128,105 @@ public final class BackupCommand {
         paramLabel = "DURATION",
         converter = DurationConverter.class,
         description =
-            "Afterwards delete the backups that are older than this, such as 30d. Those stay that"
-                + " you have renamed, or that have orders which the new one lacks.")
+            "Delete the backups that are older than this, such as 30d: afterwards, or first if the"
+                + " disk is full. Those stay that you have renamed, or that have orders which the new one lacks.")
     private @Nullable Duration keepFor;
+
+    @Option(
+        names = "--keep-at-least",
+        paramLabel = "N",
+        description =
+            "The number of intact backups that --keep-for leaves, however old they are (default: "
+                + BackupRetention.MINIMUM
+                + ").")
+    private @Nullable Integer minimum;
 
     public CreateCommand(CommandContext context) {
       this.context = context;
     }
 
+    private @Nullable BackupRetention retention() {
+      if (minimum != null && (minimum < 1 || keepFor == null)) {
+        throw new ToyctlException(
+            ExitCode.USAGE,
+            "--keep-at-least",
+            minimum < 1 ? "must be at least 1" : "needs --keep-for",
+            "toyctl backup create --help");
+      }
+      return keepFor == null
+          ? null
+          : new BackupRetention(
+              directory.open(context),
+              keepFor,
+              requireNonNullElse(minimum, BackupRetention.MINIMUM),
+              context.output()::progress);
+    }
+
     private BackupFiles create(StoreConfig source, StoreConfig original)
         throws IOException, InterruptedException {
-      return new BackupCreator(
+      NodeClient client = context.nodeClient(source);
+      BackupCreator creator =
+          new BackupCreator(
               source,
-              context.nodeClient(source),
+              client,
               context.timeout(),
               BackupCreator.ORDERS_PER_FILE,
-              context.output()::progress)
-          .create(directory.open(context), archive.open(context), original);
+              context.output()::progress);
+      BackupDirectory place = directory.open(context);
+      BackupRetention retention = retention();
+      while (true) {
+        try {
+          return creator.create(place, archive.open(context), original);
+        } catch (BackupDirectory.FullException e) {
+          if (retention == null || !retention.makeRoom(source, client, context.timeout())) {
+            throw new ToyctlException(
+                ExitCode.FAILED,
+                "the disk is full",
+                e.getMessage()
+                    + "; free some space, or let --keep-for and --keep-at-least delete more",
+                "toyctl backup list --dir " + ShellWord.quoted(place.path()),
+                e);
+          }
+        }
+      }
+    }
+
+    /** Notes nothing, because a stopped host can be far behind the store. */
+    private BackupFiles ofStopped(StoreConfig config) throws IOException, InterruptedException {
+      return new ReplicaCopies(
+              config,
+              context.dataDirectory(),
+              context.distribution(),
+              context.output()::progress,
+              context.output()::warn)
+          .use(mounted(), context.timeout(), copies -> create(copies, config));
+    }
+
+    private BackupFiles ofRunning(StoreConfig config) throws IOException, InterruptedException {
+      BackupFiles files =
+          notes(context)
+              .attempt(
+                  () -> {
+                    var _ = mounted();
+                    return create(config, config);
+                  });
+      notes(context).succeeded(files);
+      return files;
+    }
+
+    private Path mounted() {
+      Path path = directory.open(context).path();
+      notes(context).requireMounted(path);
+      return path;
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
       long begin = System.nanoTime();
+      BackupRetention retention = retention();
       StoreConfig config = context.settings(OWN_PORTS);
       context.interruption().interruptThisThread();
-      BackupFiles files =
-          stopped
-              ? new ReplicaCopies(
-                      config,
-                      context.dataDirectory(),
-                      context.distribution(),
-                      context.output()::progress,
-                      context.output()::warn)
-                  .use(
-                      directory.open(context).path(),
-                      context.timeout(),
-                      copies -> create(copies, config))
-              : create(config, config);
+      BackupFiles files = stopped ? ofStopped(config) : ofRunning(config);
       Backup backup = Backup.of(files);
       context
           .output()
@@ -169,11 +239,8 @@ public final class BackupCommand {
                       + backup.content()
                       + " in "
                       + secondsSince(begin));
-      if (keepFor != null) {
-        for (String name :
-            directory.open(context).deleteBefore(Instant.now().minus(keepFor), files)) {
-          context.output().progress("deleted the old backup " + name);
-        }
+      if (retention != null) {
+        retention.deleteAfter(files);
       }
       if (config.security().encrypted()) {
         context
@@ -226,7 +293,8 @@ public final class BackupCommand {
       description = {
         "Checks that a backup can be restored.",
         "Restores the backup to a temporary directory, starts this store on free ports, verifies"
-            + " it, compares it with the backup, and deletes it."
+            + " it, compares it with the backup, and deletes it. It stops before that directory's disk is full.",
+        "Without NAME, a failed check of this host's backups shows in status and raises an alert."
       })
   public static final class CheckCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -235,6 +303,13 @@ public final class BackupCommand {
     private @Nullable String name;
 
     @Mixin private final Directory directory = new Directory();
+
+    @Option(
+        names = "--temp-dir",
+        paramLabel = "DIR",
+        description =
+            "Where to put the restored store (default: the system's temporary directory).")
+    private Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
 
     public CheckCommand(CommandContext context) {
       this.context = context;
@@ -245,10 +320,38 @@ public final class BackupCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-      long begin = System.nanoTime();
-      BackupFiles files = directory.open(context).find(name);
       context.interruption().interruptThisThread();
-      VerifyReport report = new BackupCheck(context.distribution(), context.timeout()).check(files);
+      BackupDirectory place = directory.open(context);
+      // A mistyped directory, or a look at an old backup, must neither raise nor end an alert.
+      if (name == null && notes(context).uses(place.path())) {
+        BackupNotes notes = BackupNotes.ofCheck(context.dataDirectory(), context.output()::warn);
+        notes.succeeded(notes.attempt(() -> check(newest(place))));
+      } else {
+        var _ = check(place.find(name));
+      }
+      return ExitCode.OK;
+    }
+
+    /** Backups of another store, or from before a restore, must not end the weekly check. */
+    private BackupFiles newest(BackupDirectory place) throws InterruptedException {
+      try {
+        return place.find(null);
+      } catch (ToyctlException e) {
+        String own = notes(context).lastIn(place.path());
+        if (own == null || !BackupFiles.exist(Path.of(own))) {
+          throw e;
+        }
+        context
+            .output()
+            .warn("checking this store's last backup; a restore would stop, because " + e.why());
+        return place.find(own);
+      }
+    }
+
+    private BackupFiles check(BackupFiles files) throws IOException, InterruptedException {
+      long begin = System.nanoTime();
+      VerifyReport report =
+          new BackupCheck(context.distribution(), context.timeout()).check(files, temporary);
       Backup backup = Backup.of(files);
       context
           .output()
@@ -261,7 +364,7 @@ public final class BackupCommand {
                       + backup.content()
                       + " was restored and verified in "
                       + secondsSince(begin));
-      return ExitCode.OK;
+      return files;
     }
   }
 
@@ -337,6 +440,7 @@ public final class BackupCommand {
                 "after the backup");
         replicas =
             new BackupRestorer(config, settings, context.distribution()).restore(files, data);
+        notes(context).succeeded(files);
       }
       report.print(context.output());
       Backup backup = Backup.of(files);

@@ -6,6 +6,7 @@ import static toystore.toyctl.cli.context.SettingsCheck.USABLE_FILE;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import toystore.config.ConfigException;
 import toystore.config.EngineChange;
@@ -20,6 +21,7 @@ import toystore.toyctl.cluster.doctor.Finding;
 import toystore.toyctl.cluster.doctor.HostChecks;
 import toystore.toyctl.cluster.doctor.SettingsChecks;
 import toystore.toyctl.cluster.process.AotCaches;
+import toystore.toyctl.cluster.status.BackupStatus;
 import toystore.toyctl.cluster.status.StatusReader;
 
 /** {@code toyctl doctor} */
@@ -28,7 +30,7 @@ import toystore.toyctl.cluster.status.StatusReader;
     description = {
       "Checks whether this host and the settings are suitable for the store.",
       "Checks Java, ports, disk space, the time of a sync, limits, time zones, clocks,"
-          + " certificates, start-up caches, and settings that work against each other. The exit code is 1 if there is a problem."
+          + " certificates, start-up caches, backups, and settings that work against each other. The exit code is 1 if there is a problem."
     })
 public final class DoctorCommand implements Callable<Integer> {
   private static final String CACHES = "start-up caches";
@@ -52,6 +54,7 @@ public final class DoctorCommand implements Callable<Integer> {
             inspection.report().comparedClocks()));
     findings.add(settings(SettingsChecks.differences(config, inspection.running())));
     findings.add(caches(config));
+    findings.add(backups(inspection.report().backup()));
     findings.addAll(inspection.certificates());
     if (config.security().encrypted() && inspection.certificates().isEmpty()) {
       findings.add(
@@ -64,6 +67,15 @@ public final class DoctorCommand implements Callable<Integer> {
     return findings.stream().anyMatch(finding -> finding.result() == Finding.Result.PROBLEM)
         ? ExitCode.FAILED
         : ExitCode.OK;
+  }
+
+  private static Finding backups(@Nullable BackupStatus status) {
+    return new Finding(
+        "backups",
+        status == null || status.needsAttention() ? Finding.Result.WARNING : Finding.Result.OK,
+        status == null
+            ? "none is known; run " + Hints.program() + " backup create every day"
+            : String.join("; ", status.sentences()));
   }
 
   private Finding caches(StoreConfig config) {

@@ -58,6 +58,7 @@ public final class StatusCommand implements Callable<Integer> {
                     + report.reasons()
                     + report.delayedTransfers()
                     + report.wrongClocks()
+                    + report.backupLines()
                     + report.warnings().stream()
                         .map(line -> "\n" + line)
                         .collect(Collectors.joining())

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.OrderChain;
 import toystore.protocol.backup.OrderFileReader;
 import toystore.protocol.message.ArchivedOrders;
@@ -66,12 +65,7 @@ public final class ArchiveProof {
         throw new IOException(file.name() + " was changed or deleted");
       }
     }
-    // A lost catalog is restored from these files. Reading them checks their hashes.
-    var _ = archive.products();
-    try (ChangesFile changes = archive.changes()) {
-      changes.check();
-    }
-    var _ = archive.journalUnits();
+    BackupProof.requireCatalog(archive);
   }
 
   private static void readOrders(

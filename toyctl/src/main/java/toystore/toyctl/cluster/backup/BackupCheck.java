@@ -19,7 +19,6 @@ import toystore.config.RecordedSettings;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
-import toystore.db.log.files.DurableFiles;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
 import toystore.protocol.message.Stock;
@@ -41,7 +40,6 @@ import toystore.toyctl.cluster.verify.VerifyReport;
  */
 public final class BackupCheck {
   private static final Duration START_TIME = Duration.ofMinutes(2);
-  private static final Duration STOP_TIME = Duration.ofSeconds(30);
 
   private final Distribution distribution;
   private final Duration timeout;
@@ -57,25 +55,30 @@ public final class BackupCheck {
   /**
    * Checks a backup.
    *
+   * @param temporary the directory in which the store is made
    * @return the result of the verification
    * @throws ToyctlException if the backup cannot be restored, or if the restored store differs from
    *     the backup
    */
-  public VerifyReport check(BackupFiles backup) throws IOException, InterruptedException {
+  public VerifyReport check(BackupFiles backup, Path temporary)
+      throws IOException, InterruptedException {
     Path settings = backup.settings();
     if (settings != null) {
       var _ = StoreConfig.loadOnly(settings);
     }
     StoreConfig config = NodePorts.withFreePorts(smallest(StoreConfig.load(null)));
-    Path directory = Files.createTempDirectory("toystore-backup-check");
+    return CheckDirectory.in(temporary, config.nodes())
+        .use(directory -> restoreAndVerify(backup, config, directory));
+  }
+
+  private VerifyReport restoreAndVerify(BackupFiles backup, StoreConfig config, Path directory)
+      throws IOException, InterruptedException {
     try (ApiHttpClient http = new ApiHttpClient()) {
-      Path data = directory.resolve("data");
+      Path data = CheckDirectory.data(directory);
       // A refilled product would differ from the backup.
       Path file = Files.writeString(directory.resolve("check.yaml"), "catalog: {restock-to: 0}");
       var _ = new BackupRestorer(config, file, distribution).restore(backup, data);
       return verify(backup, config, data, new NodeClient(http, config));
-    } finally {
-      DurableFiles.deleteTree(directory);
     }
   }
 
@@ -105,26 +108,21 @@ public final class BackupCheck {
         new Cluster(config, data, () -> new NodeLauncher(distribution, config, null, data), client);
     List<Node> replicas =
         config.nodes().stream().filter(node -> node.role() != Role.FRONTEND).toList();
-    try {
-      Deadline deadline = Deadline.in(START_TIME);
-      List<NodeProcess> started = cluster.launch(replicas, null, deadline);
-      var _ = cluster.awaitReady(replicas, started, deadline);
-      Verifier verifier = new Verifier(config, client, timeout);
-      VerifyReport report = verifier.verify();
-      List<String> differences = new ArrayList<>(verifier.findings());
-      differences.addAll(differences(backup.manifest().orders(), backup.products(), report));
-      if (report.result() != VerifyReport.Result.EQUAL || !differences.isEmpty()) {
-        throw new ToyctlException(
-            ExitCode.VERIFICATION_FAILED,
-            "backup " + BackupDirectory.name(backup),
-            "the restored store is not correct: " + String.join("; ", differences),
-            "toyctl backup create");
-      }
-      return report;
-    } finally {
-      List<String> names = replicas.stream().map(Node::name).toList();
-      cluster.stop(names, true, Deadline.in(STOP_TIME)).requireGone(false);
+    Deadline deadline = Deadline.in(START_TIME);
+    List<NodeProcess> started = cluster.launch(replicas, null, deadline);
+    var _ = cluster.awaitReady(replicas, started, deadline);
+    Verifier verifier = new Verifier(config, client, timeout);
+    VerifyReport report = verifier.verify();
+    List<String> differences = new ArrayList<>(verifier.findings());
+    differences.addAll(differences(backup.manifest().orders(), backup.products(), report));
+    if (report.result() != VerifyReport.Result.EQUAL || !differences.isEmpty()) {
+      throw new ToyctlException(
+          ExitCode.VERIFICATION_FAILED,
+          "backup " + BackupDirectory.name(backup),
+          "the restored store is not correct: " + String.join("; ", differences),
+          "toyctl backup create");
     }
+    return report;
   }
 
   /** Compares the restored replicas with the backup. */

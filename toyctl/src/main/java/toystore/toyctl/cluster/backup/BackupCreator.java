@@ -8,13 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.Role;
 import toystore.config.StoreConfig;
@@ -25,11 +23,12 @@ import toystore.protocol.backup.ChangesFile;
 import toystore.protocol.backup.JournalFile;
 import toystore.protocol.journal.JournalChain;
 import toystore.protocol.journal.JournalRecord;
+import toystore.protocol.message.LoggedOrder;
 import toystore.protocol.message.Stock;
-import toystore.toyctl.cluster.ErrorText;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ToyctlException;
 import toystore.toyctl.cluster.nodes.NodeClient;
+import toystore.toyctl.cluster.verify.CatalogComparison;
 import toystore.toyctl.cluster.verify.OrderFence;
 import toystore.toyctl.cluster.verify.StockReader;
 
@@ -75,7 +74,7 @@ public final class BackupCreator {
   }
 
   /**
-   * Creates a backup. Copies only the orders that no earlier backup in the directory contains.
+   * Creates a backup, and reads it back. Reuses the full files of earlier backups in the directory.
    *
    * @param archive provides the archived orders if no earlier backup has them
    * @throws ToyctlException if the store does not answer, or if neither directory has the archived
@@ -102,6 +101,9 @@ public final class BackupCreator {
       Instant time,
       StoreConfig original)
       throws IOException, InterruptedException {
+    Consumer<String> warnings = directory.warnings();
+    CatalogCheck.requireAgreement(
+        new CatalogComparison(config, client, Deadline.in(MAX_LAG)), warnings);
     OrderFence fence = OrderFence.append(config, client, timeout, Deadline.in(timeout));
     StockReader catalog = new StockReader(config, client);
     Stock.Report stock = catalog.read(Deadline.in(timeout));
@@ -110,68 +112,52 @@ public final class BackupCreator {
     }
     BackupManifest.Changes changes =
         ChangesFile.write(target, new ProductHistory(catalog, timeout).upTo(stock.stock()));
-    List<Node> sources = sources(fence);
+    RowSources sources = new RowSources(client, sources(fence), timeout, warnings);
+    List<BackupFiles> earlier = continued(directory, sources);
+    List<BackupFiles> copies = new ArrayList<>(earlier);
     long archived = client.archived(fence.leader(), timeout).count();
-    BackupFiles base = base(directory.all(), sources, archived);
-    if (base == null && archived > 0) {
-      base = archivedBase(archive, sources, archived);
-    }
-    try (OrderCopy copy = new OrderCopy(client, sources, timeout, target, ordersPerFile)) {
-      if (base != null) {
-        copy.reuse(base, archived);
+    if (archived > 0) {
+      copies.addAll(continued(archive, sources));
+      if (copies.isEmpty()) {
+        throw lostArchive(archive, archived);
       }
-      progress.accept(
-          "copying "
-              + (fence.orders() - copy.next())
-              + " of "
-              + fence.orders()
-              + " orders"
-              + (base == null ? "" : "; the others are in " + BackupDirectory.name(base)));
-      copy.copyUpTo(fence.orders());
-      JournalChain sales = new JournalChain();
-      BackupManifest.Journal journal =
-          fence.records() == 0
-              ? null
-              : JournalFile.write(target, fence.records(), from -> records(sources, from), sales);
-      BackupManifest.Products products =
-          BackupFiles.writeProducts(
-              target,
-              afterOrders(
-                  stock.stock(), copy.sold(), sales.units(), stock.records() > fence.records()),
-              stock.appliedIndex());
-      BackupFiles.writeManifest(
-          target,
-          new BackupManifest(
-              BackupManifest.FORMAT,
-              time.truncatedTo(ChronoUnit.SECONDS).toString(),
-              config.cluster(),
-              new BackupManifest.Orders(fence.orders(), copy.hash(), fence.index(), copy.files()),
-              products,
-              changes,
-              journal,
-              BackupSettings.write(target, original, directory.warnings())));
     }
+    progress.accept("copying and checking " + fence.orders() + " orders");
+    BackupProof proof = new BackupProof();
+    OrderCopy copy = new OrderCopy(target, ordersPerFile, proof, warnings);
+    BackupManifest.Orders orders;
+    try (CheckedRows<LoggedOrder> rows = sources.orders(copies)) {
+      orders = copy.copy(fence, rows, earlier);
+    }
+    JournalChain sales = new JournalChain();
+    BackupManifest.Journal journal =
+        fence.records() == 0 ? null : copyJournal(target, fence.records(), sources, sales);
+    List<Stock> products =
+        afterOrders(stock.stock(), copy.sold(), sales.units(), stock.records() > fence.records());
+    BackupFiles.writeManifest(
+        target,
+        new BackupManifest(
+            BackupManifest.FORMAT,
+            time.truncatedTo(ChronoUnit.SECONDS).toString(),
+            config.cluster(),
+            orders,
+            BackupFiles.writeProducts(target, products, stock.appliedIndex()),
+            changes,
+            journal,
+            BackupSettings.write(target, original, warnings)));
+    BackupFiles written = BackupFiles.open(target);
+    proof.require(written);
+    CatalogCheck.comparePrices(written, warnings);
   }
 
-  /**
-   * The next records from the first replica that has them. One that fails is asked last from then
-   * on.
-   */
-  private List<JournalRecord> records(List<Node> sources, long from)
+  private static BackupManifest.Journal copyJournal(
+      Path target, long count, RowSources sources, JournalChain sales)
       throws IOException, InterruptedException {
-    IOException failure = new IOException("no replica has record " + from + " of the journal");
-    for (int i = 0; i < sources.size(); i++) {
-      try {
-        List<JournalRecord> page = client.journal(sources.getFirst(), from, timeout);
-        if (!page.isEmpty()) {
-          return page;
-        }
-      } catch (IOException e) {
-        failure = e;
-      }
-      Collections.rotate(sources, -1);
+    JournalChain checked = new JournalChain();
+    try (CheckedRows<JournalRecord> rows = sources.records()) {
+      return JournalFile.write(
+          target, count, from -> List.of(rows.read(from, checked::add)), sales);
     }
-    throw failure;
   }
 
   /**
@@ -194,63 +180,22 @@ public final class BackupCreator {
     return sources;
   }
 
-  private BackupFiles archivedBase(BackupDirectory archive, List<Node> replicas, long archived)
+  /** The backups whose orders are the first orders of this store, the newest first. */
+  private List<BackupFiles> continued(BackupDirectory directory, RowSources sources)
       throws IOException, InterruptedException {
-    BackupFiles base = base(archive.all(), replicas, archived);
-    if (base == null) {
-      throw new ToyctlException(
-          ExitCode.FAILED,
-          "archive " + archive.path(),
-          "the store has dropped its first "
-              + archived
-              + " orders, and this directory has no intact copy of them",
-          "toyctl archive check --archive DIRECTORY");
-    }
-    return base;
+    return new StoreHistory(client, timeout)
+        .withFirstOrders(directory.all(), sources.replicas())
+        .reversed();
   }
 
-  /**
-   * The newest intact backup whose orders are also the first orders of this store. Null if there is
-   * none, or if no replica answers.
-   */
-  private @Nullable BackupFiles base(List<BackupFiles> earlier, List<Node> replicas, long archived)
-      throws InterruptedException {
-    for (Node replica : replicas) {
-      try {
-        return base(earlier, replica, archived);
-      } catch (IOException e) {
-        progress.accept(replica.name() + " does not return its orders: " + ErrorText.reason(e));
-      }
-    }
-    return null;
-  }
-
-  private @Nullable BackupFiles base(List<BackupFiles> earlier, Node replica, long archived)
-      throws IOException, InterruptedException {
-    StoreHistory history = new StoreHistory(client, timeout);
-    for (BackupFiles backup : earlier.reversed()) {
-      if (history.beginsWith(backup.manifest().orders(), replica) && isUsable(backup, archived)) {
-        return backup;
-      }
-    }
-    return null;
-  }
-
-  /** Whether the parts of a backup that the store cannot replace are intact. */
-  private boolean isUsable(BackupFiles backup, long archived) {
-    try {
-      for (BackupManifest.OrderFile file : backup.manifest().orders().files()) {
-        if (file.first() < archived && !backup.isIntact(file)) {
-          throw new IOException(
-              backup.directory().resolve(file.name()) + " was changed or deleted");
-        }
-      }
-      var _ = backup.journalUnits();
-      return !backup.products().isEmpty();
-    } catch (IOException e) {
-      progress.accept("an earlier backup is damaged: " + ErrorText.reason(e));
-      return false;
-    }
+  private static ToyctlException lostArchive(BackupDirectory archive, long archived) {
+    return new ToyctlException(
+        ExitCode.FAILED,
+        "archive " + archive.path(),
+        "the store has dropped its first "
+            + archived
+            + " orders, and this directory has no intact copy of them",
+        "toyctl archive check --archive DIRECTORY");
   }
 
   /**

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -42,6 +43,8 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
   private static final String NAME_PATTERN = "[0-9]{8}-[0-9]{6}-[0-9]{3}";
   private static final String INCOMPLETE = ".incomplete";
   private static final String LOCK = ".lock";
+  private static final Pattern NO_ROOM =
+      Pattern.compile("no space left on device|dis[ck] quota exceeded");
 
   /** The index of the fence tells backups of the same second apart. */
   private static final Comparator<BackupFiles> OLDEST_FIRST =
@@ -175,6 +178,13 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
     return String.valueOf(backup.directory().getFileName());
   }
 
+  /** No backup was created, because the disk has no room for it. */
+  public static final class FullException extends IOException {
+    private FullException(String message, IOException cause) {
+      super(message, cause);
+    }
+  }
+
   /** Writes the files of a new backup to an empty directory. */
   @FunctionalInterface
   interface Writer {
@@ -191,8 +201,10 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
       return write(time, writer);
     } catch (IOException e) {
       // A failed write, for example on a full disk, names no file.
-      throw new IOException(
-          "no backup was created in " + path + ": " + FailureText.reasonWithPath(e), e);
+      String message = "no backup was created in " + path + ": " + FailureText.reasonWithPath(e);
+      throw e instanceof FullException || NO_ROOM.matcher(FailureText.reason(e)).matches()
+          ? new FullException(message, e)
+          : new IOException(message, e);
     }
   }
 
@@ -222,11 +234,18 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
         keepFromOthers(incomplete);
         DurableFiles.syncAll(incomplete);
         DurableFiles.rename(incomplete, complete);
+      } catch (IOException e) {
+        // The system can give its reason in another language.
+        throw isFull() ? new FullException(FailureText.reasonWithPath(e), e) : e;
       } finally {
         DurableFiles.deleteTree(incomplete);
       }
       return BackupFiles.open(complete);
     }
+  }
+
+  private boolean isFull() {
+    return path.toFile().getTotalSpace() > 0 && path.toFile().getUsableSpace() < 1 << 16;
   }
 
   /** A file that somebody copies out of the backup keeps its own permissions. */
@@ -244,33 +263,24 @@ public record BackupDirectory(Path path, Consumer<String> warnings) {
     }
   }
 
-  /**
-   * Deletes the backups from before a time that a newer one makes unnecessary. A backup stays if it
-   * has something that the newer one lacks, or if somebody has renamed it.
-   *
-   * @return the names of the deleted backups
-   */
-  public List<String> deleteBefore(Instant time, BackupFiles newer) throws IOException {
-    try (Closeable _ = lock()) {
-      List<BackupFiles> old = new ArrayList<>(all());
-      old.removeIf(
-          backup ->
-              !name(backup).matches(NAME_PATTERN)
-                  || name(backup).compareTo(NAME.format(time)) >= 0
-                  || name(backup).equals(name(newer))
-                  || !backup.manifest().store().equals(newer.manifest().store()));
-      old.removeAll(BackupHistory.notContainedIn(newer, old));
-      for (BackupFiles backup : old) {
-        // A crash must not leave half a backup, at which a restore would stop.
-        Path doomed = path.resolve(name(backup) + INCOMPLETE);
-        DurableFiles.rename(backup.directory(), doomed);
-        DurableFiles.deleteTree(doomed);
-      }
-      return old.stream().map(BackupDirectory::name).toList();
+  /** The time in the name of a backup, or null if somebody has renamed it. */
+  static @Nullable Instant timeInName(BackupFiles backup) {
+    try {
+      return Instant.from(NAME.parse(name(backup)));
+    } catch (DateTimeException _) {
+      return null;
     }
   }
 
-  private Closeable lock() throws IOException {
+  /** The caller holds the {@link #lock}. */
+  void delete(BackupFiles backup) throws IOException {
+    // A crash must not leave half a backup, at which a restore would stop.
+    Path doomed = path.resolve(name(backup) + INCOMPLETE);
+    DurableFiles.rename(backup.directory(), doomed);
+    DurableFiles.deleteTree(doomed);
+  }
+
+  Closeable lock() throws IOException {
     FileChannel channel =
         FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {

@@ -348,7 +348,8 @@ public final class BackupRestorer {
         }
       }
     } finally {
-      processes.forEach(process -> process.process().destroyForcibly());
+      // A process that still ran would create files while they are deleted.
+      processes.forEach(process -> CheckDirectory.kill(process.process().toHandle()));
     }
     if (!failures.isEmpty()) {
       throw new ToyctlException(

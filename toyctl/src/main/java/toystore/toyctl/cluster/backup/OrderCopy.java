@@ -1,83 +1,58 @@
 package toystore.toyctl.cluster.backup;
 
-import java.io.Closeable;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayDeque;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
-import toystore.config.Topology.Node;
-import toystore.protocol.api.ProductName;
+import java.util.function.Consumer;
 import toystore.protocol.backup.BackupFiles;
 import toystore.protocol.backup.BackupManifest;
-import toystore.protocol.backup.OrderFileReader;
+import toystore.protocol.backup.OrderChain;
 import toystore.protocol.backup.OrderFileWriter;
-import toystore.protocol.journal.JournalChain;
-import toystore.protocol.message.ArchivedOrders;
+import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.LoggedOrder;
-import toystore.protocol.message.Stock;
-import toystore.toyctl.cluster.nodes.NodeClient;
-import toystore.toyctl.cluster.verify.LogCursor;
+import toystore.toyctl.cluster.verify.OrderFence;
 
 /**
- * Copies orders from the replicas of a store to the files of a backup. Memory use does not depend
- * on the number of orders.
+ * Writes the files with the orders of a backup. Each order is checked against its running hash,
+ * also in a reused file. Memory use does not depend on the number of orders.
  */
-final class OrderCopy implements Closeable {
-  private final NodeClient client;
-  private final Deque<Node> sources;
-  private final Duration timeout;
+final class OrderCopy {
   private final Path target;
   private final int ordersPerFile;
-  private final ExecutorService fetcher = Executors.newVirtualThreadPerTaskExecutor();
+  private final BackupProof proof;
+  private final Consumer<String> warnings;
   private final List<BackupManifest.OrderFile> files = new ArrayList<>();
   private final Map<String, Long> sold = new HashMap<>();
-  private String hash = ArchivedOrders.NONE.hash();
-  private @Nullable LogCursor cursor;
-
-  /** Reads the orders before {@link #archived} that are in no reused file. */
-  private @Nullable OrderFileReader baseOrders;
-
-  private long archived;
+  private String hash = RunningHash.START;
 
   /** The number of the first order that no file contains yet. */
   private long next;
 
-  /** The quantities of all orders before this one are in {@link #sold}. */
-  private long counted;
+  private record Earlier(BackupFiles backup, BackupManifest.OrderFile file) {
+    Path path() {
+      return backup.directory().resolve(file.name());
+    }
+  }
 
   /**
-   * @param sources the replicas from which to read. If one fails, the next one is used
-   * @param timeout the limit for reading one page
    * @param target the directory of the backup
    * @param ordersPerFile the number of orders in each file except the last one
    */
-  OrderCopy(
-      NodeClient client, List<Node> sources, Duration timeout, Path target, int ordersPerFile) {
-    this.client = client;
-    this.sources = new ArrayDeque<>(sources);
-    this.timeout = timeout;
+  OrderCopy(Path target, int ordersPerFile, BackupProof proof, Consumer<String> warnings) {
     this.target = target;
     this.ordersPerFile = ordersPerFile;
-  }
-
-  long next() {
-    return next;
-  }
-
-  /** The files with the orders that were copied or reused. */
-  List<BackupManifest.OrderFile> files() {
-    return files;
+    this.proof = proof;
+    this.warnings = warnings;
   }
 
   /** The quantity of each product in all orders of the backup. */
@@ -85,116 +60,91 @@ final class OrderCopy implements Closeable {
     return sold;
   }
 
-  /** The running hash of the last order. */
-  String hash() {
-    return hash;
+  /**
+   * Copies all orders before the fence.
+   *
+   * @param earlier the backups in the same directory that the store continues, the newest first
+   * @throws IOException if the files cannot be written, or if no source has an order intact
+   */
+  BackupManifest.Orders copy(
+      OrderFence fence, CheckedRows<LoggedOrder> rows, List<BackupFiles> earlier)
+      throws IOException, InterruptedException {
+    while (next < fence.orders()) {
+      long count = Math.min(ordersPerFile, fence.orders() - next);
+      if (count < ordersPerFile || !reuse(copiesOfNextFile(earlier))) {
+        OrderChain chain = new OrderChain(next, hash);
+        try (OrderFileWriter file = new OrderFileWriter(target, next)) {
+          while (file.count() < count) {
+            file.write(rows.read(chain.next(), chain::add));
+          }
+          add(file.finish(), chain);
+        }
+      }
+    }
+    return new BackupManifest.Orders(next, hash, fence.index(), files);
+  }
+
+  /** The copies on the disk, the newest first. Hard links to one file are one copy. */
+  private List<Earlier> copiesOfNextFile(List<BackupFiles> backups) {
+    Map<Object, Earlier> copies = new LinkedHashMap<>();
+    for (BackupFiles backup : backups) {
+      for (BackupManifest.OrderFile file : backup.manifest().orders().files()) {
+        if (file.first() == next && file.count() == ordersPerFile) {
+          Earlier copy = new Earlier(backup, file);
+          try {
+            Object key = Files.readAttributes(copy.path(), BasicFileAttributes.class).fileKey();
+            copies.putIfAbsent(key == null ? copy.path() : key, copy);
+          } catch (IOException e) {
+            warnings.accept(BackupProof.damaged(backup, e));
+          }
+        }
+      }
+    }
+    return List.copyOf(copies.values());
   }
 
   /**
-   * Takes the full files of an earlier backup, whose orders must be the first orders of the store.
-   * Two backups in one directory share the space of these files if the file system has hard links.
-   * A backup never shares files with the archive, because it is the second copy of these orders.
-   *
-   * @param archived the number of orders that the store has dropped; the earlier backup must have
-   *     them
+   * Takes an intact copy if there is one. Backups share files to save space, but none shares a file
+   * with the backup before it. Otherwise one bad block would spoil them all.
    */
-  void reuse(BackupFiles base, long archived) throws IOException {
-    for (BackupManifest.OrderFile file : base.manifest().orders().files()) {
-      if (file.count() < ordersPerFile || !base.isIntact(file)) {
-        break;
+  private boolean reuse(List<Earlier> copies) throws IOException {
+    for (int i = 1; i <= copies.size(); i++) {
+      boolean newest = i == copies.size();
+      Earlier copy = copies.get(newest ? 0 : i);
+      OrderChain chain;
+      try {
+        chain = proof.read(copy.backup(), copy.file(), hash);
+      } catch (IOException e) {
+        warnings.accept(BackupProof.damaged(copy.backup(), e));
+        continue;
       }
-      Path from = base.directory().resolve(file.name());
-      if (Objects.equals(base.directory().getParent(), target.getParent())) {
-        linkOrCopy(from, target.resolve(file.name()));
-      } else {
-        Files.copy(from, target.resolve(file.name()));
+      Path to = target.resolve(copy.file().name());
+      if (newest || !link(copy.path(), to)) {
+        // Files.copy of two paths lets XFS and Btrfs share the blocks.
+        try (InputStream in = Files.newInputStream(copy.path());
+            OutputStream out = new BufferedOutputStream(Files.newOutputStream(to))) {
+          in.transferTo(out);
+        }
       }
-      files.add(file);
-      next += file.count();
+      add(copy.file(), chain);
+      return true;
     }
-    Map<String, JournalChain.Units> journal = base.journalUnits();
-    for (Stock product : base.products()) {
-      if (!product.saleTerms().pool()) {
-        sold.put(
-            product.name(),
-            product.sold()
-                + journal.getOrDefault(product.name(), JournalChain.Units.NONE).returned());
-      }
-    }
-    this.archived = archived;
-    baseOrders = base.ordersFrom(next);
-    counted = base.manifest().orders().count();
-    hash = base.manifest().orders().hash();
+    return false;
   }
 
-  private static void linkOrCopy(Path from, Path to) throws IOException {
+  private static boolean link(Path from, Path to) throws IOException {
     try {
       Files.createLink(to, from);
+      return true;
     } catch (FileSystemException | UnsupportedOperationException _) {
-      Files.copy(from, to);
+      return false;
     }
   }
 
-  /**
-   * Copies all further orders before the given number.
-   *
-   * @throws IOException if the files cannot be written, or if no replica provides the orders
-   */
-  void copyUpTo(long end) throws IOException, InterruptedException {
-    while (next < end) {
-      try (OrderFileWriter file = new OrderFileWriter(target, next)) {
-        while (next < end && file.count() < ordersPerFile) {
-          add(nextOrder(), file);
-        }
-        files.add(file.finish());
-      }
-    }
-  }
-
-  private @Nullable LoggedOrder nextOrder() throws IOException, InterruptedException {
-    if (next < archived && baseOrders != null) {
-      return baseOrders.next();
-    }
-    while (true) {
-      LogCursor rows =
-          cursor == null
-              ? new LogCursor(client, sources.getFirst(), next - 1, timeout, fetcher)
-              : cursor;
-      cursor = rows;
-      try {
-        return rows.next();
-      } catch (IOException e) {
-        if (sources.size() == 1) {
-          throw e;
-        }
-        sources.removeFirst();
-        cursor = null;
-      }
-    }
-  }
-
-  private void add(@Nullable LoggedOrder order, OrderFileWriter file) throws IOException {
-    if (order == null || order.number() != next) {
-      throw new IOException(
-          sources.getFirst().name()
-              + " lacks order "
-              + next
-              + (order == null ? "" : "; the next one is " + order.number()));
-    }
-    file.write(order);
-    if (next >= counted) {
-      var _ = sold.merge(ProductName.canonical(order.name()), (long) order.quantity(), Long::sum);
-      counted = next + 1;
-      hash = order.hash();
-    }
-    next++;
-  }
-
-  @Override
-  public void close() throws IOException {
-    fetcher.shutdownNow();
-    if (baseOrders != null) {
-      baseOrders.close();
-    }
+  private void add(BackupManifest.OrderFile file, OrderChain chain) {
+    files.add(file);
+    chain.quantities().forEach((name, quantity) -> sold.merge(name, quantity, Long::sum));
+    hash = chain.hash();
+    next = chain.next();
   }
 }

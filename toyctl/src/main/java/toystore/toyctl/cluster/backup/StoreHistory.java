@@ -42,21 +42,55 @@ record StoreHistory(NodeClient client, Duration timeout) {
    */
   List<BackupFiles> own(List<BackupFiles> backups, List<Node> replicas)
       throws InterruptedException {
+    List<BackupFiles> own =
+        select(
+            backups,
+            replicas,
+            (backup, replica) ->
+                beginsWith(backup.orders(), replica)
+                    && journalBeginsWith(backup.journal(), replica));
+    return own.isEmpty() ? backups : own;
+  }
+
+  /** The backups that {@link #beginsWith} accepts. */
+  List<BackupFiles> withFirstOrders(List<BackupFiles> backups, List<Node> replicas)
+      throws InterruptedException {
+    return select(backups, replicas, (backup, replica) -> beginsWith(backup.orders(), replica));
+  }
+
+  /** The backups of this store. The journal alone decides for those that end in archived orders. */
+  List<BackupFiles> ancestors(List<BackupFiles> backups, List<Node> replicas)
+      throws InterruptedException {
+    return select(
+        backups,
+        replicas,
+        (backup, replica) ->
+            journalBeginsWith(backup.journal(), replica)
+                && (beginsWith(backup.orders(), replica)
+                    || (backup.journal() != null
+                        && backup.orders().count() < client.archived(replica, timeout).count())));
+  }
+
+  private interface Match {
+    boolean test(BackupManifest backup, Node replica) throws IOException, InterruptedException;
+  }
+
+  private static List<BackupFiles> select(
+      List<BackupFiles> backups, List<Node> replicas, Match match) throws InterruptedException {
     for (Node replica : replicas) {
       try {
-        List<BackupFiles> own = new ArrayList<>();
+        List<BackupFiles> found = new ArrayList<>();
         for (BackupFiles backup : backups) {
-          if (beginsWith(backup.manifest().orders(), replica)
-              && journalBeginsWith(backup.manifest().journal(), replica)) {
-            own.add(backup);
+          if (match.test(backup.manifest(), replica)) {
+            found.add(backup);
           }
         }
-        return own.isEmpty() ? backups : own;
+        return found;
       } catch (IOException _) {
         // Another replica may answer.
       }
     }
-    return backups;
+    return List.of();
   }
 
   /** Whether the journal of a backup is the beginning of the store's journal. */

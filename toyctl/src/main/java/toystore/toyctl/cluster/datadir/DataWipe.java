@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+import toystore.cluster.BackupState;
 import toystore.config.EngineChange;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;
@@ -74,6 +75,8 @@ public final class DataWipe {
     RestoreDirectory.deleteAbandoned(data);
     Files.deleteIfExists(EngineChange.file(data));
     new RecoveryFiles(data).delete();
+    Files.deleteIfExists(BackupState.createFile(data));
+    Files.deleteIfExists(BackupState.checkFile(data));
     Files.deleteIfExists(NodeChanges.file(data));
     Files.deleteIfExists(RememberedSettings.pointer(data));
     Files.deleteIfExists(RememberedSettings.sparePointer(data));

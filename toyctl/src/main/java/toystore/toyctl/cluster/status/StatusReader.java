@@ -1,5 +1,7 @@
 package toystore.toyctl.cluster.status;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
+import toystore.cluster.BackupState;
 import toystore.cluster.ClusterState;
 import toystore.cluster.ClusterState.Condition;
 import toystore.cluster.NodeAnswer;
@@ -99,7 +103,26 @@ public final class StatusReader {
       new StartObstacles(data).find().ifPresent(warnings::add);
     }
     return new Inspection(
-        report.withWarnings(warnings).withRehearsals(rehearsals(answering)), running, certificates);
+        report
+            .withWarnings(warnings)
+            .withActivities(rehearsals(answering), backups(answering, report)),
+        running,
+        certificates);
+  }
+
+  private @Nullable BackupStatus backups(List<Node> nodes, StatusReport report)
+      throws InterruptedException {
+    List<BackupState> hosts = new ArrayList<>(List.of(BackupState.read(data)));
+    List<Node> replicas = nodes.stream().filter(node -> node.role() == Role.ORDER).toList();
+    ParallelTasks.forEach(replicas, node -> client.backups(node, TIMEOUT))
+        .values()
+        .forEach(answer -> answer.ifPresent(hosts::add));
+    long uptimeS =
+        report.nodes().stream()
+            .mapToLong(node -> requireNonNullElse(node.uptimeS(), 0L))
+            .max()
+            .orElse(0);
+    return BackupStatus.of(hosts, uptimeS, System.currentTimeMillis());
   }
 
   private List<RehearsalState> rehearsals(List<Node> nodes) throws InterruptedException {

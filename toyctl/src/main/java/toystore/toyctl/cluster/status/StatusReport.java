@@ -31,6 +31,7 @@ import toystore.toyctl.cluster.monitoring.MonitoringService;
  * @param monitoring Prometheus and Grafana, as far as toyctl has started them on this host
  * @param warnings sentences about settings and certificates that need attention
  * @param rehearsals the present or last rehearsal of each front end that has had one
+ * @param backup the last good backup, or null if there is nothing to say about backups yet
  */
 public record StatusReport(
     Health health,
@@ -43,7 +44,8 @@ public record StatusReport(
     ClusterState cluster,
     List<MonitoringService> monitoring,
     List<String> warnings,
-    List<RehearsalState> rehearsals) {
+    List<RehearsalState> rehearsals,
+    @Nullable BackupStatus backup) {
 
   /** The state of the store as a whole. */
   public enum Health {
@@ -144,13 +146,7 @@ public record StatusReport(
     private String clockDifference() {
       double ahead = clockAheadS == null ? 0 : clockAheadS;
       Duration size = Duration.ofSeconds(Math.round(Math.abs(ahead)));
-      String words =
-          size.toDays() > 1
-              ? size.toDays() + " days"
-              : size.toHours() > 1
-                  ? size.toHours() + " hours"
-                  : size.toMinutes() > 1 ? size.toMinutes() + " minutes" : size.toSeconds() + " s";
-      return words + (ahead > 0 ? " ahead of" : " behind");
+      return words(size) + (ahead > 0 ? " ahead of" : " behind");
     }
   }
 
@@ -177,7 +173,8 @@ public record StatusReport(
         cluster,
         observers,
         warnings,
-        rehearsals);
+        rehearsals,
+        backup);
   }
 
   /** Returns the same report with these warnings. */
@@ -193,10 +190,11 @@ public record StatusReport(
         cluster,
         monitoring,
         sentences,
-        rehearsals);
+        rehearsals,
+        backup);
   }
 
-  StatusReport withRehearsals(List<RehearsalState> states) {
+  StatusReport withActivities(List<RehearsalState> states, @Nullable BackupStatus backups) {
     return new StatusReport(
         health,
         leader,
@@ -208,7 +206,21 @@ public record StatusReport(
         cluster,
         monitoring,
         warnings,
-        states);
+        states,
+        backups);
+  }
+
+  static String words(Duration size) {
+    return size.toDays() > 1
+        ? size.toDays() + " days"
+        : size.toHours() > 1
+            ? size.toHours() + " hours"
+            : size.toMinutes() > 1 ? size.toMinutes() + " minutes" : size.toSeconds() + " s";
+  }
+
+  /** The lines about backups. Each begins with a line break. */
+  public String backupLines() {
+    return backup == null ? "" : "\n" + String.join("\n", backup.sentences());
   }
 
   /** One line for each rehearsal. Each begins with a line break. */

@@ -59,7 +59,8 @@ final class StatusReportBuilder {
         cluster,
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        null);
   }
 
   private @Nullable Long highestTerm() {

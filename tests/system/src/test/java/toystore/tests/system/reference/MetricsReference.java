@@ -68,6 +68,7 @@ public final class MetricsReference {
               "toystore_(calls|orders|raft)",
               "Both engines have the same metrics. A catalog with three replicas also has those"
                   + " of the lag."),
+          new Section("Backups", "toystore_backup", "On several hosts, the smallest age counts."),
           new Section("Storage", "toystore_storage", ""),
           new Section(
               "Processes",

@@ -1,0 +1,55 @@
+package toystore.node;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import toystore.cluster.BackupState;
+import toystore.node.http.ApiResponses;
+import toystore.node.http.NodeRoutes;
+import toystore.node.metrics.Meters;
+
+/** Tells Prometheus and the other hosts what this host knows about backups. */
+final class BackupMonitor {
+  private static final long WAIT_MS = 200;
+
+  private final Path data;
+  private volatile BackupState last;
+  private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
+
+  BackupMonitor(Path data) {
+    this.data = data;
+    this.last = BackupState.read(data);
+  }
+
+  void addTo(NodeRoutes routes, MeterRegistry metrics) {
+    routes
+        .onObservePort()
+        .get(
+            BackupState.PATH,
+            (request, response) -> ApiResponses.sendJson(request, response, state()));
+    Meters.gauge(
+        metrics,
+        "toystore.backup.age.seconds",
+        "The age of the last good backup that this host has made or restored. Before the first one,"
+            + " the time since backups were set up; +Inf if they were not.",
+        () -> state().ageSeconds(System.currentTimeMillis()));
+    Meters.gauge(
+        metrics,
+        "toystore.backup.check.failed",
+        "1 if the last backup check on this host has failed or never finished, otherwise 0.",
+        () -> state().checkFailure(System.currentTimeMillis()) == null ? 0 : 1);
+  }
+
+  /** Another thread reads, because a node must report its metrics even if its disk hangs. */
+  private synchronized BackupState state() {
+    if (reading.isDone()) {
+      reading =
+          CompletableFuture.runAsync(
+              () -> last = BackupState.read(data),
+              Thread.ofPlatform().daemon().name("backup-state")::start);
+      reading.copy().completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS).join();
+    }
+    return last;
+  }
+}

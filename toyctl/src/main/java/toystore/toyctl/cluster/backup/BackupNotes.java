@@ -1,0 +1,149 @@
+package toystore.toyctl.cluster.backup;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import toystore.cluster.BackupState;
+import toystore.cluster.BackupState.Job;
+import toystore.config.RecordedSettings;
+import toystore.db.log.files.DurableFiles;
+import toystore.protocol.api.FailureText;
+import toystore.protocol.backup.BackupFiles;
+import toystore.protocol.codec.Json;
+import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.ToyctlException;
+
+/** Writes one file of the {@link BackupState}. A note that cannot be written fails no backup. */
+public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
+  /** Creates or checks a backup. */
+  @FunctionalInterface
+  public interface Work<T> {
+    T run() throws IOException, InterruptedException;
+  }
+
+  public static BackupNotes ofCreate(Path data, Consumer<String> warnings) {
+    return new BackupNotes(data, BackupState.createFile(data), warnings);
+  }
+
+  public static BackupNotes ofCheck(Path data, Consumer<String> warnings) {
+    return new BackupNotes(data, BackupState.checkFile(data), warnings);
+  }
+
+  /** Notes the beginning before the work can hang, and the reason if it fails. */
+  public <T> T attempt(Work<T> work) throws IOException, InterruptedException {
+    await(Job.read(file).failure());
+    try {
+      return work.run();
+    } catch (IOException | RuntimeException e) {
+      if (!Thread.currentThread().isInterrupted()) {
+        await(FailureText.reasonWithPath(e));
+      }
+      throw e;
+    }
+  }
+
+  private void await(@Nullable String failure) {
+    Job job = Job.read(file);
+    write(new Job(job.backup(), job.goodMs(), awaitedMs(job), failure, job.otherDisks()));
+  }
+
+  private static long awaitedMs(Job job) {
+    return requireNonNullElse(job.awaitedMs(), System.currentTimeMillis());
+  }
+
+  /** Notes that backups in this directory were set up. */
+  public void expect(Path directory) {
+    Job job = Job.read(file);
+    write(
+        new Job(job.backup(), job.goodMs(), awaitedMs(job), job.failure(), otherDisks(directory)));
+  }
+
+  public void succeeded(BackupFiles backup) {
+    Path path = backup.directory();
+    try {
+      long madeMs = Instant.parse(backup.manifest().created()).toEpochMilli();
+      write(new Job(text(path), madeMs, null, null, otherDisks(path.resolve(".."))));
+    } catch (DateTimeException _) {
+      warnings.accept("the manifest of " + path + " has no valid date");
+    }
+  }
+
+  /** The last good backup if it is in this directory, or null. */
+  public @Nullable String lastIn(Path directory) {
+    String last = Job.read(file).backup();
+    return last != null && text(Path.of(last, "..")).equals(text(directory)) ? last : null;
+  }
+
+  /** Whether this host is known to put backups there. Does not touch the directory. */
+  public boolean uses(Path directory) {
+    return lastIn(directory) != null || Job.read(file).otherDisks().contains(text(directory));
+  }
+
+  private List<String> otherDisks(Path directory) {
+    Set<String> known = new TreeSet<>(Job.read(file).otherDisks());
+    known.remove(text(directory));
+    if (!device(directory).equals(device(data))) {
+      known.add(text(directory));
+    }
+    return List.copyOf(known);
+  }
+
+  /** Backups below an empty mount point would fill the store's disk, and be lost with it. */
+  public void requireMounted(Path directory) {
+    if (Job.read(file).otherDisks().contains(text(directory))
+        && device(directory).equals(device(data))) {
+      throw new ToyctlException(
+          ExitCode.FAILED,
+          "backups in " + directory,
+          "this directory was on another disk, which is not mounted; no backup was created. If you have given up that disk, delete "
+              + file,
+          "mount -a");
+    }
+  }
+
+  /** The file system on which a directory is, or would be created. */
+  private static Object device(Path directory) {
+    try {
+      return Files.getAttribute(directory, "unix:dev");
+    } catch (IOException _) {
+      Path parent = directory.toAbsolutePath().getParent();
+      return parent == null ? directory : device(parent);
+    }
+  }
+
+  private static String text(Path path) {
+    return path.toAbsolutePath().normalize().toString();
+  }
+
+  /** Without a store, the data directory must stay empty for a restore. */
+  private void write(Job job) {
+    if (!Files.exists(RecordedSettings.file(data))) {
+      return;
+    }
+    Path temporary =
+        file.resolveSibling(file.getFileName() + ".tmp" + ProcessHandle.current().pid());
+    try {
+      Files.deleteIfExists(temporary);
+      // The service's jobs run as root with a strict umask, and its nodes as another user.
+      Files.getFileAttributeView(
+              Files.createFile(temporary), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+          .setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+      DurableFiles.replace(file, Json.toJson(job), temporary);
+    } catch (IOException e) {
+      warnings.accept(
+          "status and the alerts will not know of this run: " + FailureText.reasonWithPath(e));
+    }
+  }
+}

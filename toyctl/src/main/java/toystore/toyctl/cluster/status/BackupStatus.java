@@ -1,0 +1,84 @@
+package toystore.toyctl.cluster.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import toystore.cluster.BackupState;
+
+/**
+ * What all hosts together know about the store's backups.
+ *
+ * @param directory the last good backup, or null if none is known
+ * @param created when it was made, in UTC
+ * @param ageS its age in seconds; negative if a clock is or was wrong
+ * @param overdue whether the store has been without a new backup for too long
+ * @param failures a sentence for each host's last backup or check that has failed
+ */
+public record BackupStatus(
+    @Nullable String directory,
+    @Nullable String created,
+    @Nullable Long ageS,
+    boolean overdue,
+    List<String> failures) {
+  /**
+   * Null for a store that has just started, and in which nobody has set up backups.
+   *
+   * @param uptimeS that of the oldest node. It counts if no host knows of backups, for example
+   *     because the host that made them is lost
+   */
+  static @Nullable BackupStatus of(List<BackupState> hosts, long uptimeS, long nowMs) {
+    BackupState best =
+        Collections.min(
+            hosts,
+            Comparator.comparing((BackupState host) -> host.create().goodMs() == null)
+                .thenComparingDouble(host -> host.ageSeconds(nowMs)));
+    double age = best.ageSeconds(nowMs);
+    boolean overdue = (Double.isFinite(age) ? age : uptimeS) > BackupState.MAX_AGE.toSeconds();
+    Set<String> failures = new LinkedHashSet<>();
+    for (BackupState host : hosts) {
+      if (host.create().failure() != null) {
+        failures.add("the last backup failed: " + host.create().failure());
+      }
+      if (host.checkFailure(nowMs) != null) {
+        failures.add("the last backup check failed: " + host.checkFailure(nowMs));
+      }
+    }
+    if (!Double.isFinite(age) && !overdue && failures.isEmpty()) {
+      return null;
+    }
+    Long goodMs = best.create().goodMs();
+    return goodMs == null
+        ? new BackupStatus(null, null, null, overdue, List.copyOf(failures))
+        : new BackupStatus(
+            best.create().backup(),
+            Instant.ofEpochMilli(goodMs).toString(),
+            (nowMs - goodMs) / 1000,
+            overdue,
+            List.copyOf(failures));
+  }
+
+  /** The age, and then the failures. */
+  public List<String> sentences() {
+    String age =
+        ageS == null
+            ? "no good backup is known"
+            : "the last good backup is "
+                + StatusReport.words(Duration.ofSeconds(Math.abs(ageS)))
+                + (ageS < 0 ? " ahead of the clock (" : " old (")
+                + directory
+                + ")";
+    return Stream.concat(
+            Stream.of((overdue ? "a backup is overdue: " : "") + age), failures.stream())
+        .toList();
+  }
+
+  public boolean needsAttention() {
+    return ageS == null || overdue || !failures.isEmpty();
+  }
+}
