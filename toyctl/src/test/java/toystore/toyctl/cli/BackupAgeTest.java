@@ -159,4 +159,17 @@ class BackupAgeTest extends FakeBackupSource {
     assertThat(backup("create", "--stopped").err()).contains("not mounted");
     assertThat(backups()).doesNotExist();
   }
+
+  @Test
+  @DisplayName("status awaits a backup as soon as the service is told to make them")
+  void serviceExpectsBackups() throws IOException {
+    cli.succeeds(
+        "service",
+        "install",
+        "--directory=" + directory,
+        "--user=root",
+        "--backups=" + Files.createDirectory(backups()));
+
+    assertThat(cli.run("status").out()).contains("no good backup is known");
+  }
 }

@@ -23,6 +23,7 @@ import toystore.toyctl.cli.context.CommandContext;
 import toystore.toyctl.cluster.ExitCode;
 import toystore.toyctl.cluster.ShellWord;
 import toystore.toyctl.cluster.ToyctlException;
+import toystore.toyctl.cluster.backup.BackupNotes;
 import toystore.toyctl.cluster.datadir.StartObstacles;
 
 /** {@code toyctl service …} */
@@ -164,6 +165,9 @@ public final class ServiceCommand {
                   target,
                   renews)
               .files());
+      if (backups != null) {
+        BackupNotes.ofCreate(data, context.output()::warn).expect(backups.toRealPath());
+      }
       context
           .output()
           .outcome(

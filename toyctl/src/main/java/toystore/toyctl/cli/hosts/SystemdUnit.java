@@ -65,7 +65,8 @@ record SystemdUnit(
       String mounted = MOUNTED + words(Stream.of(backups.mountPoint())) + "\n";
       String directory = " --dir " + words(Stream.of(backups.directory()));
       String create = toyctl() + " --timeout 60 backup create --keep-for 30d" + directory;
-      String check = toyctl() + " --timeout 600 backup check" + directory;
+      // Debian 13 keeps /tmp in memory.
+      String check = toyctl() + " --timeout 600 backup check" + directory + " --temp-dir /var/tmp";
       jobs.put(
           SystemdTimer.BACKUP,
           SystemdTimer.BACKUP.serviceText(needs, mounted + job(FIVE_TRIES + create)));
