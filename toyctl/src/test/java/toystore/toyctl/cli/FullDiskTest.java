@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.toyctl.cluster.ExitCode;
+import toystore.toyctl.cluster.datadir.ClusterFile;
 import toystore.toyctl.cluster.datadir.ProcessLiveness;
 import toystore.toyctl.cluster.datadir.RunFile;
 
@@ -136,5 +138,18 @@ class FullDiskTest {
         .contains(cli.data.toString())
         .doesNotContain("Exception");
     assertThat(cli.runs().process("order-1")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @DisplayName("status names a disk that is full, has no room for another file, or is read-only")
+  @CsvSource({"size=512k, is full", "nr_inodes=2, no space left on device", "ro, read-only"})
+  void statusNamesTheDisk(String option, String cause) throws Exception {
+    ClusterFile.claim(cli.data, cli.config());
+    assertThat(run("mount", "-o", "remount,size=8m", cli.data.toString())).isTrue();
+    assertThat(cli.runWithoutPauses("status").out()).doesNotContain("disk");
+
+    assertThat(run("mount", "-o", "remount," + option, cli.data.toString())).isTrue();
+
+    assertThat(cli.runWithoutPauses("status").out()).contains("the disk of " + cli.data, cause);
   }
 }

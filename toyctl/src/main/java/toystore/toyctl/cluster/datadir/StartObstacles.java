@@ -1,7 +1,7 @@
 package toystore.toyctl.cluster.datadir;
 
 import java.io.IOException;
-import java.nio.file.FileStore;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -77,14 +77,21 @@ public final class StartObstacles {
     }
   }
 
+  /**
+   * Creates a file, because a disk that refuses writes after an error can look like a sound one.
+   */
   private Optional<String> diskProblem() {
     try {
-      FileStore disk = Files.getFileStore(data);
-      return disk.isReadOnly() || disk.getUsableSpace() < FULL_BYTES
-          ? Optional.of("the disk of " + data + (disk.isReadOnly() ? " is read-only" : " is full"))
-          : Optional.empty();
+      if (Files.getFileStore(data).getUsableSpace() < FULL_BYTES) {
+        return Optional.of("the disk of " + data + " is full");
+      }
+      Files.delete(Files.createTempFile(data, "toyctl-status", ".tmp"));
+      return Optional.empty();
+    } catch (AccessDeniedException _) {
+      // The store belongs to another user.
+      return Optional.empty();
     } catch (IOException e) {
-      return Optional.of("the disk of " + data + " cannot be examined: " + FailureText.reason(e));
+      return Optional.of("the disk of " + data + " cannot be written: " + FailureText.reason(e));
     }
   }
 
