@@ -68,6 +68,14 @@ class DeployedStoreTest {
 
   @Test
   @Tag("long")
+  @DisplayName("A store without tickets sells during its upgrade, and has tickets after it")
+  void sellsDuringTheUpgradeToTickets() throws Exception {
+    PreviousRelease.WITHOUT_TICKETS.build();
+    OwnNetwork.run(UpgradeToTickets.class, "ratis", temp);
+  }
+
+  @Test
+  @Tag("long")
   @DisplayName("A store without pools sells during its upgrade, and has pools after it")
   void sellsDuringTheUpgradeToPools() throws Exception {
     PreviousRelease.WITHOUT_POOLS.build();
@@ -221,7 +229,7 @@ class DeployedStoreTest {
           if (host < 3) {
             store.on(host, "restart", "--rolling").succeeded();
             pools.assertMixedReplicasWork();
-            tickets.assertMixedReplicasRefuse();
+            tickets.assertMixedReplicasWork();
           } else {
             store.on(host, "restart", "--rolling", "order-3", "catalog-3").succeeded();
             pools.assertOldFrontEndObeys();
@@ -246,14 +254,17 @@ class DeployedStoreTest {
       }
     }
 
-    /** The old front end would fail on the role door, and then refuse all tokens. */
-    private static void upgradeLastFrontEndBesideADoor(DeployedStore store, String code)
-        throws Exception {
+    /** A front end without tickets would fail on the role door, and then refuse all tokens. */
+    private void upgradeLastFrontEndBesideADoor(DeployedStore store, String code) throws Exception {
       String door =
           store.on(1, "token", "create", "north", "--role=door").succeeded().out().strip();
       String later = store.createToken(1, store.hosts.program(), "later");
       awaitAcceptance(store, later, 3);
-      awaitRefusal(store, door, 3);
+      if (release().hasTickets()) {
+        awaitAcceptance(store, door, 3);
+      } else {
+        awaitRefusal(store, door, 3);
+      }
       store.on(1, "token", "revoke", "later").succeeded();
       awaitRefusal(store, later, 3);
 
@@ -271,6 +282,13 @@ class DeployedStoreTest {
             "409 already_admitted",
             () -> last.sales().tickets().admit(code, TicketUpgrade.PRODUCT, "copy"));
       }
+    }
+  }
+
+  static final class UpgradeToTickets extends Upgrade {
+    @Override
+    PreviousRelease release() {
+      return PreviousRelease.WITHOUT_TICKETS;
     }
   }
 

@@ -173,7 +173,7 @@ final class PoolUpgrade implements AutoCloseable {
 
   /** Runs while some replicas are old. */
   void assertMixedReplicasWork() throws IOException {
-    if (release == PreviousRelease.WITHOUT_POOLS) {
+    if (!release.hasPools()) {
       assertNewRequestsAreRefused();
     } else {
       assertQueueDrawsAndServes();
@@ -314,7 +314,7 @@ final class PoolUpgrade implements AutoCloseable {
   private void assertQueueBinds() throws IOException {
     JsonNode drawn = upgraded.data(enter("drawn"));
     JsonNode leaving = upgraded.data(enter("leaving"));
-    if (release == PreviousRelease.WITHOUT_POOLS) {
+    if (!release.hasPools()) {
       old.expect(400, enter("old"));
     }
     assertThat(old.refusal(end(drawn, "confirm"))).contains("still waits");
@@ -355,7 +355,7 @@ final class PoolUpgrade implements AutoCloseable {
     try (var loader =
         new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
       for (Class<?> program :
-          release == PreviousRelease.LAST
+          release.hasPools()
               ? List.of(ReleasedShop.class, ReleasedBookkeeper.class)
               : List.of(ReleasedShop.class)) {
         loader
@@ -364,7 +364,7 @@ final class PoolUpgrade implements AutoCloseable {
             .invoke(null, upgraded.address, authority, secret);
       }
     }
-    orders += release == PreviousRelease.LAST ? 3 : 2;
+    orders += release.hasPools() ? 3 : 2;
   }
 
   @Override

@@ -56,7 +56,7 @@ class PoolUpgradeTest {
       TicketUpgrade tickets = pools.tickets();
       for (String group : sequence.split(",", -1)) {
         pools.assertMixedReplicasWork();
-        tickets.assertMixedReplicasRefuse();
+        tickets.assertMixedReplicasWork();
         present.run(("restart " + group).split(" ", -1)).succeeded();
       }
       pools.assertOldFrontEndObeys();

@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Checkouts of the releases from which a rolling upgrade starts, built from git's history. */
+/** The releases from which a rolling upgrade starts, newest first, built from git's history. */
 enum PreviousRelease {
   /** After each release, replace this commit by the released one. */
-  LAST("268760c6096b", "toyctl"),
+  LAST("e30670a1bdb8", "toyctl/distribution"),
+
+  /** Its upgrade begins tickets and refunds of amounts. Only long tests build it. */
+  WITHOUT_TICKETS("268760c6096b", "toyctl"),
 
   /** Its upgrade begins pools, sale times and queues. Only long tests build it. */
   WITHOUT_POOLS("ad13d0459cb8", "toyctl"),
@@ -33,6 +36,14 @@ enum PreviousRelease {
   PreviousRelease(String commit, String module) {
     this.commit = commit;
     this.module = module;
+  }
+
+  boolean hasTickets() {
+    return compareTo(WITHOUT_TICKETS) < 0;
+  }
+
+  boolean hasPools() {
+    return compareTo(WITHOUT_POOLS) < 0;
   }
 
   Path home() {

@@ -14,7 +14,7 @@ import java.util.List;
 import toystore.tests.system.PoolUpgrade.Call;
 import toystore.tests.system.PoolUpgrade.FrontEnd;
 
-/** What clients see of tickets and refunds during a rolling upgrade from a release without them. */
+/** What clients see of tickets and refunds during a rolling upgrade. */
 final class TicketUpgrade {
   /** A product without a pool, which costs 10. */
   static final String PRODUCT = "Ferry";
@@ -26,7 +26,7 @@ final class TicketUpgrade {
   private final FrontEnd upgraded;
   private final FrontEnd old;
 
-  /** The paths of the orders of three units, two of which were cancelled before tickets came. */
+  /** The paths of the orders of three units, two of which were cancelled beside old replicas. */
   private final List<String> earlier = new ArrayList<>();
 
   TicketUpgrade(PreviousRelease release, FrontEnd upgraded, FrontEnd old) {
@@ -37,7 +37,7 @@ final class TicketUpgrade {
 
   /** The number of orders that the checks have placed in the end. */
   int orders() {
-    return earlier.size() + 1;
+    return earlier.size() * (release.hasTickets() ? 3 : 1) + 1;
   }
 
   private static Call cancel(String order, String fields) {
@@ -49,14 +49,51 @@ final class TicketUpgrade {
         "/admissions", "{'code':'%s','at':'%s','undo':%b}".formatted(code, PRODUCT, undo));
   }
 
-  /** While a replica is old, each new request gets a 503 that says why, and cancellations work. */
-  void assertMixedReplicasRefuse() throws IOException {
+  /** Runs while some replicas are old. */
+  void assertMixedReplicasWork() throws IOException {
     if (earlier.isEmpty()) {
       old.data(change("{'action':'add','name':'" + PRODUCT + "','price':10,'quantity':99}"));
     }
     JsonNode paid = old.data(checkout(PRODUCT, 3, ",'confirm':true"));
     String order = "/orders/" + paid.at("/lines/0/order_number");
     earlier.add(order);
+    if (release.hasTickets()) {
+      assertTicketsAreShared(old, upgraded);
+      assertTicketsAreShared(upgraded, old);
+    } else {
+      assertNewRequestsAreRefused(paid, order);
+    }
+    assertCancelsOnce(order, upgraded, old, 2);
+    assertCancelsOnce(order, old, upgraded, 1);
+  }
+
+  /** What one front end does with a ticket binds the other. */
+  private static void assertTicketsAreShared(FrontEnd first, FrontEnd second) throws IOException {
+    String order = "/orders/" + first.data(buy("Tux", 1, null)).get("order_number");
+    String code = first.data(new Call(order + "/tickets/1/replace", "{}")).get("code").asText();
+    assertThat(second.data(get(order + "/tickets")).findValuesAsText("code")).containsExactly(code);
+    assertHappensOnce(
+        new Call("/admissions", "{'code':'" + code + "','at':'Tux'}"),
+        first,
+        second,
+        "already_admitted");
+    assertHappensOnce(
+        cancel(order, "'quantity':0,'amount':0.01,'once':'rain'"),
+        first,
+        second,
+        "already_refunded");
+  }
+
+  private static void assertHappensOnce(Call call, FrontEnd first, FrontEnd second, String reason)
+      throws IOException {
+    JsonNode made = first.data(call);
+    assertThat(second.data(call)).isEqualTo(made);
+    JsonNode refused = second.expect(409, new Call(call.path(), call.body()));
+    assertThat(refused.at("/error/reason").asText()).isEqualTo(reason);
+  }
+
+  /** Each request that the release lacks gets a 503 that says why. */
+  private void assertNewRequestsAreRefused(JsonNode paid, String order) {
     for (Call call :
         List.of(
             get("/checkouts/" + paid.get("id").asText() + "/tickets"),
@@ -73,11 +110,9 @@ final class TicketUpgrade {
             get("/streams/events?view=all"))) {
       upgraded.assertNotUpgraded(call);
     }
-    assertCancelsOnce(order, upgraded, old, 2);
-    assertCancelsOnce(order, old, upgraded, 1);
   }
 
-  /** Only an upgraded front end names its client, which must not make it another request. */
+  /** Only a front end with tickets names its client, which must not make it another request. */
   private static void assertCancelsOnce(String order, FrontEnd first, FrontEnd second, int left)
       throws IOException {
     Call plain = cancel(order, "'quantity':1");
@@ -98,7 +133,8 @@ final class TicketUpgrade {
           .map(made -> made.get("units").toString(), made -> made.get("amount").asInt())
           .containsExactly(tuple("[3]", 10), tuple("[2]", 10));
     }
-    assertThat(upgraded.data(get("/refund-options"))).hasToString("{\"amounts\":false}");
+    assertThat(upgraded.data(get("/refund-options")))
+        .hasToString("{\"amounts\":%b}", release.hasTickets());
 
     String order = "/orders/" + old.data(buy(PRODUCT, 5, null)).get("order_number");
     assertReported(0, 0);
@@ -131,8 +167,7 @@ final class TicketUpgrade {
             "refunded", 20 * orders + refunded,
             "net", 10 * orders + 50 - refunded);
     // The release without pools has no report.
-    for (FrontEnd frontEnd :
-        release == PreviousRelease.LAST ? List.of(upgraded, old) : List.of(upgraded)) {
+    for (FrontEnd frontEnd : release.hasPools() ? List.of(upgraded, old) : List.of(upgraded)) {
       assertThat(frontEnd.data(get("/reports/sales?by=product")))
           .as("%s", row)
           .anyMatch(row::matches);
