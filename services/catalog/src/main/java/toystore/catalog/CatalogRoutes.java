@@ -56,6 +56,7 @@ final class CatalogRoutes {
 
   private final boolean encrypted;
   private final LeaderReadCheck readCheck;
+  private final RefusedEdits refused = new RefusedEdits();
 
   CatalogRoutes(
       Replica<CatalogState> replica,
@@ -225,7 +226,7 @@ final class CatalogRoutes {
 
   private ProductChanges.Changed changeProducts(ProductChanges changes) throws Exception {
     opening.awaitOpen(timeout);
-    return service.edit(changes, encrypted);
+    return refused.decide(changes, () -> service.edit(changes, encrypted));
   }
 
   /** The record of all changes of products. */

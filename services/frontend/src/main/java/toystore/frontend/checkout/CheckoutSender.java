@@ -20,6 +20,7 @@ import toystore.node.admission.KnownSizes;
 import toystore.node.admission.MemoryBudget;
 import toystore.node.admission.Visit;
 import toystore.node.failure.OverloadedException;
+import toystore.node.rpc.Arrivals;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
@@ -71,9 +72,11 @@ public final class CheckoutSender implements AutoCloseable {
     this.orders = orders;
     this.timeout = config.http().requestDeadline();
     this.newCheckouts =
-        new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches());
-    this.followUps = new Forwarder<>("release-batch", config.batch(), 1, MAX_PAUSE, new Batches());
-    this.logOnly = new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches());
+        new Forwarder<>("basket-batch", config.batch(), 1, MAX_PAUSE, new Batches(false));
+    this.followUps =
+        new Forwarder<>("release-batch", config.batch(), 1, MAX_PAUSE, new Batches(true));
+    this.logOnly =
+        new Forwarder<>("confirm-batch", config.batch(), 1, MAX_PAUSE, new Batches(true));
   }
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
@@ -103,7 +106,8 @@ public final class CheckoutSender implements AutoCloseable {
           case CheckoutRequest.Cancel cancel -> cancel.restock() ? followUps : logOnly;
           case CheckoutRequest.Release _, CheckoutRequest.Retake _ -> followUps;
         };
-    return lane.decide(request, request instanceof CheckoutRequest.Keyed, deadline);
+    return lane.decide(
+        request, request instanceof CheckoutRequest.Keyed keyed ? keyed.keyId() : null, deadline);
   }
 
   /**
@@ -112,6 +116,17 @@ public final class CheckoutSender implements AutoCloseable {
    */
   private final class Batches
       implements Batcher.Send<DeadlineItem<CheckoutRequest>, Attempt<CheckoutAnswer>> {
+    private final boolean servesOldest;
+
+    Batches(boolean servesOldest) {
+      this.servesOldest = servesOldest;
+    }
+
+    @Override
+    public boolean servesOldest() {
+      return servesOldest;
+    }
+
     @Override
     public Cost cost(DeadlineItem<CheckoutRequest> waiting) {
       CheckoutRequest request = waiting.item();
@@ -126,7 +141,8 @@ public final class CheckoutSender implements AutoCloseable {
     public List<Attempt<CheckoutAnswer>> send(List<DeadlineItem<CheckoutRequest>> batch)
         throws IOException {
       List<Attempt<CheckoutAnswer>> attempts =
-          call(DeadlineItem.items(batch), DeadlineItem.latest(batch));
+          Arrivals.of(batch, CheckoutRequest::repetitionId)
+              .sendWith(() -> call(DeadlineItem.items(batch), DeadlineItem.latest(batch)));
       Set<Cost> tooLow = new HashSet<>();
       List<CheckoutRow> seen = new ArrayList<>();
       for (int i = 0; i < attempts.size(); i++) {

@@ -1,8 +1,11 @@
 package toystore.frontend.leader;
 
 import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.config.BatchSettings;
 import toystore.node.failure.OverloadedException;
@@ -25,6 +28,7 @@ public final class Forwarder<R, A> implements AutoCloseable {
 
   private final Batcher<DeadlineItem<R>, Attempt<A>> batches;
   private final long maxPauseMs;
+  private final KeyOrder order = new KeyOrder();
 
   /**
    * @param lanes the largest number of batches in flight
@@ -44,51 +48,74 @@ public final class Forwarder<R, A> implements AutoCloseable {
   /**
    * Returns the final answer to a request.
    *
-   * @param keyed whether only the same key makes it safe for the client to repeat the request
+   * @param key the id by which the leader recognises the request, or null if the client can repeat
+   *     it safely without a key
    * @throws OverloadedException if the queue has no room for the first attempt
    * @throws ApiException if a node refuses the first attempt, and with status 503 if the outcome is
    *     not known by the deadline
    */
-  public A decide(R request, boolean keyed, Deadline deadline) throws InterruptedException {
-    // Why the outcome is unknown. It is null as long as no attempt can have had an effect.
-    String unknown = null;
-    for (long pauseMs = FIRST_PAUSE_MS;
-        !deadline.passed();
-        pauseMs = Math.min(maxPauseMs, 2 * pauseMs)) {
-      String why;
-      try {
-        switch (deadline.await(batches.submit(new DeadlineItem<>(request, deadline)))) {
-          case Attempt.Decided<A>(A answer) -> {
-            return answer;
-          }
-          case Attempt.Undecided<A> undecided -> why = undecided.why();
-          case Attempt.Refused<A>(ApiProblem problem) -> {
-            if (unknown == null) {
-              throw new ApiException(problem);
-            }
-            why = unknown;
-          }
-        }
-      } catch (TimeoutException _) {
-        break;
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof OverloadedException overloaded && unknown == null) {
-          throw overloaded;
-        }
-        if (e.getCause() instanceof TimeoutException) {
-          break;
-        }
-        why = FailureText.reason(e);
-      }
-      // If the deadline has ended this attempt, the reason of the one before says more.
-      if (unknown == null || !deadline.passed()) {
-        unknown = why;
-      }
-      deadline.pause(Duration.ofMillis(pauseMs));
+  public A decide(R request, @Nullable UUID key, Deadline deadline) throws InterruptedException {
+    Runnable endTurn = order.awaitTurn(key, deadline);
+    Attempts attempts = new Attempts();
+    try {
+      return attempts.repeat(request, key != null, deadline);
+    } finally {
+      // A batch goes on after this deadline if another of its requests has more time.
+      var _ = attempts.last.whenComplete((_, _) -> endTurn.run());
     }
-    throw ApiException.unavailable(
+  }
+
+  /** The attempts at one request. */
+  private final class Attempts {
+    CompletableFuture<Attempt<A>> last =
+        CompletableFuture.completedFuture(new Attempt.Undecided<>("not sent"));
+
+    A repeat(R request, boolean keyed, Deadline deadline) throws InterruptedException {
+      // Why the outcome is unknown. It is null as long as no attempt can have had an effect.
+      String unknown = null;
+      for (long pauseMs = FIRST_PAUSE_MS;
+          !deadline.passed();
+          pauseMs = Math.min(maxPauseMs, 2 * pauseMs)) {
+        String why;
+        try {
+          last = batches.submit(new DeadlineItem<>(request, deadline));
+          switch (deadline.await(last)) {
+            case Attempt.Decided<A>(A answer) -> {
+              return answer;
+            }
+            case Attempt.Undecided<A> undecided -> why = undecided.why();
+            case Attempt.Refused<A>(ApiProblem problem) -> {
+              if (unknown == null) {
+                throw new ApiException(problem);
+              }
+              why = unknown;
+            }
+          }
+        } catch (TimeoutException _) {
+          break;
+        } catch (ExecutionException e) {
+          if (e.getCause() instanceof OverloadedException overloaded && unknown == null) {
+            throw overloaded;
+          }
+          if (e.getCause() instanceof TimeoutException) {
+            break;
+          }
+          why = FailureText.reason(e);
+        }
+        // If the deadline has ended this attempt, the reason of the one before says more.
+        if (unknown == null || !deadline.passed()) {
+          unknown = why;
+        }
+        deadline.pause(Duration.ofMillis(pauseMs));
+      }
+      throw unknownOutcome(unknown == null ? "no answer" : unknown, keyed);
+    }
+  }
+
+  static ApiException unknownOutcome(String why, boolean keyed) {
+    return ApiException.unavailable(
         "the outcome is not known yet ("
-            + (unknown == null ? "no answer" : unknown)
+            + why
             + "); repeating the request "
             + (keyed
                 ? "with the same Idempotency-Key is safe; without a key, it can take effect twice"

@@ -3,9 +3,12 @@ package toystore.frontend.product;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
 import toystore.client.Deadline;
 import toystore.config.HttpSettings;
 import toystore.frontend.http.IdempotencyKey;
+import toystore.frontend.leader.KeyOrder;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.access.IdentifiedClient;
 import toystore.node.admission.Bulkhead;
@@ -14,6 +17,8 @@ import toystore.node.admission.LongBodies;
 import toystore.node.http.ApiResponses;
 import toystore.node.http.RequestBody;
 import toystore.node.http.RequestParameters;
+import toystore.node.rpc.Arrivals;
+import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiPaths;
@@ -40,6 +45,7 @@ public final class ProductChangesRoute {
   private final LeaderClient catalog;
   private final HttpSettings settings;
   private final LongBodies edits;
+  private final KeyOrder order = new KeyOrder();
   private final Bulkhead lists = new Bulkhead("lists of changes");
 
   public ProductChangesRoute(LeaderClient catalog, HttpSettings settings) {
@@ -69,11 +75,22 @@ public final class ProductChangesRoute {
     }
   }
 
-  private Object change(ServerRequest request, byte[] body, Deadline deadline) throws IOException {
+  private Object change(ServerRequest request, byte[] body, Deadline deadline)
+      throws IOException, InterruptedException {
+    UUID id = IdempotencyKey.id(request);
+    Runnable endTurn = order.awaitTurn(id, deadline);
+    try {
+      return Arrivals.of(List.of(new DeadlineItem<>(id, deadline)), key -> key)
+          .sendWith(() -> send(id, body, deadline));
+    } finally {
+      endTurn.run();
+    }
+  }
+
+  private Object send(UUID id, byte[] body, Deadline deadline) throws IOException {
     IdentifiedClient client = IdentifiedClient.current();
     ProductChanges changes =
-        ProductChangesBody.parse(
-            body, IdempotencyKey.id(request), client == null ? null : client.name());
+        ProductChangesBody.parse(body, id, client == null ? null : client.name());
     int level = changes.level();
     byte[] message = MessageCodec.toCbor(changes);
     if (level >= FeatureLevel.POOLS && message.length > MAX_POOL_EDIT_BYTES) {

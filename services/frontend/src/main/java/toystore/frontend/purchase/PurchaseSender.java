@@ -15,10 +15,12 @@ import toystore.frontend.leader.Forwarder;
 import toystore.node.admission.Visit;
 import toystore.node.metrics.BatchSizes;
 import toystore.node.metrics.PurchaseStages;
+import toystore.node.rpc.Arrivals;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.PurchaseRequest;
@@ -54,7 +56,7 @@ public final class PurchaseSender implements AutoCloseable {
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
   PurchaseRequest.Answer buy(PurchaseRequest purchase) throws InterruptedException {
-    return forwarder.decide(purchase, true, Visit.current().deadline(timeout));
+    return forwarder.decide(purchase, purchase.orderId(), Visit.current().deadline(timeout));
   }
 
   private PurchaseRequest readable(DeadlineItem<PurchaseRequest> waiting) {
@@ -89,7 +91,9 @@ public final class PurchaseSender implements AutoCloseable {
       List<PurchaseRequest> purchases = batch.stream().map(PurchaseSender.this::readable).toList();
       byte[] body =
           MessageCodec.toCbor(new PurchaseRequest.Batch(deadline.left().toMillis(), purchases));
-      NodeReply reply = orders.call(ApiPaths.PURCHASES, body, deadline);
+      NodeReply reply =
+          Arrivals.of(batch, KeyIds::ofPurchase)
+              .sendWith(() -> orders.call(ApiPaths.PURCHASES, body, deadline));
       leaderTime.record(System.nanoTime() - begun, NANOSECONDS);
       if (!reply.ok()) {
         throw new IOException("the order leader answered " + reply.status());

@@ -11,6 +11,7 @@ import toystore.frontend.leader.Forwarder;
 import toystore.frontend.leader.NodeErrors;
 import toystore.node.admission.Cost;
 import toystore.node.admission.Visit;
+import toystore.node.rpc.Arrivals;
 import toystore.node.rpc.Batcher;
 import toystore.node.rpc.DeadlineItem;
 import toystore.node.rpc.LeaderClient;
@@ -39,11 +40,16 @@ public final class TicketSender implements AutoCloseable {
 
   /** Returns the final answer, or throws like {@link Forwarder#decide}. */
   TicketAnswer decide(TicketRequest request) throws InterruptedException {
-    return batches.decide(request, true, Visit.current().deadline(timeout));
+    return batches.decide(request, request.keyId(), Visit.current().deadline(timeout));
   }
 
   private final class Batches
       implements Batcher.Send<DeadlineItem<TicketRequest>, Attempt<TicketAnswer>> {
+    @Override
+    public boolean servesOldest() {
+      return true;
+    }
+
     @Override
     public Cost cost(DeadlineItem<TicketRequest> waiting) {
       return new Cost(waiting.item().keyId(), 3 * ByteBudget.FIXED);
@@ -54,7 +60,10 @@ public final class TicketSender implements AutoCloseable {
         throws IOException {
       Deadline deadline = DeadlineItem.latest(batch);
       var requests = new TicketRequest.Batch(deadline.left().toMillis(), DeadlineItem.items(batch));
-      NodeReply reply = orders.call(TicketRequest.PATH, MessageCodec.toCbor(requests), deadline);
+      NodeReply reply =
+          Arrivals.of(batch, TicketRequest::keyId)
+              .sendWith(
+                  () -> orders.call(TicketRequest.PATH, MessageCodec.toCbor(requests), deadline));
       if (reply.ok()) {
         accepted = true;
         return MessageCodec.fromCbor(reply.body(), TicketAnswer.Batch.class).answers().stream()

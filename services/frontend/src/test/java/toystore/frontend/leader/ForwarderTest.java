@@ -8,7 +8,14 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import toystore.client.Deadline;
@@ -17,6 +24,7 @@ import toystore.protocol.api.ApiException;
 import toystore.protocol.api.ApiProblem;
 
 class ForwarderTest {
+  private static final UUID KEY = new UUID(0, 1);
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Attempt<String> REFUSED =
       new Attempt.Refused<>(new ApiProblem(503, "this had no effect"));
@@ -38,7 +46,7 @@ class ForwarderTest {
             Duration.ofMillis(5),
             batch ->
                 List.of(leader.answer(attempts.getAndIncrement(), batch.getFirst().deadline())))) {
-      return forwarder.decide("request", false, Deadline.in(limit));
+      return forwarder.decide("request", null, Deadline.in(limit));
     }
   }
 
@@ -51,6 +59,69 @@ class ForwarderTest {
                 catchThrowableOfType(
                     ApiException.class, () -> decide(Duration.ofMillis(100), leader)),
             _ -> attempts.get() > 1);
+  }
+
+  @Test
+  @DisplayName("A repetition waits through all retries of its first attempt, and other keys do not")
+  void repetitionDoesNotPassARetry() throws Exception {
+    Set<String> sent = ConcurrentHashMap.newKeySet();
+    AtomicBoolean decides = new AtomicBoolean();
+    try (var clients = Executors.newVirtualThreadPerTaskExecutor();
+        var forwarder =
+            withTwoLanes(
+                request -> {
+                  sent.add(request);
+                  return request.equals("first") && !decides.get()
+                      ? new Attempt.Undecided<>("busy")
+                      : new Attempt.Decided<>(request);
+                })) {
+      var first = clients.submit(() -> forwarder.decide("first", KEY, Deadline.in(LONG)));
+      await().until(() -> sent.contains("first"));
+      var patient = clients.submit(() -> forwarder.decide("patient", KEY, Deadline.in(LONG)));
+      try {
+        assertRepetitionWaits(forwarder);
+        assertThat(sent).containsOnly("first", "other");
+      } finally {
+        decides.set(true);
+      }
+      assertThat(List.of(first.get(), patient.get())).containsExactly("first", "patient");
+    }
+  }
+
+  @Test
+  @DisplayName("A repetition takes no other lane while a batch has its abandoned first attempt")
+  void repetitionDoesNotPassOnAnotherLane() throws Exception {
+    CompletableFuture<Attempt<String>> answer = new CompletableFuture<>();
+    try (var forwarder =
+        withTwoLanes(
+            request ->
+                attempts.getAndIncrement() == 0 ? answer.join() : new Attempt.Decided<>(request))) {
+      try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
+        var first = clients.submit(() -> forwarder.decide("first", KEY, Deadline.in(LONG)));
+        await().until(() -> attempts.get() == 1);
+        first.cancel(true);
+      }
+
+      assertRepetitionWaits(forwarder);
+      answer.complete(new Attempt.Decided<>("first"));
+      assertThat(forwarder.decide("again", KEY, Deadline.in(LONG))).isEqualTo("again");
+    }
+  }
+
+  private static Forwarder<String, String> withTwoLanes(Function<String, Attempt<String>> leader) {
+    return new Forwarder<>(
+        "test",
+        new BatchSettings(1, 9),
+        2,
+        Duration.ofMillis(5),
+        batch -> List.of(leader.apply(batch.getFirst().item())));
+  }
+
+  private static void assertRepetitionWaits(Forwarder<String, String> forwarder)
+      throws InterruptedException {
+    assertThatThrownBy(() -> forwarder.decide("hasty", KEY, Deadline.in(Duration.ofMillis(100))))
+        .hasMessageStartingWith("the outcome is not known yet (an earlier request with this key");
+    assertThat(forwarder.decide("other", new UUID(0, 2), Deadline.in(LONG))).isEqualTo("other");
   }
 
   @Test

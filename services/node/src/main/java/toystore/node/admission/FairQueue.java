@@ -150,12 +150,10 @@ public final class FairQueue<T> {
     return null;
   }
 
-  /** Sorts the items within each class. The classes keep their shares. */
+  /** Sorts the subjects of each class by their first items. No item passes one of its subject. */
   public void reorder(Comparator<? super T> order) {
     Comparator<Waiting<T>> byItem = Comparator.comparing(Waiting::item, order);
     for (SizeClass<T> own : classes) {
-      own.bySubject.replaceAll(
-          (_, items) -> new ArrayDeque<>(items.stream().sorted(byItem).toList()));
       List<Object> subjects = new ArrayList<>(own.bySubject.keySet());
       subjects.sort(
           Comparator.comparing(each -> requireNonNull(own.bySubject.get(each)).element(), byItem));

@@ -1,6 +1,7 @@
 package toystore.node.rpc;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import toystore.node.admission.Cost;
@@ -162,14 +163,34 @@ final class BatchQueue<I, O> {
   /**
    * Moves items from the queue to {@code batch} until the batch is full, by their number or by a
    * {@link ByteBudget}. Items that no client waits for any more are moved to {@code unwanted}.
+   *
+   * @param servesOldest see {@link Batcher.Send#servesOldest}
    */
-  void take(List<PendingItem<I, O>> batch, List<PendingItem<I, O>> unwanted) {
-    var order = limit.order(size());
-    if (order != null) {
-      queue.reorder(order);
-    }
+  void take(List<PendingItem<I, O>> batch, List<PendingItem<I, O>> unwanted, boolean servesOldest) {
     ByteBudget budget = new ByteBudget();
-    while (batch.size() < limit.items()) {
+    var order = limit.order(size());
+    if (order == null) {
+      fill(batch, limit.items(), budget, unwanted);
+      return;
+    }
+    if (servesOldest) {
+      // The newest items give the batch its deadline, so the leader has time for these too.
+      fill(batch, limit.items() / 2, budget, unwanted);
+    }
+    queue.reorder(order);
+    fill(batch, limit.items(), budget, unwanted);
+    if (servesOldest) {
+      long now = System.nanoTime();
+      queue.reorder(Comparator.comparingLong(each -> each.sinceNanos() - now));
+    }
+  }
+
+  private void fill(
+      List<PendingItem<I, O>> batch,
+      int items,
+      ByteBudget budget,
+      List<PendingItem<I, O>> unwanted) {
+    while (batch.size() < items) {
       PendingItem<I, O> next =
           queue.poll(waiting -> wanted.test(waiting.item()), unwanted::add, budget::admits);
       if (next == null) {

@@ -48,6 +48,14 @@ public final class Batcher<I, O> implements AutoCloseable {
     }
 
     /**
+     * Whether the oldest items get half of each batch while batches are slow. Otherwise new items
+     * can pass them until their time is over ({@link BatchLimit}).
+     */
+    default boolean servesOldest() {
+      return false;
+    }
+
+    /**
      * Whether few large batches are better than short waits. If so, a busy batcher waits for the
      * next items of the clients that it has just answered. A further lane then sends only a batch
      * that is full or has waited for the maximum delay.
@@ -328,7 +336,7 @@ public final class Batcher<I, O> implements AutoCloseable {
           return null;
         }
         if (queue.isDue(System.nanoTime())) {
-          queue.take(batch, unwanted);
+          queue.take(batch, unwanted, send.servesOldest());
         } else {
           awaitChange();
         }

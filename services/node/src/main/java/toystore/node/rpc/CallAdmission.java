@@ -33,6 +33,11 @@ import toystore.protocol.message.NodeReply;
  * thread.
  */
 public final class CallAdmission implements ForwardingLog {
+  /** In which term and when a message was received, and when its requests reached the sender. */
+  record Receipt(long term, long timeMs, Arrivals arrivals) {}
+
+  private static final ScopedValue<Receipt> RECEIPT = ScopedValue.newInstance();
+
   private final String node;
   private final ReplicatedLog log;
   private final LongSupplier nanos;
@@ -83,9 +88,15 @@ public final class CallAdmission implements ForwardingLog {
       return execute.apply(request);
     }
     ByteBuffer in = ByteBuffer.wrap(request.body());
+    String path = request.path().substring(CallStamp.PREFIX.length());
+    Arrivals arrivals = Arrivals.NONE;
     Call call;
     try {
       call = new Call(CallStamp.read(in));
+      if (path.startsWith(Arrivals.PREFIX)) {
+        path = path.substring(Arrivals.PREFIX.length());
+        arrivals = Arrivals.read(in);
+      }
     } catch (BufferUnderflowException _) {
       return MessageDispatcher.refusal(new ApiProblem(400, "the stamp is truncated"), null);
     }
@@ -97,9 +108,15 @@ public final class CallAdmission implements ForwardingLog {
     }
     var inner =
         new MessageFrames.Request(
-            request.path().substring(CallStamp.PREFIX.length()),
-            Arrays.copyOfRange(request.body(), in.position(), in.limit()));
-    return ScopedValue.where(answering, call).call(() -> execute.apply(inner));
+            path, Arrays.copyOfRange(request.body(), in.position(), in.limit()));
+    return ScopedValue.where(answering, call)
+        .where(RECEIPT, new Receipt(call.stamp.term(), nowMs(), arrivals))
+        .call(() -> execute.apply(inner));
+  }
+
+  /** That of the message that this thread answers, or null if it has no stamp. */
+  static @Nullable Receipt receipt() {
+    return RECEIPT.isBound() ? RECEIPT.get() : null;
   }
 
   private NodeReply time() {
@@ -107,7 +124,7 @@ public final class CallAdmission implements ForwardingLog {
     // that term could take effect after a refusal by the present leader.
     long term = log.status().term();
     if (log.leads()) {
-      return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs()).encode(), null);
+      return new NodeReply(200, new CallStamp.LeaderTime(term, nowMs(), true).encode(), null);
     }
     String leader = log.status().leader();
     return MessageDispatcher.refusal(

@@ -28,16 +28,24 @@ record CallStamp(long term, long expiresMs, long caller, long number, List<Long>
   /** The status for a message that was not executed because of its stamp. */
   static final int OUTDATED = 412;
 
-  /** The term of a leader, and the time of its monotonic clock. */
-  record LeaderTime(long term, long clockMs) {
+  /**
+   * The term of a leader, and the time of its monotonic clock.
+   *
+   * @param readsArrivals false before release 1.3.0. Such nodes neither send nor read this byte
+   */
+  record LeaderTime(long term, long clockMs, boolean readsArrivals) {
     static final int BYTES = 2 * Long.BYTES;
 
     byte[] encode() {
-      return ByteBuffer.allocate(BYTES).putLong(term).putLong(clockMs).array();
+      return ByteBuffer.allocate(BYTES + 1)
+          .putLong(term)
+          .putLong(clockMs)
+          .put((byte) (readsArrivals ? 1 : 0))
+          .array();
     }
 
     static LeaderTime read(ByteBuffer in) {
-      return new LeaderTime(in.getLong(), in.getLong());
+      return new LeaderTime(in.getLong(), in.getLong(), in.hasRemaining() && in.get() != 0);
     }
   }
 

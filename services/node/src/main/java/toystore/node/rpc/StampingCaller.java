@@ -34,12 +34,20 @@ public final class StampingCaller implements NodeCaller {
   /** A node that knows no stamps needs longer than this to restart with a newer version. */
   private static final Duration OLD_VERSION_LASTS = Duration.ofSeconds(1);
 
+  /** An answer that took longer says too little about the leader's clock to date arrivals. */
+  private static final Duration PROMPT = Duration.ofMillis(50);
+
+  /** Covers rounding, and the drift of two clocks during {@link #TIME_LASTS}. */
+  private static final long DRIFT_MS = 10;
+
   /**
    * What a node has said about itself.
    *
    * @param time null if the node knows no stamps
+   * @param vague whether the answer was slow, and the question is worth one repetition
    */
-  private record Heard(CallStamp.@Nullable LeaderTime time, long nanos) {
+  private record Heard(
+      CallStamp.@Nullable LeaderTime time, long askedNanos, long nanos, boolean vague) {
     boolean lastsAt(long nowNanos) {
       return nowNanos - nanos < (time == null ? OLD_VERSION_LASTS : TIME_LASTS).toNanos();
     }
@@ -87,17 +95,21 @@ public final class StampingCaller implements NodeCaller {
     Deadline deadline = Deadline.in(timeout);
     long endNanos = nanos.getAsLong() + timeout.toNanos();
     String node = url.substring(0, NodeAddress.endOfAuthority(url));
-    String stampedUrl = node + CallStamp.PREFIX + url.substring(node.length());
+    Arrivals arrivals = Arrivals.toSend();
+    boolean asksAgain = false;
     NodeReply notFound = null;
     while (!deadline.passed()) {
       Heard heard = heardFrom.get(node);
       if (heard == null || !heard.lastsAt(nanos.getAsLong())) {
+        long askedNanos = nanos.getAsLong();
         NodeReply reply =
             caller.send(node + CallStamp.TERM_PATH, new byte[0], deadline.left(), silence);
         if (!reply.ok() && reply.status() != 404) {
           return reply;
         }
-        heard = new Heard(reply.ok() ? time(reply) : null, nanos.getAsLong());
+        long nowNanos = nanos.getAsLong();
+        boolean vague = !asksAgain && nowNanos - askedNanos > PROMPT.toNanos();
+        heard = new Heard(reply.ok() ? time(reply) : null, askedNanos, nowNanos, vague);
         heardFrom.put(node, heard);
       }
       CallStamp.LeaderTime time = heard.time();
@@ -107,12 +119,29 @@ public final class StampingCaller implements NodeCaller {
       if (notFound != null) {
         return notFound;
       }
+      String path = url.substring(node.length());
+      byte[] content = body;
+      if (time.readsArrivals() && !arrivals.byKey().isEmpty()) {
+        if (heard.vague() && !asksAgain) {
+          asksAgain = true;
+          heardFrom.remove(node, heard);
+          continue;
+        }
+        // The leader read its clock after the question, so no request seems older than it is.
+        long askedNanos = heard.askedNanos();
+        path = Arrivals.PREFIX + path;
+        content =
+            arrivals.before(
+                body, at -> time.clockMs() + NANOSECONDS.toMillis(at - askedNanos) + DRIFT_MS);
+      }
       // The leader read its clock before its answer arrived, so this time is never too late.
       long expiresMs = time.clockMs() + NANOSECONDS.toMillis(endNanos - heard.nanos());
       CallStamp stamp = await(time.term(), expiresMs);
       NodeReply reply;
       try {
-        reply = caller.send(stampedUrl, stamp.before(body), deadline.left(), silence);
+        reply =
+            caller.send(
+                node + CallStamp.PREFIX + path, stamp.before(content), deadline.left(), silence);
       } finally {
         giveUp(stamp);
       }

@@ -133,7 +133,7 @@ class BatchQueueTest {
 
   private List<String> take() {
     List<PendingItem<String, String>> batch = new ArrayList<>();
-    queue.take(batch, new ArrayList<>());
+    queue.take(batch, new ArrayList<>(), false);
     return batch.stream().map(PendingItem::item).toList();
   }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,19 +22,23 @@ class SlowBatchesTest {
   private final BatchQueue<DeadlineItem<Integer>, String> queue =
       new BatchQueue<>(limit, 2_000, 1, Duration.ZERO, false, DeadlineItem::isWanted);
   private final List<PendingItem<DeadlineItem<Integer>, String>> unwanted = new ArrayList<>();
+  private boolean servesOldest;
+  private long added;
 
   private void add(int items, int minutesLeft) {
     add(items, minutesLeft, 400);
   }
 
   private void add(int items, int minutesLeft, int bytes) {
+    add(items, minutesLeft, () -> new Cost(new Object(), bytes));
+  }
+
+  private void add(int items, int minutesLeft, Supplier<Cost> cost) {
     var deadline = new Deadline(Deadline.in(Duration.ofMinutes(minutesLeft)).nanoTime(), HOUR);
     for (int i = 0; i < items; i++) {
       var item = new DeadlineItem<>(minutesLeft, deadline);
       assertThat(
-              queue.offer(
-                  new PendingItem<>(item, new CompletableFuture<>(), 0),
-                  new Cost(new Object(), bytes)))
+              queue.offer(new PendingItem<>(item, new CompletableFuture<>(), added++), cost.get()))
           .isTrue();
     }
   }
@@ -41,7 +46,7 @@ class SlowBatchesTest {
   /** Returns the minutes that each item of the batch had left. */
   private List<Integer> send(int minutes) {
     List<PendingItem<DeadlineItem<Integer>, String>> batch = new ArrayList<>();
-    queue.take(batch, unwanted);
+    queue.take(batch, unwanted, servesOldest);
     limit.batchTook(batch, Duration.ofMinutes(minutes).toNanos());
     return batch.stream().map(sent -> sent.item().item()).toList();
   }
@@ -77,6 +82,33 @@ class SlowBatchesTest {
     assertThat(send(40)).hasSize(32).containsOnly(60);
     assertThat(unwanted).hasSize(3);
     assertThat(send(40)).hasSize(20).containsOnly(5);
+  }
+
+  @Test
+  @DisplayName("After a slow batch, no item passes an earlier one with its subject")
+  void subjectKeepsItsOrder() {
+    add(1, 60);
+    send(40);
+    add(1, 5, () -> new Cost("checkout", 400));
+    add(40, 30);
+    add(1, 60, () -> new Cost("checkout", 400));
+
+    assertThat(IntStream.range(0, 2).boxed().flatMap(_ -> send(40).stream()))
+        .containsSubsequence(5, 60);
+  }
+
+  @Test
+  @DisplayName("The oldest confirms get half of each slow batch, although new ones could fill it")
+  void oldestDoNotStarve() {
+    servesOldest = true;
+    add(1, 60);
+    send(40);
+    IntStream.of(5, 6, 7).forEach(minutes -> add(16, minutes));
+
+    for (int oldest = 5; oldest <= 7; oldest++) {
+      add(32, 60);
+      assertThat(send(40)).hasSize(32).containsOnly(oldest, 60);
+    }
   }
 
   @Test

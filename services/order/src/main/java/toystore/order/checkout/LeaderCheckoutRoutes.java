@@ -16,6 +16,7 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.http.RequestParameters;
 import toystore.node.replica.ReadGuard;
 import toystore.node.replica.Replica;
+import toystore.node.rpc.RecentRefusals;
 import toystore.order.journal.Journal;
 import toystore.order.log.JournalReads;
 import toystore.order.log.JournalReads.Found;
@@ -53,6 +54,11 @@ public final class LeaderCheckoutRoutes {
   private final LevelUpgrade upgrade;
   private final JournalReads reads;
   private final Duration timeout;
+  private final RecentRefusals<CheckoutRequest, CheckoutAnswer> refusals =
+      new RecentRefusals<>(
+          CheckoutRequest::repetitionId,
+          LeaderCheckoutRoutes::refuses,
+          new CheckoutAnswer.Undecided(RecentRefusals.IN_PROGRESS));
 
   public LeaderCheckoutRoutes(
       Replica<OrderLog> replica,
@@ -126,12 +132,25 @@ public final class LeaderCheckoutRoutes {
     upgrade.require(FeatureLevel.CHECKOUTS);
     try {
       return new CheckoutAnswer.Batch(
-          service.decide(batch.requests(), deadline).stream().map(this::shown).toList());
+          refusals.decide(batch.requests(), open -> service.decide(open, deadline)).stream()
+              .map(this::shown)
+              .toList());
     } catch (IOException | ApiException e) {
       return new CheckoutAnswer.Batch(
           Collections.nCopies(
               batch.requests().size(), new CheckoutAnswer.Undecided(FailureText.reason(e))));
     }
+  }
+
+  private static boolean refuses(CheckoutAnswer answer) {
+    return switch (answer) {
+      case CheckoutAnswer.Done _,
+          CheckoutAnswer.Cancelled _,
+          CheckoutAnswer.Refunded _,
+          CheckoutAnswer.Lapsed _ ->
+          false;
+      default -> CheckoutAttempt.isFinal(answer);
+    };
   }
 
   private StockMove.Page moves(StockMove.Since since) throws Exception {

@@ -6,10 +6,12 @@ import org.jspecify.annotations.Nullable;
 import toystore.client.Deadline;
 import toystore.node.http.NodeRoutes;
 import toystore.node.replica.Replica;
+import toystore.node.rpc.RecentRefusals;
 import toystore.order.log.OrderLog;
 import toystore.order.log.leader.BatchDecider;
 import toystore.order.log.leader.OrderProposer;
 import toystore.protocol.api.ApiPaths;
+import toystore.protocol.checkout.KeyIds;
 import toystore.protocol.journal.CheckoutEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.Hold;
@@ -22,12 +24,21 @@ public record PurchaseRoutes(
     BatchDecider<PurchaseRequest, PurchaseRequest.Answer> service,
     OrderProposer proposer) {
   public NodeRoutes addTo(NodeRoutes routes) {
+    RecentRefusals<PurchaseRequest, PurchaseRequest.Answer> refusals =
+        new RecentRefusals<>(
+            KeyIds::ofPurchase,
+            answer ->
+                !(answer instanceof PurchaseRequest.Placed
+                    || answer instanceof PurchaseRequest.Undecided),
+            new PurchaseRequest.Undecided(RecentRefusals.IN_PROGRESS));
     return routes
         .message(
             ApiPaths.PURCHASES,
             PurchaseRequest.Batch.class,
             Set.of(PeerRole.FRONTEND),
-            replica.readGuard().leaderOnly(this::purchases))
+            replica
+                .readGuard()
+                .leaderOnly((PurchaseRequest.Batch batch) -> purchases(batch, refusals)))
         .message(
             ApiPaths.RESOLUTIONS,
             Hold.InDoubtBatch.class,
@@ -35,10 +46,12 @@ public record PurchaseRoutes(
             replica.readGuard().leaderOnly(this::resolutions));
   }
 
-  private PurchaseRequest.Answers purchases(PurchaseRequest.Batch batch) throws Exception {
+  private PurchaseRequest.Answers purchases(
+      PurchaseRequest.Batch batch, RecentRefusals<PurchaseRequest, PurchaseRequest.Answer> refusals)
+      throws Exception {
     Deadline deadline = Deadline.in(Duration.ofMillis(batch.budgetMs()));
     return new PurchaseRequest.Answers(
-        service.decide(batch.purchases(), deadline).stream()
+        refusals.decide(batch.purchases(), open -> service.decide(open, deadline)).stream()
             .map(this::unlessBoughtByCustomer)
             .toList());
   }

@@ -19,6 +19,7 @@ import toystore.node.http.RequestParameters;
 import toystore.node.replica.ReadGuard;
 import toystore.node.replica.Replica;
 import toystore.node.replica.UpgradeGate;
+import toystore.node.rpc.RecentRefusals;
 import toystore.order.log.JournalReads;
 import toystore.order.log.JournalReads.Found;
 import toystore.order.log.OrderLog;
@@ -49,6 +50,11 @@ public final class ReplicaTicketRoutes {
   private final UpgradeGate secret = new UpgradeGate();
   private final JournalReads lists;
   private final JournalReads door;
+  private final RecentRefusals<TicketRequest, TicketAnswer> refusals =
+      new RecentRefusals<>(
+          TicketRequest::keyId,
+          answer -> answer instanceof TicketAnswer.Refused || answer instanceof TicketAnswer.Failed,
+          new TicketAnswer.Undecided(RecentRefusals.IN_PROGRESS));
 
   /**
    * @param checkouts returns the checkout with an id, or null
@@ -100,7 +106,7 @@ public final class ReplicaTicketRoutes {
     requireSecret();
     ByteBudget budget = new ByteBudget();
     return new TicketAnswer.Batch(
-        service.decide(batch.requests(), deadline).stream()
+        refusals.decide(batch.requests(), open -> service.decide(open, deadline)).stream()
             .map(
                 answer ->
                     budget.admits(bytesOfAdmissions(answer))

@@ -17,6 +17,17 @@ public sealed interface CheckoutRequest extends CborRecord {
     return ByteBudget.FIXED;
   }
 
+  /**
+   * The id that a request shares with its repetitions, or null if it can never succeed after a
+   * refusal. A confirm can, if it was refused because its checkout still waited.
+   */
+  default @Nullable UUID repetitionId() {
+    if (this instanceof Keyed keyed) {
+      return keyed.keyId();
+    }
+    return this instanceof Confirm confirm ? confirm.checkout() : null;
+  }
+
   /** A request that only its id tells from an equal one. */
   interface Keyed extends CborValue {
     UUID keyId();

@@ -1,7 +1,9 @@
 package toystore.protocol.checkout;
 
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import toystore.protocol.api.Uuids;
+import toystore.protocol.message.PurchaseRequest;
 
 /**
  * The two ids that a purchase or a change of products can get from its key. Their UUID versions
@@ -23,6 +25,11 @@ public final class KeyIds {
 
   public static boolean isFromKey(UUID id) {
     return isShared(id) || id.version() == OF_CLIENT;
+  }
+
+  /** The order id of a purchase, or null if it has no key, so that no client can repeat it. */
+  public static @Nullable UUID ofPurchase(PurchaseRequest purchase) {
+    return isFromKey(purchase.orderId()) ? purchase.orderId() : null;
   }
 
   /** The id that only this client gets for the key of a shared id. */
