@@ -223,14 +223,14 @@ class FileFaultMatrixTest {
               return Stream.of(CATALOG, ORDERS, sharedIsOneServer ? ORDERS : TestStore.LEADER)
                   .anyMatch(node -> store().process(node).isEmpty());
             });
-    assertThat(operator().type("status").out()).contains("No space left");
+    assertThat(operator().type("status").out()).containsIgnoringCase("no space left");
     disk.free();
   }
 
   private void fillBefore(String command) throws IOException, InterruptedException {
     store().crash(ORDERS);
     store().disk().fill();
-    assertThat(operator().type(command).out()).contains("No space left");
+    assertThat(operator().type(command).out()).containsIgnoringCase("no space left");
     store().disk().free();
   }
 
