@@ -54,7 +54,19 @@ public final class RememberedSettings {
 
   /** Records the settings file. Writes nothing if it is recorded, since the disk may be full. */
   public static void remember(Path data, Path file) throws IOException {
-    byte[] line = (file.toAbsolutePath() + "\n").getBytes(UTF_8);
+    write(data, file.toAbsolutePath());
+  }
+
+  /** Writes a pointer again if it is damaged or missing, and the other one is intact. */
+  public static void repair(Path data) throws IOException {
+    Path file = file(data);
+    if (file != null && Files.isRegularFile(file)) {
+      write(data, file.equals(restored(data)) ? data.relativize(file) : file.toAbsolutePath());
+    }
+  }
+
+  private static void write(Path data, Path file) throws IOException {
+    byte[] line = (file + "\n").getBytes(UTF_8);
     for (Path pointer : List.of(sparePointer(data), pointer(data))) {
       if (!Files.exists(pointer) || !Arrays.equals(line, Files.readAllBytes(pointer))) {
         DurableFiles.replaceShared(pointer, line);
@@ -70,8 +82,7 @@ public final class RememberedSettings {
   /** Copies a settings file into a new data directory, which can be moved afterwards. */
   public static void rememberCopy(Path data, Path file) throws IOException {
     Files.write(restored(data), Files.readAllBytes(file));
-    Files.writeString(pointer(data), restored(data).getFileName() + "\n");
-    Files.write(sparePointer(data), Files.readAllBytes(pointer(data)));
+    write(data, data.relativize(restored(data)));
   }
 
   /**

@@ -62,6 +62,8 @@ class RememberedSettingsTest {
       Files.write(pointer, damaged);
       assertThat(cli.run("config", "show").out()).containsPattern("restock-interval +1d");
     }
+    cli.succeeds("start", "frontend");
+    assertThat(pointer).hasContent(file.toString());
   }
 
   @Test

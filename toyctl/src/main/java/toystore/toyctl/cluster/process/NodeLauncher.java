@@ -156,6 +156,8 @@ public final class NodeLauncher {
     Path file = overrides.settings(node);
     if (file != null) {
       RememberedSettings.remember(data, file);
+    } else {
+      RememberedSettings.repair(data);
     }
   }
 
