@@ -12,6 +12,7 @@ import toystore.call.HttpConnection;
 import toystore.call.NodeAddress;
 import toystore.call.SilentNodePolicy;
 import toystore.client.Deadline;
+import toystore.config.BackupState;
 import toystore.config.StoreConfig;
 import toystore.config.Topology.Node;
 import toystore.protocol.api.ApiPaths;

@@ -1,6 +1,6 @@
 package toystore.config;
 
-import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,16 +39,15 @@ public record Rescues(StoreConfig config, Path data) {
   public String restore(Node replica) {
     String line =
         replica.role() == Role.ORDER ? "toyctl down && " + replaceStore() : replaceCatalog(replica);
-    // Nothing may be moved before it is known that there is a backup.
-    return hasDefaultBackups()
-        ? line
-        : "toyctl backup check --dir BACKUP_DIRECTORY && " + line + " --dir BACKUP_DIRECTORY";
+    String from = " --dir " + backupDirectory();
+    // Nothing may be moved before it is known that the backup can be restored.
+    return "toyctl backup check" + from + " && " + line + from;
   }
 
-  private boolean hasDefaultBackups() {
-    String[] backups =
-        new File(absolute(data) + "-backups").list((_, name) -> name.matches("[\\d-]+"));
-    return backups != null && backups.length > 0;
+  /** Where the last backup went, or else a word that the operator replaces. */
+  private String backupDirectory() {
+    String last = BackupState.read(data).create().backup();
+    return last == null ? "BACKUP_DIRECTORY" : word(String.valueOf(Path.of(last).getParent()));
   }
 
   private String replaceCatalog(Node catalog) {
@@ -93,14 +92,25 @@ public record Rescues(StoreConfig config, Path data) {
     return names.isEmpty() ? "" : "toyctl start " + String.join(" ", names) + " && ";
   }
 
-  /** Gives a file or directory a name that is free. */
+  /** Gives a file or directory a name that is free. Of a mount point, it moves the content. */
   public static String moveAside(Path path) {
     String from = absolute(path).toString();
     String to = from + ".old";
     for (int number = 2; Files.exists(Path.of(to)); number++) {
       to = from + ".old" + number;
     }
-    return "mv " + word(from) + " " + word(to);
+    return isMountPoint(absolute(path))
+        ? "mkdir " + word(to) + " && mv " + word(from) + "/* " + word(to)
+        : "mv " + word(from) + " " + word(to);
+  }
+
+  private static boolean isMountPoint(Path path) {
+    try {
+      return Files.isDirectory(path)
+          && !Files.getFileStore(path).equals(Files.getFileStore(path.resolveSibling("")));
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private static Path absolute(Path path) {

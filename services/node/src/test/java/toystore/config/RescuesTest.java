@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.protocol.codec.Json;
 
 class RescuesTest {
   @TempDir private Path directory = Path.of("");
@@ -21,16 +25,27 @@ class RescuesTest {
   }
 
   @Test
-  @DisplayName("A restore moves nothing before a backup is known to exist")
+  @DisplayName("A restore moves nothing before the last backup has passed a check")
   void restoreNeedsABackupFirst() throws IOException {
     Rescues rescues = new Rescues(config, directory.resolve("data"));
     assertThat(rescues.restore(config.node("catalog")))
         .startsWith("toyctl backup check --dir BACKUP_DIRECTORY && ");
 
-    Files.createDirectories(directory.resolve("data-backups/20261224-100000-000"));
+    Files.createDirectories(directory.resolve("data-backups/20261201-100000-000"));
+    Files.write(
+        BackupState.createFile(Files.createDirectories(directory.resolve("data"))),
+        Json.toJson(new BackupState.Job("/mnt/b/20261224-100000-000", 1L, null, null, List.of())));
     assertThat(rescues.restore(config.node("catalog")))
-        .startsWith("toyctl stop catalog && ")
-        .doesNotContain("--dir");
+        .startsWith("toyctl backup check --dir /mnt/b && toyctl stop catalog && ")
+        .endsWith("restore --catalog --dir /mnt/b");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @DisplayName("A mount point cannot be renamed, so its content is moved")
+  void movesTheContentOfAMountPoint() {
+    assertThat(Rescues.moveAside(Path.of("/proc")))
+        .isEqualTo("mkdir /proc.old && mv /proc/* /proc.old");
   }
 
   @Test

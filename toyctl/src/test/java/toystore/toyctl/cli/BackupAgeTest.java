@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import toystore.cluster.BackupState;
+import toystore.config.BackupState;
 import toystore.db.log.files.DurableFiles;
 import toystore.protocol.codec.Json;
 import toystore.toyctl.cli.FakeServer.Reply;

@@ -3,6 +3,7 @@ package toystore.db.storage;
 import static toystore.db.storage.H2Chunk.BLOCK_BYTES;
 import static toystore.db.storage.H2Chunk.HEADER_BLOCKS;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * layout gives the place and the millisecond of another chunk.
  */
 final class H2CommitChoice {
+  private static final System.Logger LOG = System.getLogger(H2CommitChoice.class.getName());
+
   private final H2Layout layout;
   private final Map<String, String> header;
 
@@ -65,6 +68,14 @@ final class H2CommitChoice {
     if (!liveChunks().allMatch(layout::isInPlace)
         || (named != null && best.version < Math.min(named.version, maxVersion))) {
       throw new DamagedFileException("a part of the newest commit is missing or damaged");
+    }
+    long expected = listed == null ? headerField("version") : listed.version();
+    if (best.version < expected) {
+      LOG.log(
+          Level.WARNING,
+          "the H2 file has lost its commits {0} to {1}, which the Raft log must now replace",
+          Long.toString(best.version + 1),
+          Long.toString(expected));
     }
     return best;
   }

@@ -109,17 +109,20 @@ public final class ReplicaRecovery<S extends ReplicatedState> {
         engine.open(old, raft) instanceof CheckedLogFiles.Intact log
             ? log.lastIndex()
             : Long.MAX_VALUE;
-    var _ =
+    DataFileState found =
         startup.requireHealable(
             state -> {
               try {
                 reconciliation.check(state, state.recoveredPosition().index() >= logEnd);
               } catch (IOException e) {
-                // With this record, a log that still has its beginning rebuilds the file.
-                data.recordDamage(String.valueOf(e.getMessage()));
                 throw new DamagedFileException(data.path() + ": " + e.getMessage(), e);
               }
             });
+    if (found instanceof DataFileState.Damaged damaged) {
+      // The log can rebuild the file. After a refusal, this record would keep the node from
+      // starting.
+      data.recordDamage(damaged.reason());
+    }
   }
 
   /**

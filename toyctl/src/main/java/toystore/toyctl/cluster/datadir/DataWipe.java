@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import toystore.cluster.BackupState;
+import toystore.config.BackupState;
 import toystore.config.EngineChange;
 import toystore.config.NodeChanges;
 import toystore.config.RecordedSettings;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import toystore.cluster.BackupState;
+import toystore.config.BackupState;
 
 /**
  * What all hosts together know about the store's backups.

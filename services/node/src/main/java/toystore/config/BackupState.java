@@ -1,4 +1,4 @@
-package toystore.cluster;
+package toystore.config;
 
 import java.io.IOException;
 import java.nio.file.Files;
