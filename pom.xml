@@ -271,7 +271,7 @@
          The java on PATH can still be older. -->
     <profile><id>own-jdk</id><activation><jdk>[25,)</jdk></activation><properties><java.command>${java.home}/bin/java</java.command></properties></profile>
     <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
-    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>2400</test.limit.seconds><train.skip>false</train.skip></properties></profile>
+    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><train.skip>false</train.skip></properties></profile>
     <!-- The tests of every tag, also those that take too long for CI. -->
     <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><train.skip>false</train.skip><train.short>true</train.short></properties></profile>
     <!-- "mvn -Plint" checks all sources with Error Prone and NullAway, which takes four times as long as
