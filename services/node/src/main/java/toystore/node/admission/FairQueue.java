@@ -154,6 +154,10 @@ public final class FairQueue<T> {
   public void reorder(Comparator<? super T> order) {
     Comparator<Waiting<T>> byItem = Comparator.comparing(Waiting::item, order);
     for (SizeClass<T> own : classes) {
+      // Items without a subject have nothing to do with each other.
+      own.bySubject.computeIfPresent(
+          Cost.NONE.subject(),
+          (_, items) -> new ArrayDeque<>(items.stream().sorted(byItem).toList()));
       List<Object> subjects = new ArrayList<>(own.bySubject.keySet());
       subjects.sort(
           Comparator.comparing(each -> requireNonNull(own.bySubject.get(each)).element(), byItem));

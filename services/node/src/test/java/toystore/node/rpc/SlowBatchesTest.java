@@ -98,6 +98,17 @@ class SlowBatchesTest {
   }
 
   @Test
+  @DisplayName("Purchases have no subject, so those with the most time left go first")
+  void itemsWithoutASubjectAreSorted() {
+    add(1, 60);
+    send(40);
+    add(32, 5, () -> Cost.NONE);
+    add(32, 60, () -> Cost.NONE);
+
+    assertThat(send(40)).containsOnly(60);
+  }
+
+  @Test
   @DisplayName("The oldest confirms get half of each slow batch, although new ones could fill it")
   void oldestDoNotStarve() {
     servesOldest = true;
