@@ -62,6 +62,7 @@ class FileFaultMatrixTest {
           new Kind("catalog's H2 file", CATALOG, PRICES, OLD_PRODUCT, "catalog/catalog.mv.db"),
           new Kind("orders' segment", ORDERS, SALES, "", "order-1/raft/**/log_*"),
           new Kind("catalog's segment", CATALOG, PRICES, "", "catalog/raft/**/log_*"),
+          new Kind("unsynced writes", ORDERS, NOTHING, "", "order-1/orders.unsynced"),
           new Kind("vote", ORDERS, NOTHING, "", "order-1/raft/**/raft-meta"),
           new Kind("list of members", CATALOG, NOTHING, "", "catalog/raft/**/raft-members"),
           new Kind("owner and marker", ORDERS, NOTHING, "", "order-1/owner", "members/order-1"),
