@@ -94,7 +94,7 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
   private List<String> otherDisks(Path directory) {
     Set<String> known = new TreeSet<>(Job.read(file).otherDisks());
     known.remove(text(directory));
-    if (!device(directory).equals(device(data))) {
+    if (!isLocal(directory)) {
       known.add(text(directory));
     }
     return List.copyOf(known);
@@ -102,8 +102,7 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
 
   /** Backups below an empty mount point would fill the store's disk, and be lost with it. */
   public void requireMounted(Path directory) {
-    if (Job.read(file).otherDisks().contains(text(directory))
-        && device(directory).equals(device(data))) {
+    if (Job.read(file).otherDisks().contains(text(directory)) && isLocal(directory)) {
       throw new ToyctlException(
           ExitCode.FAILED,
           "backups in " + directory,
@@ -111,6 +110,11 @@ public record BackupNotes(Path data, Path file, Consumer<String> warnings) {
               + file,
           "mount -a");
     }
+  }
+
+  /** If the data have a disk of their own, an empty mount point is on the system's disk. */
+  private boolean isLocal(Path directory) {
+    return List.of(device(data), device(Path.of("/"))).contains(device(directory));
   }
 
   /** The file system on which a directory is, or would be created. */
