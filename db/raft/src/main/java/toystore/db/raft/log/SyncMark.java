@@ -1,7 +1,7 @@
 package toystore.db.raft.log;
 
 import java.nio.ByteBuffer;
-import java.security.SecureRandom;
+import java.util.UUID;
 import java.util.zip.CRC32C;
 import toystore.db.raft.core.LogEntry;
 
@@ -29,7 +29,8 @@ final class SyncMark {
 
   /** The secret is positive, because a record with a negative body is no mark. */
   static long newSecret() {
-    return new SecureRandom().nextLong(1, Long.MAX_VALUE);
+    // These are 62 bits from a secure source.
+    return UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE;
   }
 
   static void write(ByteBuffer to, long syncedIndex, long secret) {
