@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import toystore.config.Topology.Node;
 
 /**
@@ -30,18 +31,20 @@ public record Rescues(StoreConfig config, Path data) {
   /** Continues with the data that the replica's group still has. */
   public String heal(Node replica) {
     if (needsCopies(replica)) {
-      return "toyctl down && toyctl backup create --stopped && " + replaceStore();
+      return line("toyctl down", "toyctl backup create --stopped", replaceStore());
     }
-    return startOthers(replica.role(), replica) + "toyctl heal " + replica.name();
+    return line(startOthers(replica.role(), replica), "toyctl heal " + replica.name());
   }
 
   /** Replaces the only replica of a group from a backup, and keeps the present files. */
   public String restore(Node replica) {
-    String line =
-        replica.role() == Role.ORDER ? "toyctl down && " + replaceStore() : replaceCatalog(replica);
-    String from = " --dir " + backupDirectory();
+    String replace =
+        replica.role() == Role.ORDER
+            ? line("toyctl down", replaceStore())
+            : replaceCatalog(replica);
+    String from = backupDirectory();
     // Nothing may be moved before it is known that the backup can be restored.
-    return "toyctl backup check" + from + " && " + line + from;
+    return line("toyctl backup check --dir " + from, replace + " --dir " + from);
   }
 
   /** Where the last backup went, or else a word that the operator replaces. */
@@ -60,12 +63,11 @@ public record Rescues(StoreConfig config, Path data) {
                         : node.equals(catalog))
             .map(Node::name)
             .toList();
-    return "toyctl stop "
-        + String.join(" ", process)
-        + " && "
-        + startOthers(Role.ORDER, catalog)
-        + moveAside(data.resolve(catalog.name()))
-        + " && toyctl backup restore --catalog";
+    return line(
+        "toyctl stop " + String.join(" ", process),
+        startOthers(Role.ORDER, catalog),
+        moveAside(data.resolve(catalog.name())),
+        "toyctl backup restore --catalog");
   }
 
   /** Completes the recovery whose plan is in the data directory. */
@@ -78,8 +80,7 @@ public record Rescues(StoreConfig config, Path data) {
   private String replaceStore() {
     Path settings = RememberedSettings.file(data);
     boolean stays = settings != null && !absolute(settings).startsWith(absolute(data));
-    return moveAside(data)
-        + " && toyctl backup restore"
+    return line(moveAside(data), "toyctl backup restore")
         + (stays ? " --config " + word(String.valueOf(settings)) : "");
   }
 
@@ -89,7 +90,12 @@ public record Rescues(StoreConfig config, Path data) {
             .filter(node -> !node.equals(replica) && node.host().equals(replica.host()))
             .map(Node::name)
             .toList();
-    return names.isEmpty() ? "" : "toyctl start " + String.join(" ", names) + " && ";
+    return names.isEmpty() ? "" : "toyctl start " + String.join(" ", names);
+  }
+
+  /** Joins commands so that the first failure ends them. Leaves out empty ones. */
+  private static String line(String... commands) {
+    return String.join(" && ", Stream.of(commands).filter(command -> !command.isEmpty()).toList());
   }
 
   /** Gives a file or directory a name that is free. Of a mount point, it moves the content. */
