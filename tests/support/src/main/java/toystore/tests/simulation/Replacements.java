@@ -33,6 +33,7 @@ final class Replacements {
           "java.util.concurrent.CompletableFuture.get/2",
           "java.util.concurrent.CompletableFuture.orTimeout",
           "java.util.concurrent.ThreadLocalRandom.nextLong",
+          "java.util.UUID.randomUUID",
           "java.time.LocalDateTime.now",
           "java.nio.channels.AsynchronousFileChannel.force");
 
@@ -55,7 +56,6 @@ final class Replacements {
           "java.lang.Object.wait",
           "java.time.Instant.now",
           "java.time.Clock.systemUTC",
-          "java.util.UUID.randomUUID",
           "java.util.concurrent.CompletableFuture.runAsync",
           "java.util.concurrent.CompletableFuture.supplyAsync",
           "java.util.concurrent.CompletableFuture.thenRunAsync",

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -201,6 +203,14 @@ public final class SimulatedJdk {
 
   public static long nextLong(ThreadLocalRandom unused, long from, long until) {
     return Simulation.current().random().nextLong(from, until);
+  }
+
+  /**
+   * Follows from the simulated time, so it changes no other choice of a seed, and is not unique.
+   */
+  public static UUID randomUUID() {
+    SplittableRandom bits = new SplittableRandom(nanoTime());
+    return new UUID(bits.nextLong(), bits.nextLong());
   }
 
   public static LocalDateTime now(ZoneId unused) {
