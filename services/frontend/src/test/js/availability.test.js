@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {byName, load, pool, product} from './page.js';
 
-const {availability} = await load('availability');
+const {availability} = await load('common/availability');
 
 const [MARCH, APRIL, MAY] = ['03', '04', '05'].map((month) => `2099-${month}-01T09:00:00Z`);
 

@@ -3,7 +3,7 @@ import {test} from 'node:test';
 import {load, pool, product} from './page.js';
 
 const {eventIn, UNCAPPED} = await load('office/event-plan');
-const {placesOf} = await load('places');
+const {placesOf} = await load('common/places');
 
 const NOW_MS = Date.parse('2037-01-01T00:00:00Z');
 const evening = (i, name, guests = '') => ({[`evening-${i}`]: name, [`places-${i}`]: '200', [`guests-${i}`]: guests, [`closes-${i}`]: `2037-03-0${i + 1}T20:00`});

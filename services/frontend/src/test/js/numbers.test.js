@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {load} from './page.js';
 
-const {numberProblem} = await load('numbers');
+const {numberProblem} = await load('common/numbers');
 
 test('A number that could be read in another way is refused', () => {
   for (const text of ['1.000', '1,000', '1 000', "1'000", '1.0', '1e3', '0x10', '-5', '+5', '1²', ' ']) {

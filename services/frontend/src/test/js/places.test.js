@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {load, pool, product} from './page.js';
 
-const {doorPath, placesFor, placesOf} = await load('places');
+const {doorPath, placesFor, placesOf} = await load('common/places');
 
 const DAYS = ['Fri', 'Sat', 'Sun'];
 const closing = (day) => ({closes_at: `2099-03-0${6 + DAYS.indexOf(day)}T19:00:00Z`});

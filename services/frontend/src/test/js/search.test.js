@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 import {load} from './page.js';
 
-const {matcher, orderNumberIn} = await load('search');
+const {matcher, orderNumberIn} = await load('common/search');
 
 test('The browser finds the same names as the catalog', () => {
   const cases = readFileSync(new URL('../../../../catalog/src/test/resources/toystore/catalog/product/searches.csv', import.meta.url), 'utf8')

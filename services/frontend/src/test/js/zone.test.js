@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {load} from './page.js';
 
-const {isZone, momentsAt, wallClock} = await load('zone');
-const {dateAndTime, saleTime} = await load('format');
+const {isZone, momentsAt, wallClock} = await load('common/zone');
+const {dateAndTime, saleTime} = await load('common/format');
 
 test('A time happens once, twice or never', () => {
   for (const [zone, time, ...moments] of [

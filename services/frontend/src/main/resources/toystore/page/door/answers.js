@@ -1,7 +1,7 @@
 // What the screen says about each reply of the store, and what staff can do next.
 
-import {counted, dateAndTime, hourAndMinute, sentence} from '../format.js';
-import {wallClock} from '../zone.js';
+import {counted, dateAndTime, hourAndMinute, sentence} from '../common/format.js';
+import {wallClock} from '../common/zone.js';
 import {inGroups} from './codes.js';
 
 /**

@@ -1,12 +1,12 @@
 // Decides what a door does with the place in its link, and in which order it offers the places.
 
-import {placesFor, placesOf} from '../places.js';
+import {placesFor, placesOf} from '../common/places.js';
 
 /** A door works for less than this after its sale has closed, and the next evening begins later. */
 export const EVENING_MS = 12 * 3_600_000;
 
 /**
- * @typedef {import('../places.js').Place} Place
+ * @typedef {import('../common/places.js').Place} Place
  * @typedef {object} Choice
  * @property {'none' | 'good' | 'doubtful' | 'unknown'} link
  * @property {Place[]} places those to offer
@@ -28,7 +28,7 @@ function byUrgency(places, nowMs) {
 
 /**
  * @param {string} at the name in the link, or an empty text
- * @param {{products: import('../availability.js').Stock[], pools: import('../availability.js').Pool[], retired?: boolean}} catalog
+ * @param {{products: import('../common/availability.js').Stock[], pools: import('../common/availability.js').Pool[], retired?: boolean}} catalog
  *     `retired` says whether that name is retired, so that no list has it
  * @param {number} nowMs
  * @return {Choice}

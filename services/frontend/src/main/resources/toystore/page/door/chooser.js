@@ -1,13 +1,13 @@
 // The first screen: reads the catalog, checks the place in the link, or lets staff choose one.
 
-import {addressOf} from '../address.js';
-import {Button, draw} from '../controls.js';
-import {h} from '../elements.js';
-import {dateAndTime, listed} from '../format.js';
-import {Failure, read, readPage} from '../office/api.js';
-import {doorPath} from '../places.js';
-import {restMs, storeNow} from '../requests.js';
-import {matcher} from '../search.js';
+import {addressOf} from '../common/address.js';
+import {Button, draw} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {dateAndTime, listed} from '../common/format.js';
+import {Failure, read, readPage} from '../common/api.js';
+import {doorPath} from '../common/places.js';
+import {restMs, storeNow} from '../common/requests.js';
+import {matcher} from '../common/search.js';
 import {choiceOf} from './choice.js';
 
 const PAGE = 1000;
@@ -53,7 +53,7 @@ async function readChoice(at) {
     ? choiceOf(at, {products, pools, retired: true}, storeNow()) : choice;
 }
 
-/** @param {import('../places.js').Place} place */
+/** @param {import('../common/places.js').Place} place */
 function option({name, kind, closes_at, products}) {
   const named = products.length > MAX_NAMED ? [...products.slice(0, MAX_NAMED), `${products.length - MAX_NAMED} more`] : products;
   return h('li', {key: name}, h('a', {href: addressOf(doorPath(name))},

@@ -1,12 +1,12 @@
 // The door: finds its place, and connects the camera, the keys and the store to the gate.
 
-import {addressOf, STORE_PATH} from '../address.js';
-import {draw} from '../controls.js';
-import {Failure, read} from '../office/api.js';
-import {doorPath} from '../places.js';
-import {newKey} from '../purchase.js';
-import {ask, onWaking, restMs, storeNow} from '../requests.js';
-import {recall, remember} from '../storage.js';
+import {addressOf, STORE_PATH} from '../common/address.js';
+import {draw} from '../common/controls.js';
+import {Failure, read} from '../common/api.js';
+import {doorPath} from '../common/places.js';
+import {newKey} from '../common/purchase.js';
+import {ask, onWaking, restMs, storeNow} from '../common/requests.js';
+import {recall, remember} from '../common/storage.js';
 import {Camera} from './camera.js';
 import {EVENING_MS} from './choice.js';
 import {choose} from './chooser.js';

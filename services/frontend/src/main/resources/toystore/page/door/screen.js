@@ -1,10 +1,10 @@
 // What an open door shows. Everything that staff press during the evening is at the bottom, within reach of a thumb.
 
-import {addressOf} from '../address.js';
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
-import {counted} from '../format.js';
-import {doorPath} from '../places.js';
+import {addressOf} from '../common/address.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {counted} from '../common/format.js';
+import {doorPath} from '../common/places.js';
 import {numbersOf, people} from './answers.js';
 import {inGroups} from './codes.js';
 

@@ -1,11 +1,11 @@
 // An order with its refunds. A refund can have any amount, so money never follows from cancelled units.
 
-import {isNotUpgraded, readAll, readOrders} from './api.js';
+import {isNotUpgraded, readAll, readOrders} from '../common/api.js';
 import {cents, decimal, least, sum} from './money.js';
 
 /**
- * @typedef {import('./api.js').Order} Order
- * @typedef {import('./api.js').Refund} Refund
+ * @typedef {import('../common/api.js').Order} Order
+ * @typedef {import('../common/api.js').Refund} Refund
  * @typedef {{order: Order, refunds: Refund[], upgraded?: boolean}} Account until a store is `upgraded`, it has neither tickets nor amounts
  */
 

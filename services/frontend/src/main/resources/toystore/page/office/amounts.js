@@ -1,8 +1,8 @@
 // Whether the box office may refund an amount, or refund without paying back. The example shop of
 // release 1.1.0 pays the whole price for each cancellation, and it may still serve an upgraded store.
 
-import {h} from '../elements.js';
-import {isNotUpgraded, read} from './api.js';
+import {h} from '../common/elements.js';
+import {isNotUpgraded, read} from '../common/api.js';
 import {live} from './live.js';
 
 const PAUSE_MS = 15_000;

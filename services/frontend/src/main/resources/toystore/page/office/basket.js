@@ -1,9 +1,9 @@
 // Chooses tickets for a sale or an exchange: the products on one side, and the basket on the other.
 
-import {availability} from '../availability.js';
-import {h} from '../elements.js';
-import {quantity} from '../format.js';
-import {numberProblem, wholeNumber} from '../numbers.js';
+import {availability} from '../common/availability.js';
+import {h} from '../common/elements.js';
+import {quantity} from '../common/format.js';
+import {numberProblem, wholeNumber} from '../common/numbers.js';
 import {priceOf} from './account.js';
 import {readItem, readList, readPools} from './items.js';
 import {live} from './live.js';

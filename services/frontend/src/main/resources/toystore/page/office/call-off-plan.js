@@ -28,7 +28,7 @@ export async function labelOf(pool) {
 }
 
 /**
- * @param {import('./api.js').Pool} pool
+ * @param {import('../common/api.js').Pool} pool
  * @param {number} nowMs
  * @return {object} the change that closes it. The store refuses a close that is not after the opening
  */
@@ -39,7 +39,7 @@ export function closing({name, state, opens_at: opens}, nowMs) {
 
 /**
  * @param {string[]} names the products of a call-off, also those that only its orders name
- * @param {import('./api.js').Product[]} products those on sale
+ * @param {import('../common/api.js').Product[]} products those on sale
  * @param {string} pool
  * @return {string[]} without those that have moved to another pool, whose buyers keep their reservations
  */

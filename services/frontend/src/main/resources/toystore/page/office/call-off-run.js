@@ -1,11 +1,11 @@
 // Calls a pool off: closes it, releases its reservations, and refunds its orders. Each step first
 // reads what is left to do, so anybody can begin again at any time.
 
-import {newKey} from '../purchase.js';
-import {restMs} from '../requests.js';
-import {forget, load, loadAll, save} from '../saved.js';
+import {newKey} from '../common/purchase.js';
+import {restMs} from '../common/requests.js';
+import {forget, load, loadAll, save} from '../common/saved.js';
 import {readAccount} from './account.js';
-import {Failure, forEach, ignoring, post, readAll, unitsLeft} from './api.js';
+import {Failure, forEach, ignoring, post, readAll, unitsLeft} from '../common/api.js';
 import {closing, refundFor, stillIn} from './call-off-plan.js';
 import {now} from './dates.js';
 import {readPlaces} from './doors.js';
@@ -26,7 +26,7 @@ const OVERTAKEN = ['already_refunded', 'too_many', 'too_much'];
 
 /**
  * @typedef {import('./call-off-plan.js').Choice} Choice
- * @typedef {import('./api.js').Pool} Pool
+ * @typedef {import('../common/api.js').Pool} Pool
  * @typedef {{pool: string, label: string, choices: [string, Choice][]}} Wish
  * @typedef {{step: string, done: number, of: number, ended?: boolean, failure?: Failure}} Run
  */
@@ -69,16 +69,16 @@ export const readPool = async (name) => /** @type {Pool | undefined} */ (await r
 
 /**
  * @param {string[]} products
- * @return {Promise<import('./api.js').Checkout[]>}
+ * @return {Promise<import('../common/api.js').Checkout[]>}
  */
 export async function readReservations(products) {
   const names = new Set(products);
-  /** @type {import('./api.js').Checkout[]} */
+  /** @type {import('../common/api.js').Checkout[]} */
   const all = await readAll('/checkouts', {state: 'reserved'});
   return all.filter(({lines}) => lines.some(({name}) => names.has(name)));
 }
 
-/** @type {(name: string, user: import('./api.js').Access) => Promise<void>} */
+/** @type {(name: string, user: import('../common/api.js').Access) => Promise<void>} */
 async function close(name, user) {
   const pool = await patiently(() => readPool(name));
   if (!pool || pool.state === 'closed') {
@@ -93,7 +93,7 @@ async function close(name, user) {
   }
 }
 
-/** @type {(wish: Wish, listed: import('./api.js').Order, choice: Choice) => Promise<void>} */
+/** @type {(wish: Wish, listed: import('../common/api.js').Order, choice: Choice) => Promise<void>} */
 const refund = ({label}, listed, choice) => patiently(async () => {
   // After a lost answer, this shows whether the refund was made.
   const account = await readAccount(listed.number);
@@ -104,7 +104,7 @@ const refund = ({label}, listed, choice) => patiently(async () => {
   await (body && post(`/orders/${listed.number}/cancellations`, body, newKey()));
 });
 
-/** @type {(wish: Wish, user: import('./api.js').Access, run: Run) => Promise<void>} */
+/** @type {(wish: Wish, user: import('../common/api.js').Access, run: Run) => Promise<void>} */
 async function work(wish, user, run) {
   /** @type {<T>(step: string, items: T[], act: (item: T) => Promise<unknown>) => Promise<void>} */
   const each = (step, items, act) => {
@@ -126,12 +126,12 @@ async function work(wish, user, run) {
     }
   }
   Object.assign(run, {step: 'Looking for orders', of: 0});
-  /** @type {import('./api.js').Order[]} */
+  /** @type {import('../common/api.js').Order[]} */
   const orders = await patiently(async () => readAll('/reports/orders', {pool, after: (await beginList({pool})).after}));
   await each('Refunding orders', orders.filter((order) => unitsLeft(order) > 0), (order) => refund(wish, order, choices.get(order.name) ?? {action: 'keep', each: ''}));
 }
 
-/** @type {(wish: Wish, user: import('./api.js').Access) => Promise<void>} */
+/** @type {(wish: Wish, user: import('../common/api.js').Access) => Promise<void>} */
 export async function callOff(wish, user) {
   /** @type {Run} */
   const run = {step: 'Closing the pool', done: 0, of: 0};

@@ -1,11 +1,11 @@
 // The view that calls a pool off: a choice for each product, what will happen, and the progress.
 
-import {announce, Button} from '../controls.js';
-import {h} from '../elements.js';
-import {counted, listed, quantity, sentence} from '../format.js';
+import {announce, Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {counted, listed, quantity, sentence} from '../common/format.js';
 import {readRefunds, refundWith, ticketsLeft} from './account.js';
 import {liveOptions, whyNot} from './amounts.js';
-import {Failure, forEach, readPage} from './api.js';
+import {Failure, forEach, readPage} from '../common/api.js';
 import {earlierChoice, isComplete, labelOf, planOf, refundsAgain, usualChoice} from './call-off-plan.js';
 import {callOff, forgetWish, readPool, readReservations, runOf, savedWish} from './call-off-run.js';
 import {csvButtons, saveCsv} from './csv.js';
@@ -27,7 +27,7 @@ const ACTIONS = [['', 'Please choose'], ['cancel', 'Cancel the tickets'], ['amou
  * @typedef {import('./call-off-plan.js').Choice} Choice
  * @typedef {{name: string, price?: string, places: string[], accounts: Account[]}} Product
  * @typedef {object} Survey what a call-off finds
- * @property {import('./api.js').Pool | undefined} pool undefined if it is retired
+ * @property {import('../common/api.js').Pool | undefined} pool undefined if it is retired
  * @property {string} label
  * @property {boolean} isPlace
  * @property {Map<string, Product>} products
@@ -61,7 +61,7 @@ async function readSurvey(name, before) {
   const {data, next} = await readPage('/reports/orders', {pool: name, after: list.after, limit: ORDERS_IN_A_STEP});
   /** @type {Account[]} */
   const accounts = [];
-  await forEach(data, async (/** @type {import('./api.js').Order} */ order) => accounts.push({order, refunds: await readRefunds(order.number)}));
+  await forEach(data, async (/** @type {import('../common/api.js').Order} */ order) => accounts.push({order, refunds: await readRefunds(order.number)}));
   for (const account of accounts) {
     const product = products.get(account.order.name) ?? {name: account.order.name, places: [], accounts: []};
     products.set(product.name, product);
@@ -98,7 +98,7 @@ const chooser = ({name}, choice, amounts, choose) => h('div', {class: 'chooser'}
   }),
   choice.action === 'amount' && h('span', {class: 'note'}, 'for each ticket'));
 
-/** @param {{name: string, survey: Survey, amounts: boolean, user: import('./api.js').Access, mayChange: boolean}} props */
+/** @param {{name: string, survey: Survey, amounts: boolean, user: import('../common/api.js').Access, mayChange: boolean}} props */
 function Choices({name, survey, amounts, user, mayChange}) {
   const {pool, label, reservations, list: {gap}} = survey;
   const chosen = kept('chosen', () => new Map(savedWish(name)?.choices));

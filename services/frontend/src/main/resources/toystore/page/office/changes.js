@@ -5,7 +5,7 @@ import {differing, Mistake, nameIn, settingsIn, settingsOf, WORDS} from './setti
 
 /**
  * @typedef {import('./parts.js').Values} Values
- * @typedef {import('./api.js').Use} Use
+ * @typedef {import('../common/api.js').Use} Use
  * @typedef {import('./settings.js').Settings} Settings
  * @typedef {object} Plan
  * @property {object[]} changes empty if the user has changed nothing

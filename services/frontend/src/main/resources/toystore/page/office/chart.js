@@ -1,8 +1,8 @@
 // The chart of sales over time, with the same figures as a sentence and as a table.
 
-import {h} from '../elements.js';
-import {counted, quantity} from '../format.js';
-import {newestOrder} from './api.js';
+import {h} from '../common/elements.js';
+import {counted, quantity} from '../common/format.js';
+import {newestOrder} from '../common/api.js';
 import {now} from './dates.js';
 import {live, ONCE} from './live.js';
 import {money} from './money.js';

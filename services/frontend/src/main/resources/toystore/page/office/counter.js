@@ -25,7 +25,7 @@ export const saleOf = ({lines, total}, payment, customer) =>
   ({path: '/checkouts', body: {lines, customer, reference: `counter:${payment}`, expected_total: decimal(total), confirm: true}});
 
 /**
- * @param {import('./api.js').Checkout} checkout
+ * @param {import('../common/api.js').Checkout} checkout
  * @param {import('./account.js').Account[]} [accounts] those of its orders. Without them, the orders are new
  * @return {Step[]} the refunds that a free sale still needs, so that it nets to zero
  */

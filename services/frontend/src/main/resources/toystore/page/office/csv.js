@@ -1,7 +1,7 @@
 // Saves tables as CSV files (RFC 4180) that spreadsheets open safely.
 
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
 import {decimal} from './money.js';
 
 /**

@@ -1,8 +1,8 @@
 // The days and times of the box office.
 
-import {dateAndTime} from '../format.js';
-import {storeNow} from '../requests.js';
-import {wallClock, ZONE, ZONE_PHRASE} from '../zone.js';
+import {dateAndTime} from '../common/format.js';
+import {storeNow} from '../common/requests.js';
+import {wallClock, ZONE, ZONE_PHRASE} from '../common/zone.js';
 
 export const DAY_MS = 86_400_000;
 

@@ -1,9 +1,9 @@
 // The door list: which tickets of each order are valid.
 
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
-import {counted, dateAndTime, quantity} from '../format.js';
-import {matcher, orderNumberIn} from '../search.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {counted, dateAndTime, quantity} from '../common/format.js';
+import {matcher, orderNumberIn} from '../common/search.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {localTime} from './dates.js';
 import {doorLinks, unlessPlace} from './doors.js';

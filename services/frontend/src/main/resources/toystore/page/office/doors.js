@@ -1,9 +1,9 @@
 // Links to the page /door.
 
-import {addressOf} from '../address.js';
-import {h} from '../elements.js';
-import {doorPath, placesFor, placesOf} from '../places.js';
-import {readAll} from './api.js';
+import {addressOf} from '../common/address.js';
+import {h} from '../common/elements.js';
+import {doorPath, placesFor, placesOf} from '../common/places.js';
+import {readAll} from '../common/api.js';
 import {live} from './live.js';
 import {userText} from './parts.js';
 
@@ -12,7 +12,7 @@ const MAX_LINKS = 8;
 
 /** Which pools are places follows from all products and pools. */
 export async function readPlaces() {
-  /** @type {import('./api.js').Product[]} */
+  /** @type {import('../common/api.js').Product[]} */
   const products = await readAll('/products', {view: 'full'});
   return {products, places: placesOf(products, await readAll('/pools'))};
 }

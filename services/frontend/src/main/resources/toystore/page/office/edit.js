@@ -1,10 +1,10 @@
 // The form that adds or changes a product or pool.
 
-import {CURRENCY} from '../currency.js';
-import {h} from '../elements.js';
-import {listed, quantity} from '../format.js';
-import {wholeNumber} from '../numbers.js';
-import {momentsAt, offsetName, ZONE_PHRASE} from '../zone.js';
+import {CURRENCY} from '../common/currency.js';
+import {h} from '../common/elements.js';
+import {listed, quantity} from '../common/format.js';
+import {wholeNumber} from '../common/numbers.js';
+import {momentsAt, offsetName, ZONE_PHRASE} from '../common/zone.js';
 import {whyMissing} from './item.js';
 import {readItem} from './items.js';
 import {live, liveAt, ONCE} from './live.js';
@@ -32,7 +32,7 @@ export const group = (legend, note, ...fields) => h('fieldset', {}, h('legend', 
 /** @param {Values} first */
 function poolFields(first) {
   const rows = kept('pools', () => ({count: Math.max(1, Object.keys(first).filter((field) => field.startsWith('pool-')).length)}));
-  /** @type {import('./api.js').Pool[]} */
+  /** @type {import('../common/api.js').Pool[]} */
   const pools = liveAt('/pools', {limit: SUGGESTED_POOLS}, ONCE).data ?? [];
   return group('Pools', 'Each unit can also take places from pools. Leave the name empty for none. Earlier sales stay as they are.',
     h('datalist', {id: 'pools'}, pools.map(({name}) => h('option', {value: name}))),

@@ -1,13 +1,13 @@
 // What settings do to a sale: whether anybody can ever buy, and what a change does at once.
 
-import {availability, sizeOf} from '../availability.js';
-import {counted, saleTime} from '../format.js';
+import {availability, sizeOf} from '../common/availability.js';
+import {counted, saleTime} from '../common/format.js';
 
 const MAX_WARNINGS = 5;
 
 /**
  * @typedef {import('./settings.js').Item} Item
- * @typedef {Map<string, import('./api.js').Pool>} Pools
+ * @typedef {Map<string, import('../common/api.js').Pool>} Pools
  */
 
 /**
@@ -51,7 +51,7 @@ export function changed(item, {settings, units}, nowMs) {
  */
 export function warnings(before, after, pools, users) {
   const known = new Set(before ? [before, ...users].flatMap((item) => obstacles(item, pools)) : []);
-  const poolsAfter = after.uses ? pools : new Map(pools).set(after.name, /** @type {import('./api.js').Pool} */ (after));
+  const poolsAfter = after.uses ? pools : new Map(pools).set(after.name, /** @type {import('../common/api.js').Pool} */ (after));
   const found = [after, ...users].flatMap((item) => obstacles(item, poolsAfter)).filter((text) => !known.has(text));
   return found.length > MAX_WARNINGS ? [...found.slice(0, MAX_WARNINGS), `There ${found.length > MAX_WARNINGS + 1 ? 'are' : 'is'} ${
     counted(found.length - MAX_WARNINGS, 'more such warning')}.`] : found;

@@ -4,8 +4,8 @@
 // pool has the public's share, which every ticket takes too, except a guest's. One more pool carries
 // the limit, the opening and the queue of all evenings, because a basket can wait in only one queue.
 
-import {counted} from '../format.js';
-import {RUN_SUFFIX} from '../places.js';
+import {counted} from '../common/format.js';
+import {RUN_SUFFIX} from '../common/places.js';
 import {cents, decimal} from './money.js';
 import {Mistake, nameIn, timeIn} from './settings.js';
 
@@ -16,7 +16,7 @@ export const UNCAPPED = 1_000_000;
 
 /**
  * @typedef {import('./parts.js').Values} Values
- * @typedef {import('./api.js').Use} Use
+ * @typedef {import('../common/api.js').Use} Use
  * @typedef {{action: 'add-pool', name: string, quantity: number, limit?: number, queue?: boolean, opens_at?: string, closes_at?: string}} NewPool
  * @typedef {{action: 'add', name: string, price: number, quantity: number, restock: string, uses: Use[]}} NewProduct
  * @typedef {{name: string, pools: (NewPool & {purpose: string})[], products: NewProduct[], changes: (NewPool | NewProduct)[], hasGuests: boolean}} EventPlan

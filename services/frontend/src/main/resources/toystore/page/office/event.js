@@ -1,11 +1,11 @@
 // The form that adds an event with all its pools and products.
 
-import {CURRENCY} from '../currency.js';
-import {h} from '../elements.js';
-import {counted, listed, quantity, saleTime} from '../format.js';
-import {wholeNumber} from '../numbers.js';
-import {ZONE_PHRASE} from '../zone.js';
-import {forEach} from './api.js';
+import {CURRENCY} from '../common/currency.js';
+import {h} from '../common/elements.js';
+import {counted, listed, quantity, saleTime} from '../common/format.js';
+import {wholeNumber} from '../common/numbers.js';
+import {ZONE_PHRASE} from '../common/zone.js';
+import {forEach} from '../common/api.js';
 import {now} from './dates.js';
 import {group, NOT_ALLOWED, TimeField} from './edit.js';
 import {eventIn, UNCAPPED} from './event-plan.js';
@@ -84,7 +84,7 @@ async function review(values) {
   };
 }
 
-/** @param {{user: import('./api.js').Access}} props */
+/** @param {{user: import('../common/api.js').Access}} props */
 function Form({user}) {
   const state = kept('event', () => ({evenings: 1, kinds: 1, typed: /** @type {Values} */ ({}), plan: /** @type {EventPlan | Mistake | undefined} */ (undefined)}));
   const {typed, plan} = state;

@@ -21,11 +21,11 @@ const REFERENCE = /^exchange:(\d{1,15}):([\d,-]+):(\d+\.\d\d)(:used)?$/;
 
 /**
  * @typedef {import('./account.js').Account} Account
- * @typedef {import('./api.js').Checkout} Checkout
+ * @typedef {import('../common/api.js').Checkout} Checkout
  * @typedef {import('./writes.js').Step} Step
  * @typedef {{order: number, units: number[], credit: bigint, used: boolean}} Terms with `used`, the old tickets may have been admitted
  * @typedef {'begun' | 'blocked' | 'halfway' | 'owed' | 'finished' | 'repaid' | 'dropped'} Stage
- * @typedef {Terms & {stage: Stage, difference: bigint, steps: Step[], settled?: import('./api.js').Refund}} Exchange
+ * @typedef {Terms & {stage: Stage, difference: bigint, steps: Step[], settled?: import('../common/api.js').Refund}} Exchange
  *     the buyer pays a positive `difference`, the `steps` finish it, and `settled` is the refund of its credit
  */
 
@@ -57,7 +57,7 @@ export function termsOf({reference = ''}) {
   return units.length > 0 ? {order: Number(order), units, credit: cents(credit), used: Boolean(used)} : undefined;
 }
 
-/** @param {import('./api.js').Refund} refund gives the id of the new checkout, if it is a step of an exchange */
+/** @param {import('../common/api.js').Refund} refund gives the id of the new checkout, if it is a step of an exchange */
 export const exchangeIn = ({once}) => once?.match(/^exchange(?:-amount)?:([0-9a-f-]{36})$/)?.[1];
 
 /** @param {Account} account gives the id of an exchange that has cancelled tickets of it, and has not settled their credit */

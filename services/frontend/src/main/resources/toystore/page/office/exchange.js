@@ -1,8 +1,8 @@
 // The views of an exchange: the form that begins it, and the page that says how far it has come.
 
-import {announce, Button} from '../controls.js';
-import {h} from '../elements.js';
-import {countdown, listed, quantity} from '../format.js';
+import {announce, Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {countdown, listed, quantity} from '../common/format.js';
 import {cancelledUnits, readAccount} from './account.js';
 import {allowsAmounts, liveOptions, whyNot} from './amounts.js';
 import {basket, sumLine} from './basket.js';
@@ -21,7 +21,7 @@ import {linkTo} from './view.js';
 import {isWriting, write, writeSteps} from './writes.js';
 
 /**
- * @typedef {import('./api.js').Access} Access
+ * @typedef {import('../common/api.js').Access} Access
  * @typedef {import('./exchange-state.js').Exchange} Exchange
  */
 
@@ -95,7 +95,7 @@ export function NewExchange({query: {number = '', units: ranges = ''}, user}) {
   ];
 }
 
-/** @type {(checkout: import('./api.js').Checkout, exchange: Exchange) => string} */
+/** @type {(checkout: import('../common/api.js').Checkout, exchange: Exchange) => string} */
 function story({state, expires_in: seconds}, {stage, credit, settled}) {
   const held = state === 'confirmed' ? 'The new tickets are bought.' : `The new tickets are reserved for ${countdown(seconds ?? 0)}.`;
   const ended = state === 'expired' ? 'The reservation of the new tickets has expired.' : 'The reservation of the new tickets was given up.';
@@ -111,7 +111,7 @@ function story({state, expires_in: seconds}, {stage, credit, settled}) {
   }[stage];
 }
 
-/** @param {{checkout: import('./api.js').Checkout, exchange: Exchange, user: Access}} props */
+/** @param {{checkout: import('../common/api.js').Checkout, exchange: Exchange, user: Access}} props */
 function Progress({checkout, exchange, user}) {
   const {id} = checkout;
   const {stage, steps, credit, difference} = exchange;

@@ -1,9 +1,9 @@
 // Finds checkouts, orders and tickets with one field. Without a search, it shows the newest orders.
 
-import {h} from '../elements.js';
-import {countdown, counted, quantity} from '../format.js';
-import {orderNumberIn} from '../search.js';
-import {Failure, ignoring, isNotUpgraded, read, readOrders, readPage, unitsLeft} from './api.js';
+import {h} from '../common/elements.js';
+import {countdown, counted, quantity} from '../common/format.js';
+import {orderNumberIn} from '../common/search.js';
+import {Failure, ignoring, isNotUpgraded, read, readOrders, readPage, unitsLeft} from '../common/api.js';
 import {paymentOf} from './counter.js';
 import {moment} from './dates.js';
 import {live} from './live.js';
@@ -23,8 +23,8 @@ const LONGEST_TEXT = 128;
 const CHECKOUT_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /**
- * @typedef {import('./api.js').Order} Order
- * @typedef {import('./api.js').Checkout} Checkout
+ * @typedef {import('../common/api.js').Order} Order
+ * @typedef {import('../common/api.js').Checkout} Checkout
  * @typedef {{checkouts: Checkout[], refunded: Map<number | undefined, number>, lines: number, next?: string}} Found
  */
 
@@ -127,7 +127,7 @@ function byCode(code) {
     }
     throw error;
   }));
-  /** @param {(import('./api.js').Ticket & {replaced?: boolean})[]} tickets */
+  /** @param {(import('../common/api.js').Ticket & {replaced?: boolean})[]} tickets */
   const present = (tickets) => table('Tickets', [
     {title: 'Order', cell: (ticket) => orderLink(ticket.order_number)},
     {title: 'Ticket', cell: (ticket) => ticket.unit},

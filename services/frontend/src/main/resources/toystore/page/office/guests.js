@@ -1,7 +1,7 @@
 // Reads the orders for a door list, step by step.
 
 import {readRefunds} from './account.js';
-import {Failure, forEach, ignoring, isNotUpgraded, newestOrder, oldestOrder, read, readAll, readPage, unitsLeft} from './api.js';
+import {Failure, forEach, ignoring, isNotUpgraded, newestOrder, oldestOrder, read, readAll, readPage, unitsLeft} from '../common/api.js';
 import {moment, now} from './dates.js';
 import {packed} from './units.js';
 
@@ -18,7 +18,7 @@ import {packed} from './units.js';
  */
 
 /**
- * @param {import('./api.js').Query} filter
+ * @param {import('../common/api.js').Query} filter
  * @return {Promise<GuestList>}
  */
 export async function beginList(filter) {
@@ -43,7 +43,7 @@ export async function beginList(filter) {
 }
 
 /**
- * @param {import('./api.js').Order} order
+ * @param {import('../common/api.js').Order} order
  * @return {Promise<number[] | undefined>} its valid tickets, unless these are simply the first ones
  */
 async function readValid({number, quantity, cancelled}) {
@@ -70,7 +70,7 @@ async function readValid({number, quantity, cancelled}) {
 export const isWhole = ({after, last}) => after >= last;
 
 /**
- * @param {import('./api.js').Query} filter
+ * @param {import('../common/api.js').Query} filter
  * @param {GuestList | undefined} before
  * @return {Promise<GuestList>} the list after one more step
  */
@@ -80,7 +80,7 @@ export async function readGuests(filter, before) {
     return list;
   }
   const {data, next} = await readPage('/reports/orders', {...filter, after: list.after});
-  const orders = /** @type {import('./api.js').Order[]} */ (data).filter((order) => order.number <= list.last && unitsLeft(order) > 0);
+  const orders = /** @type {import('../common/api.js').Order[]} */ (data).filter((order) => order.number <= list.last && unitsLeft(order) > 0);
   /** @type {Map<number, number[] | undefined>} */
   const valid = new Map();
   await forEach(orders, async (order) => valid.set(order.number, await readValid(order)));

@@ -1,9 +1,9 @@
 // One product or pool, with its figures and its rules.
 
-import {availability} from '../availability.js';
-import {h} from '../elements.js';
-import {counted, quantity, saleTime} from '../format.js';
-import {ZONE} from '../zone.js';
+import {availability} from '../common/availability.js';
+import {h} from '../common/elements.js';
+import {counted, quantity, saleTime} from '../common/format.js';
+import {ZONE} from '../common/zone.js';
 import {dayName} from './dates.js';
 import {doorLinks} from './doors.js';
 import {obstacles} from './effects.js';
@@ -18,7 +18,7 @@ import {linkTo} from './view.js';
 /**
  * @typedef {'product' | 'pool'} Kind
  * @typedef {import('./settings.js').Item} Item
- * @typedef {Map<string, import('./api.js').Pool>} Pools
+ * @typedef {Map<string, import('../common/api.js').Pool>} Pools
  */
 
 /** @param {Kind} kind */

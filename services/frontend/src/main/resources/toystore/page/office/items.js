@@ -1,11 +1,11 @@
 // Reads products together with their pools, so that the figures on one screen are of one moment.
 
-import {Failure, ignoring, read} from './api.js';
+import {Failure, ignoring, read} from '../common/api.js';
 
 const PAGE = 20;
 
 /**
- * @typedef {import('./api.js').Pool} Pool
+ * @typedef {import('../common/api.js').Pool} Pool
  * @typedef {import('./settings.js').Item} Item
  * @typedef {{rows: Item[], next: string | undefined}} List
  * @typedef {{products: List, pools: List, used: Map<string, Pool>}} Lists `used` also has the listed pools
@@ -51,7 +51,7 @@ export async function readPools(products, known = []) {
 
 /**
  * @param {string} path
- * @param {import('./api.js').Query} query
+ * @param {import('../common/api.js').Query} query
  * @return {Promise<List>}
  */
 export async function readList(path, query) {

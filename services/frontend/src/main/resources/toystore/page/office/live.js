@@ -1,8 +1,8 @@
 // Keeps the data fresh that the page shows, and only while somebody can see them. The longer the
 // store takes to answer, the longer the page pauses, so an open office yields to a sale.
 
-import {jittered, onWaking, restMs} from '../requests.js';
-import {Failure, isSignedOut, queryOf, read} from './api.js';
+import {jittered, onWaking, restMs} from '../common/requests.js';
+import {Failure, isSignedOut, queryOf, read} from '../common/api.js';
 import {now} from './dates.js';
 import {show} from './view.js';
 
@@ -55,7 +55,7 @@ export function live(key, load, habits = {}) {
 
 /**
  * @param {string} path
- * @param {import('./api.js').Query} query
+ * @param {import('../common/api.js').Query} query
  * @param {Habits<any>} [habits]
  * @return {Live<any>}
  */

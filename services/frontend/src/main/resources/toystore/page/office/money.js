@@ -1,6 +1,6 @@
 // Money as whole cents. A floating-point number would lose cents of large sums.
 
-import {inCurrency} from '../currency.js';
+import {inCurrency} from '../common/currency.js';
 
 /** The attributes of a field for money. */
 export const AMOUNT = {inputMode: 'decimal', pattern: ' *\\d{1,8}([.,]\\d{1,2})? *', title: 'An amount such as 39.50'};

@@ -1,7 +1,7 @@
 // The box office: its frame, and which view each address shows.
 
-import {h, PageHead} from '../elements.js';
-import {isSignedOut} from './api.js';
+import {h, PageHead} from '../common/elements.js';
+import {isSignedOut} from '../common/api.js';
 import {CallOff} from './call-off.js';
 import {Door} from './door.js';
 import {Add, Change} from './edit.js';
@@ -21,7 +21,7 @@ import {isWriting, Outcome, resume} from './writes.js';
 
 const ACCESS_PAUSE_MS = 15_000;
 
-/** @typedef {{query: Record<string, string | undefined>, user: import('./api.js').Access, mayChange: boolean}} ViewProps */
+/** @typedef {{query: Record<string, string | undefined>, user: import('../common/api.js').Access, mayChange: boolean}} ViewProps */
 
 const TABS = [['', 'Overview'], ['sell', 'Sell'], ['orders', 'Orders'], ['door', 'Door list'], ['report', 'Report']];
 
@@ -61,7 +61,7 @@ function Page() {
   const {view, query} = route();
   const {View = Unknown, tab, kind} = VIEWS.get(view) ?? {};
   const access = liveAt('/access', {}, {pause: () => ACCESS_PAUSE_MS});
-  /** @type {import('./api.js').Access | undefined} */
+  /** @type {import('../common/api.js').Access | undefined} */
   const user = access.data;
   const lost = isSignedOut() || isOffline();
   return [

@@ -1,7 +1,7 @@
 // One order: what was bought, what is left, its tickets, and its refunds.
 
-import {h} from '../elements.js';
-import {quantity} from '../format.js';
+import {h} from '../common/elements.js';
+import {quantity} from '../common/format.js';
 import {amountLeft, amountRefunded, readAccount, ticketsLeft} from './account.js';
 import {allowsAmounts} from './amounts.js';
 import {FREE_LABEL, paymentOf} from './counter.js';
@@ -18,19 +18,19 @@ import {linkTo} from './view.js';
 
 const PAGE = 20;
 
-/** @param {import('./api.js').Refund} refund */
+/** @param {import('../common/api.js').Refund} refund */
 function reasonOf(refund) {
   const id = exchangeIn(refund);
   return id ? h('a', {href: linkTo('exchange', {id})}, userText(refund.reason) ?? 'exchange') : userText(refund.reason) ?? '–';
 }
 
-/** @param {import('./api.js').Refund} refund */
+/** @param {import('../common/api.js').Refund} refund */
 function payerOf(refund) {
   const unpaid = refund.amount === '0.00' || refund.once === FREE_LABEL;
   return unpaid ? '–' : refund.pay_back ? 'By the shop' : refund.reason === 'exchange' ? 'As credit' : 'At the counter';
 }
 
-/** @param {{refunds: import('./api.js').Refund[]}} props */
+/** @param {{refunds: import('../common/api.js').Refund[]}} props */
 function Refunds({refunds}) {
   const [rows, pager] = paged('refunds', refunds, PAGE);
   return h('section', {class: 'card', 'aria-labelledby': 'refunds'},
@@ -49,7 +49,7 @@ function Refunds({refunds}) {
 /** @param {string | undefined} text */
 const searchLink = (text) => text && h('a', {href: linkTo('orders', {find: text})}, userText(text));
 
-/** @param {import('./api.js').Order} order */
+/** @param {import('../common/api.js').Order} order */
 function originOf(order) {
   const payment = paymentOf(order);
   return payment ? h('a', {href: linkTo('sale', {id: order.checkout})}, `At the counter: ${PAYMENTS[payment].toLowerCase()}`)

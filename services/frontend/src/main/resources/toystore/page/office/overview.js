@@ -1,8 +1,8 @@
 // The first view: the takings, the chart, and all pools and products.
 
-import {h} from '../elements.js';
-import {counted, quantity, timeOfDay} from '../format.js';
-import {ZONE, ZONE_PHRASE} from '../zone.js';
+import {h} from '../common/elements.js';
+import {counted, quantity, timeOfDay} from '../common/format.js';
+import {ZONE, ZONE_PHRASE} from '../common/zone.js';
 import {SalesChart} from './chart.js';
 import {dayName, dayZone, dayZonePhrase, now, today} from './dates.js';
 import {money} from './money.js';

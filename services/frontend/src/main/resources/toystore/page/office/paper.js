@@ -1,8 +1,8 @@
 // Tickets to print. Each has its order and its unit, which the door list has too.
 
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
-import {readPage} from './api.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {readPage} from '../common/api.js';
 import {live} from './live.js';
 import {actionLink, empty, loaded, storePager, Title, userText} from './parts.js';
 import {qrCode} from './qr.js';
@@ -11,7 +11,7 @@ import {kept, linkTo} from './view.js';
 
 const PAGE = 100;
 
-/** @param {import('./api.js').Ticket} ticket */
+/** @param {import('../common/api.js').Ticket} ticket */
 function paperTicket({code, name, order_number: order, unit}) {
   const {size, path} = kept(`qr ${code}`, () => qrCode(code));
   return h('li', {class: 'ticket', key: code},
@@ -22,14 +22,14 @@ function paperTicket({code, name, order_number: order, unit}) {
 
 /**
  * @param {string} owner the path of a checkout or an order
- * @param {import('./api.js').Query} part selects some of its tickets
+ * @param {import('../common/api.js').Query} part selects some of its tickets
  */
 export function paperTickets(owner, part = {}) {
   const cursors = kept('paper', () => /** @type {string[]} */ ([]));
   const after = cursors.at(-1);
   const page = live(`paper ${after} ${location.hash}`, () => readPage(`${owner}/tickets`, {after, limit: PAGE, ...part}));
-  /** @type {import('./api.js').Ticket[]} */
-  const valid = page.data?.data.filter((/** @type {import('./api.js').Ticket} */ {state}) => state === 'valid') ?? [];
+  /** @type {import('../common/api.js').Ticket[]} */
+  const valid = page.data?.data.filter((/** @type {import('../common/api.js').Ticket} */ {state}) => state === 'valid') ?? [];
   const pager = !part.limit && storePager('tickets', cursors, page.data?.next);
   return h('section', {class: 'card paper', 'aria-labelledby': 'paper'},
     h('div', {class: 'panel-head'},

@@ -1,9 +1,9 @@
 // Parts that several views use.
 
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
-import {quantity, sentence, timeOfDay} from '../format.js';
-import {isValid} from '../numbers.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {quantity, sentence, timeOfDay} from '../common/format.js';
+import {isValid} from '../common/numbers.js';
 import {Mistake} from './settings.js';
 import {isPrinting, kept, linkTo, MAX_PRINTED, show} from './view.js';
 

@@ -1,7 +1,7 @@
 // Sales over time, as the bars of a chart: minutes during a sale, and days or months afterwards.
 
-import {hourAndMinute} from '../format.js';
-import {ignoring, oldestOrder, read} from './api.js';
+import {hourAndMinute} from '../common/format.js';
+import {ignoring, oldestOrder, read} from '../common/api.js';
 import {DAY_MS, dayName, daysAfter, moment, now, today} from './dates.js';
 import {live, usualPause} from './live.js';
 import {cents} from './money.js';

@@ -1,7 +1,7 @@
 // Asks before a change that cannot be undone.
 
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
 import {kept, show} from './view.js';
 
 /** @param {HTMLDialogElement | null} dialog */

@@ -1,8 +1,8 @@
 // Refunds tickets or an amount, after a confirmation that says what will happen.
 
-import {h} from '../elements.js';
-import {counted, quantity} from '../format.js';
-import {wholeNumber} from '../numbers.js';
+import {h} from '../common/elements.js';
+import {counted, quantity} from '../common/format.js';
+import {wholeNumber} from '../common/numbers.js';
 import {amountLeft, cancelledUnits, ticketsLeft} from './account.js';
 import {allowsAmounts, liveOptions, whyNot} from './amounts.js';
 import {paymentOf} from './counter.js';
@@ -21,7 +21,7 @@ const REASONS = ['returned', 'sold by mistake', 'event changed', 'complaint', 'd
 
 /**
  * @typedef {import('./refund-plan.js').Wish} Wish
- * @typedef {{account: import('./account.js').Account, user: import('./api.js').Access}} Props
+ * @typedef {{account: import('./account.js').Account, user: import('../common/api.js').Access}} Props
  */
 
 export const usedChoice = () => h(Choice, {name: 'used', label: 'Also if a ticket was used', hint: 'Otherwise the store refuses a ticket that was ever admitted.'});

@@ -1,8 +1,8 @@
 // The sales report, by day or by product.
 
-import {CURRENCY} from '../currency.js';
-import {h} from '../elements.js';
-import {dateAndTime, quantity} from '../format.js';
+import {CURRENCY} from '../common/currency.js';
+import {h} from '../common/elements.js';
+import {dateAndTime, quantity} from '../common/format.js';
 import {csvButtons, saveCsv} from './csv.js';
 import {dayName, dayZone, dayZonePhrase, today} from './dates.js';
 import {live, ONCE} from './live.js';
@@ -14,7 +14,7 @@ import {kept, linkTo, show} from './view.js';
 const PAGE = 50;
 const DAY = {type: 'date', max: '9999-12-31'};
 
-/** @typedef {import('./api.js').Row} Row */
+/** @typedef {import('../common/api.js').Row} Row */
 
 /**
  * @param {Row[]} rows

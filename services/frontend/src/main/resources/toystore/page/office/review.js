@@ -1,6 +1,6 @@
 // Holds a form against the store as it is now, just before the form is saved.
 
-import {Failure, readAll} from './api.js';
+import {Failure, readAll} from '../common/api.js';
 import {addition, differences} from './changes.js';
 import {now} from './dates.js';
 import {changed, lastingEffects, warnings} from './effects.js';

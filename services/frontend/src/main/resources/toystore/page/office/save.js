@@ -1,9 +1,9 @@
 // Saves a form that changes products or pools, after a question if the user must know something first.
 
-import {announce} from '../controls.js';
-import {h} from '../elements.js';
-import {sentence} from '../format.js';
-import {Failure} from './api.js';
+import {announce} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {sentence} from '../common/format.js';
+import {Failure} from '../common/api.js';
 import {pointAt} from './parts.js';
 import {Question} from './question.js';
 import {reviewAddition, reviewChange} from './review.js';
@@ -35,7 +35,7 @@ export const saving = ({kind, user}, existing, first) => reviewing(user, async (
 }, existing ? {title: 'Change the sale now?', yes: 'Change it now'} : {title: `Add this ${kind}?`, yes: 'Add it now'});
 
 /**
- * @param {import('./api.js').Access} user
+ * @param {import('../common/api.js').Access} user
  * @param {(values: Values) => Promise<Reviewed>} review
  * @param {{title: string, yes: string}} wording of the question
  * @return {Saving}

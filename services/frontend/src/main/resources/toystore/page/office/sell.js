@@ -1,11 +1,11 @@
 // Sells at the counter, and shows a sale with its tickets.
 
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
-import {counted, quantity} from '../format.js';
-import {newKey} from '../purchase.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {counted, quantity} from '../common/format.js';
+import {newKey} from '../common/purchase.js';
 import {allowsAmounts, liveOptions, whyNot} from './amounts.js';
-import {readOrders} from './api.js';
+import {readOrders} from '../common/api.js';
 import {basket, sumLine} from './basket.js';
 import {paymentOf, saleOf} from './counter.js';
 import {moment} from './dates.js';
@@ -26,7 +26,7 @@ const LATEST = 5;
 /** @type {Record<Payment, string>} */
 export const PAYMENTS = {cash: 'Cash', card: 'Card', free: 'Free'};
 
-/** @param {import('./api.js').Order[]} orders */
+/** @param {import('../common/api.js').Order[]} orders */
 function latestSales(orders) {
   const latest = orders.filter(paymentOf).slice(-LATEST).toReversed();
   return latest.length > 0 && h('section', {class: 'card', 'aria-labelledby': 'latest'}, h('h2', {id: 'latest'}, 'Latest sales at the counters'), table('Latest sales', [
@@ -38,7 +38,7 @@ function latestSales(orders) {
   ], latest, (order) => order.number));
 }
 
-/** @param {{contents: import('./basket.js').Contents, user: import('./api.js').Access}} props */
+/** @param {{contents: import('./basket.js').Contents, user: import('../common/api.js').Access}} props */
 function Till({contents, user}) {
   const state = kept('payment', () => ({payment: /** @type {Payment} */ ('cash')}));
   const {lines, total} = contents;

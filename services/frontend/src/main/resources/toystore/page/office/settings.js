@@ -1,13 +1,13 @@
 // The settings of a product or pool: as the store has them, as a form has them, and in words.
 
-import {listed, quantity, saleTime} from '../format.js';
-import {momentsAt, wallClock} from '../zone.js';
+import {listed, quantity, saleTime} from '../common/format.js';
+import {momentsAt, wallClock} from '../common/zone.js';
 import {cents, decimal, money} from './money.js';
 
 /**
  * @typedef {import('./parts.js').Values} Values
- * @typedef {import('./api.js').Use} Use
- * @typedef {import('./api.js').Stock & Partial<import('./api.js').Product & import('./api.js').Pool>} Item
+ * @typedef {import('../common/api.js').Use} Use
+ * @typedef {import('../common/api.js').Stock & Partial<import('../common/api.js').Product & import('../common/api.js').Pool>} Item
  * @typedef {{price: string, limit: number, pace: number, queue: boolean, restock: string, opens_at: string,
  *     closes_at: string, uses: Use[]}} Settings a time is in UTC, or "none"
  */

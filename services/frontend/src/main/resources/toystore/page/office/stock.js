@@ -1,9 +1,9 @@
 // Tables of products and pools with their live figures. The store searches and pages them.
 
-import {availability, sizeOf, STATUS_NAMES} from '../availability.js';
-import {h} from '../elements.js';
-import {quantity, saleTime} from '../format.js';
-import {queryOf} from './api.js';
+import {availability, sizeOf, STATUS_NAMES} from '../common/availability.js';
+import {h} from '../common/elements.js';
+import {quantity, saleTime} from '../common/format.js';
+import {queryOf} from '../common/api.js';
 import {dayName} from './dates.js';
 import {readLists} from './items.js';
 import {live} from './live.js';
@@ -15,7 +15,7 @@ import {kept} from './view.js';
 const COLOURS = {closed: 'off', impossible: 'late', reserved: 'late', gone: 'late', upcoming: 'soon', open: 'good'};
 
 /**
- * @typedef {import('../availability.js').Availability} Availability
+ * @typedef {import('../common/availability.js').Availability} Availability
  * @typedef {import('./settings.js').Item} Item
  * @typedef {Item & {now: Availability}} Row
  * @typedef {import('./items.js').Lists} Lists

@@ -1,6 +1,6 @@
 // The sums of the sales report, for the figures that stay on the screen.
 
-import {Failure, queryOf, read} from './api.js';
+import {Failure, queryOf, read} from '../common/api.js';
 import {countDaysInUtc, daysAfter, dayZone} from './dates.js';
 import {live} from './live.js';
 import {cents, money} from './money.js';
@@ -21,7 +21,7 @@ export const NOTHING = {sold: 0, cancelled: 0, revenue: 0n, refunded: 0n, net: 0
 
 /**
  * @param {Sum} sum
- * @param {import('./api.js').Row} row
+ * @param {import('../common/api.js').Row} row
  * @return {Sum}
  */
 export const plus = (sum, row) => ({
@@ -40,8 +40,8 @@ export const firstDayIn = (error) => (error instanceof Failure && error.status =
 
 /**
  * @param {string} path
- * @param {import('./api.js').Query} query
- * @return {Promise<import('./api.js').Row[]>}
+ * @param {import('../common/api.js').Query} query
+ * @return {Promise<import('../common/api.js').Row[]>}
  */
 async function readInZone(path, query) {
   const zone = dayZone();
@@ -60,7 +60,7 @@ async function readInZone(path, query) {
  * Reads a report. The store answers one with very many rows in parts.
  *
  * @param {{by: string, from?: string, to?: string}} query
- * @return {Promise<import('./api.js').Row[]>}
+ * @return {Promise<import('../common/api.js').Row[]>}
  */
 export async function readReport(query) {
   try {
@@ -79,7 +79,7 @@ export async function readReport(query) {
  * @return {Promise<Takings>}
  */
 async function readTakings(from) {
-  /** @type {import('./api.js').Row[]} */
+  /** @type {import('../common/api.js').Row[]} */
   let rows;
   try {
     rows = await readInZone('/reports/days', {from});

@@ -1,9 +1,9 @@
 // The tickets of an order, with their admissions. The seller ticks those for a refund or an exchange.
 
-import {announce, Button} from '../controls.js';
-import {h} from '../elements.js';
+import {announce, Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
 import {allowsAmounts} from './amounts.js';
-import {readPage} from './api.js';
+import {readPage} from '../common/api.js';
 import {moment} from './dates.js';
 import {live} from './live.js';
 import {actionLink, badge, Choice, loaded, storePager, table, userText} from './parts.js';
@@ -14,7 +14,7 @@ import {isWriting, write} from './writes.js';
 
 const PAGE = 50;
 
-/** @typedef {import('./api.js').Ticket} Ticket */
+/** @typedef {import('../common/api.js').Ticket} Ticket */
 
 /** @return {Set<number>} */
 export const ticked = () => kept('ticked', () => new Set());
@@ -35,7 +35,7 @@ function tick(unit) {
   show();
 }
 
-/** @param {{order: import('./api.js').Order, user: import('./api.js').Access}} props */
+/** @param {{order: import('../common/api.js').Order, user: import('../common/api.js').Access}} props */
 export function Tickets({order, user}) {
   const {number} = order;
   const cursors = kept('tickets', () => /** @type {string[]} */ ([]));

@@ -4,11 +4,11 @@
 // reference. An exchange has a reference and a customer of its own, so its customers are numbered
 // without gaps. The browser remembers how far it has looked, and what was unfinished then.
 
-import {h} from '../elements.js';
-import {countdown} from '../format.js';
-import {forget, load, save} from '../saved.js';
+import {h} from '../common/elements.js';
+import {countdown} from '../common/format.js';
+import {forget, load, save} from '../common/saved.js';
 import {readAccount} from './account.js';
-import {Failure, ignoring, read, readAll, readPage} from './api.js';
+import {Failure, ignoring, read, readAll, readPage} from '../common/api.js';
 import {interruptedCallOffs} from './call-off-run.js';
 import {FREE_REFERENCE, paymentOf, writeOffs} from './counter.js';
 import {DAY_MS} from './dates.js';
@@ -25,8 +25,8 @@ const PAUSE_MS = 10_000;
 const STEP = 20;
 
 /**
- * @typedef {import('./api.js').Checkout} Checkout
- * @typedef {{checkout: Checkout, exchange?: import('./exchange-state.js').Exchange, old?: import('./api.js').Order, writeOffs: import('./writes.js').Step[]}} Task
+ * @typedef {import('../common/api.js').Checkout} Checkout
+ * @typedef {{checkout: Checkout, exchange?: import('./exchange-state.js').Exchange, old?: import('../common/api.js').Order, writeOffs: import('./writes.js').Step[]}} Task
  * @typedef {{restores: string, sinceMs: number, exchanges: number, lastFree?: string, open: string[]}} Known
  */
 

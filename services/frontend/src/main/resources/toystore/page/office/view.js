@@ -1,7 +1,7 @@
 // Which view is shown. The address names it, so Back, reloading and bookmarks work.
 
-import {draw} from '../controls.js';
-import {queryOf} from './api.js';
+import {draw} from '../common/controls.js';
+import {queryOf} from '../common/api.js';
 
 /** @type {() => unknown} */
 let Page = () => null;
@@ -60,7 +60,7 @@ export function route() {
 
 /**
  * @param {string} view
- * @param {import('./api.js').Query} query
+ * @param {import('../common/api.js').Query} query
  */
 export const linkTo = (view, query = {}) => `#/${view}${queryOf(query)}`;
 

@@ -2,14 +2,14 @@
 // the change with its key, so a reload continues it. The store makes it at most once. The browser
 // keeps a copy, which the next tab offers to send if this one is closed before the answer.
 
-import {Button} from '../controls.js';
-import {h} from '../elements.js';
-import {quantity, sentence} from '../format.js';
-import {newKey} from '../purchase.js';
-import {restMs} from '../requests.js';
-import {forget, loadAll, save} from '../saved.js';
-import {recall, remember} from '../storage.js';
-import {Failure, ignoring, isSignedOut, post, read} from './api.js';
+import {Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {quantity, sentence} from '../common/format.js';
+import {newKey} from '../common/purchase.js';
+import {restMs} from '../common/requests.js';
+import {forget, loadAll, save} from '../common/saved.js';
+import {recall, remember} from '../common/storage.js';
+import {Failure, ignoring, isSignedOut, post, read} from '../common/api.js';
 import {writeOffs} from './counter.js';
 import {releaseOf, stepsOf, termsOf} from './exchange-state.js';
 import {refresh} from './live.js';
@@ -75,7 +75,7 @@ function keep(write) {
 
 /**
  * @param {Change} change
- * @param {import('./api.js').Access} user
+ * @param {import('../common/api.js').Access} user
  * @return {Promise<boolean>} whether the change is made
  */
 export async function write(change, user) {
@@ -83,7 +83,7 @@ export async function write(change, user) {
   return !pending && send({...change, id: newKey(), key: newKey(), by: user.name, from: location.hash, sinceMs: Date.now()}, false);
 }
 
-/** @type {(steps: Step[], task: Task, user: import('./api.js').Access) => Promise<boolean>} */
+/** @type {(steps: Step[], task: Task, user: import('../common/api.js').Access) => Promise<boolean>} */
 export const writeSteps = ([first, ...rest], task, user) => write({...task, ...first, rest}, user);
 
 /** Continues the write that a reload has interrupted, or asks about one that another tab has left. */
@@ -139,7 +139,7 @@ async function send(write, repeated) {
  * Sends the step after one that has succeeded.
  *
  * @param {Write} write
- * @param {import('./api.js').Checkout} [answer] only matters if the write `opens` it
+ * @param {import('../common/api.js').Checkout} [answer] only matters if the write `opens` it
  */
 function proceed(write, answer) {
   let task = write;

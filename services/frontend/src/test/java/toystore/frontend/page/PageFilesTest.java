@@ -75,6 +75,16 @@ class PageFilesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"/, shop", "/console, console", "/office, office", "/door, door"})
+  @DisplayName("A page loads only libraries, common files and those of its own folder")
+  void noPageImportsAnother(String document, String folder) {
+    assertThat(withReferences(document))
+        .filteredOn(path -> path.startsWith(PageFiles.FOLDER))
+        .isNotEmpty()
+        .allMatch(path -> path.matches("/page/\\w+/(common/|" + folder + "/)?[^/]+"));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {PageFiles.STORE, PageFiles.OFFICE})
   @DisplayName("Each page that shows money knows the currency of the settings")
   void pagesKnowTheCurrency(String document) {
@@ -105,7 +115,7 @@ class PageFilesTest {
   void everyFileIsServed() throws Exception {
     Path folder =
         Path.of(
-            Objects.requireNonNull(PageFiles.class.getResource("/toystore/page/store.js")).toURI());
+            Objects.requireNonNull(PageFiles.class.getResource("/toystore/page/shop")).toURI());
     Path root = Objects.requireNonNull(folder.getParent());
     try (Stream<Path> present = Files.walk(root)) {
       assertThat(
@@ -162,7 +172,7 @@ class PageFilesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"/page/", "/page/0000000000000000/store.js", "/page/store.js", "/store.html", ""})
+      strings = {"/page/", "/page/0000000000000000/shop/store.js", "/page/shop/store.js", "/store.html", ""})
   @DisplayName("Other paths and other versions have no file")
   void otherPathsHaveNoFile(String path) {
     assertThat(files.find(path, "gzip")).isNull();

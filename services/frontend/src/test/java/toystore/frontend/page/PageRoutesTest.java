@@ -30,7 +30,7 @@ class PageRoutesTest {
   @DisplayName("A browser gets the store's page and the files that the page names")
   void browserGetsThePage() throws Exception {
     HttpResponse<String> page = get("/", "Accept", BROWSER);
-    Matcher script = Pattern.compile("src=\"\\.(/page/\\w+/store.js)\"").matcher(page.body());
+    Matcher script = Pattern.compile("src=\"\\.(/page/\\w+/shop/store.js)\"").matcher(page.body());
 
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(page.headers().firstValue("Content-Type")).hasValue("text/html; charset=utf-8");
@@ -60,7 +60,7 @@ class PageRoutesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/page", "/page/", "/page/x", "/page/0/store.js", "/x", "/consol"})
+  @ValueSource(strings = {"/page", "/page/", "/page/x", "/page/0/shop/store.js", "/x", "/consol"})
   @DisplayName("Unknown paths have status 404, also below the folder of the page")
   void unknownPathsAreNotFound(String path) throws Exception {
     HttpResponse<String> response = get(path, "Accept", BROWSER);

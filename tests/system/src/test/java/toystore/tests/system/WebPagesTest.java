@@ -168,7 +168,7 @@ class WebPagesTest {
   private static final String ASKS_AFTER_RETRY_AFTER =
       """
       async () => {
-        const {restMs} = await load('requests.js');
+        const {restMs} = await load('../common/requests.js');
         const send = fetch;
         let asked;
         window.fetch = async (url, options) => {
@@ -191,7 +191,7 @@ class WebPagesTest {
   private static final String REFUSALS =
       """
       async () => {
-        const {explain} = await load('refusals.js');
+        const {explain} = await load('../common/refusals.js');
         return [
           {reason: 'not_open', opens_at: '2027-01-08T11:00:00Z'},
           ...['others_waiting', 'already_waiting', 'queue_full', 'waiting'].map((reason) => ({reason})),

@@ -2,7 +2,7 @@
 
 import {offerOf, readOffers} from './offers.js';
 import {afterOpeningMs} from './queue.js';
-import {jittered, onWaking, restMs, storeNow} from './requests.js';
+import {jittered, onWaking, restMs, storeNow} from '../common/requests.js';
 
 const TICK_MS = 500;
 /** The reserved and sold units can lag by 2 s, so a change needs two readings with this pause. */

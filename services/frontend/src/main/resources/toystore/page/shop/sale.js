@@ -1,9 +1,9 @@
 // Shows the times and the queue of a product's sale.
 
-import {h} from './elements.js';
-import {countdown, counted, saleTime} from './format.js';
+import {h} from '../common/elements.js';
+import {countdown, counted, saleTime} from '../common/format.js';
 import {queueOf} from './queue.js';
-import {storeNow} from './requests.js';
+import {storeNow} from '../common/requests.js';
 
 /** @typedef {import('./offers.js').Offer} Offer */
 

@@ -1,7 +1,7 @@
 // What the stream does not tell of a product: its totals, its sale times and its pools.
 
-import {availability} from './availability.js';
-import {dataAt} from './purchase.js';
+import {availability} from '../common/availability.js';
+import {dataAt} from '../common/purchase.js';
 
 const PAGE = 1000;
 /** A page of this length costs the store little. */
@@ -10,9 +10,9 @@ const SHORT_PAGE = 100;
 const MAX_SINGLE_POOLS = 3;
 
 /**
- * @typedef {import('./availability.js').Pool} Pool
- * @typedef {import('./availability.js').Stock} FullProduct
- * @typedef {import('./availability.js').Availability} Offer
+ * @typedef {import('../common/availability.js').Pool} Pool
+ * @typedef {import('../common/availability.js').Stock} FullProduct
+ * @typedef {import('../common/availability.js').Availability} Offer
  */
 
 /** @type {Map<string, Offer>} */

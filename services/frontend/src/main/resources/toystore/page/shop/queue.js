@@ -1,7 +1,7 @@
 // The rules of the queue, as far as a page needs them: what must wait, and when to ask for the turn.
 
 import {offerOf} from './offers.js';
-import {storeNow} from './requests.js';
+import {storeNow} from '../common/requests.js';
 
 /** The store logs an opening within this time. */
 const OPENING_MS = 1000;

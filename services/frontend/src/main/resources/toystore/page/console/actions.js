@@ -2,10 +2,10 @@
 // of a demo has actions, and only those who opened its address have the token. Elsewhere the
 // console shows no buttons and sends no request.
 
-import {h} from './preact.js';
-import {addressOf} from './address.js';
-import {Button} from './controls.js';
-import {recall, remember} from './storage.js';
+import {h} from '../preact.js';
+import {addressOf} from '../common/address.js';
+import {Button} from '../common/controls.js';
+import {recall, remember} from '../common/storage.js';
 
 const TOKEN = 'toystore.actions-token';
 const POLL_MS = 2000;

@@ -1,7 +1,7 @@
 // The customer of this browser: a random name, and the receipts of what this customer has bought.
 
-import {dataAt, newKey} from './purchase.js';
-import {forget, load, loadAll, save} from './saved.js';
+import {dataAt, newKey} from '../common/purchase.js';
+import {forget, load, loadAll, save} from '../common/saved.js';
 
 /** Each receipt is a value of its own, so that tabs which buy at the same time lose none. */
 const RECEIPT = 'receipt.';

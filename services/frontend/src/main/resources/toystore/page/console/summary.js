@@ -1,7 +1,7 @@
 // The state of the cluster in sentences, so that one can read it without knowing the project.
 
-import {h} from './preact.js';
-import {counted, duration, listed, quantity, range, timeOfDay} from './format.js';
+import {h} from '../preact.js';
+import {counted, duration, listed, quantity, range, timeOfDay} from '../common/format.js';
 import {groupOf, orderReplicas} from './history.js';
 
 const RECENT_MS = 120_000;

@@ -1,9 +1,9 @@
 // Shows the customer's place in a queue and the turn: in the basket, above the page, and in the tab's title.
 
 import {basket, finish, payBy, secondsLeft} from './checkout.js';
-import {announce, Button} from './controls.js';
-import {h} from './elements.js';
-import {counted, duration, hourAndMinute, quantity} from './format.js';
+import {announce, Button} from '../common/controls.js';
+import {h} from '../common/elements.js';
+import {counted, duration, hourAndMinute, quantity} from '../common/format.js';
 import {offerOf} from './offers.js';
 import {Opening} from './sale.js';
 

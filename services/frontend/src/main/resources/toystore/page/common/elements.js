@@ -1,6 +1,6 @@
 // Parts that all pages use.
 
-import {Component, h, render} from './preact.js';
+import {Component, h, render} from '../preact.js';
 import {addressOf} from './address.js';
 
 // For the files with checked types: tsc cannot find Preact, which the front end serves from a jar.

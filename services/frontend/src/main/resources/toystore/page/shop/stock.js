@@ -1,8 +1,8 @@
 // The stock of a product: the units that are left, out of all that it has had.
 
-import {STATUS_NAMES} from './availability.js';
-import {h} from './elements.js';
-import {quantity} from './format.js';
+import {STATUS_NAMES} from '../common/availability.js';
+import {h} from '../common/elements.js';
+import {quantity} from '../common/format.js';
 import {offerOf} from './offers.js';
 
 /**

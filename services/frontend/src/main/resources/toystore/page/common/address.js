@@ -1,7 +1,7 @@
 // Where the store is. A reverse proxy can offer it below any path, so the pages name no absolute one.
 
-/** This file is page/VERSION/address.js. Unlike the address of the document, this also works in a worker. */
-const ROOT = new URL('../../', import.meta.url);
+/** This file is page/VERSION/common/address.js. Unlike the address of the document, this also works in a worker. */
+const ROOT = new URL('../../../', import.meta.url);
 // After signing in through the address, fetch would refuse all paths. The browser keeps the password.
 ROOT.username = '';
 ROOT.password = '';

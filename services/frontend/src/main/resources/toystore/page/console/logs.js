@@ -1,7 +1,7 @@
 // The log of a replica as a strip of its last orders.
 
-import {h} from './preact.js';
-import {counted, range} from './format.js';
+import {h} from '../preact.js';
+import {counted, range} from '../common/format.js';
 
 const BARS = 60;
 const HEIGHT = 24;

@@ -1,8 +1,8 @@
 // The nodes of the store, each with its own answer.
 
-import {h} from './preact.js';
-import {Panel} from './elements.js';
-import {counted, duration, quantity, timeOfDay} from './format.js';
+import {h} from '../preact.js';
+import {Panel} from '../common/elements.js';
+import {counted, duration, quantity, timeOfDay} from '../common/format.js';
 import {groupOf, orderReplicas} from './history.js';
 import {LogStrip, StripLegend} from './logs.js';
 

@@ -1,14 +1,14 @@
 // Shows the basket, and its reservation with the countdown.
 
-import {STATUS_NAMES} from './availability.js';
+import {STATUS_NAMES} from '../common/availability.js';
 import {basket, finish, isFixed, removeFromBasket, reserve, secondsLeft} from './checkout.js';
-import {announce, Button} from './controls.js';
-import {h, Panel} from './elements.js';
-import {cost, countdown, listed, price, quantity, sentence} from './format.js';
+import {announce, Button} from '../common/controls.js';
+import {h, Panel} from '../common/elements.js';
+import {cost, countdown, listed, price, quantity, sentence} from '../common/format.js';
 import {offerOf} from './offers.js';
 import {Place} from './place.js';
 import {mustWait} from './queue.js';
-import {isOnlyInMemory} from './saved.js';
+import {isOnlyInMemory} from '../common/saved.js';
 import {whyNone} from './stock.js';
 
 /**

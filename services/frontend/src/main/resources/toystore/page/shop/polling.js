@@ -1,8 +1,8 @@
 // Reads the products while the page has no stream. A front end has room for only so many streams,
 // and whoever comes later must still be able to join a queue.
 
-import {dataAt} from './purchase.js';
-import {jittered, restMs} from './requests.js';
+import {dataAt} from '../common/purchase.js';
+import {jittered, restMs} from '../common/requests.js';
 
 const TICK_MS = 500;
 const PAUSE_MS = 30_000;

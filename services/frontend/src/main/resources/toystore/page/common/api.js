@@ -1,14 +1,14 @@
 // Calls the public API, and notices when the store no longer accepts the user's sign-in.
 
-import {ask} from '../requests.js';
+import {ask} from './requests.js';
 
 /**
  * Money is a text such as "39.50" in all of these.
  *
  * @typedef {{name?: string, role: string}} Access
- * @typedef {import('../availability.js').Use} Use
- * @typedef {import('../availability.js').Stock} Stock
- * @typedef {import('../availability.js').Pool} Pool
+ * @typedef {import('./availability.js').Use} Use
+ * @typedef {import('./availability.js').Stock} Stock
+ * @typedef {import('./availability.js').Pool} Pool
  * @typedef {Stock & {price: string}} Product
  * @typedef {{number: number, name: string, quantity: number, cancelled?: number, unit_price: string, placed_at: string,
  *     checkout?: string, customer?: string, reference?: string}} Order

@@ -1,18 +1,18 @@
 // The console: who leads, what each replica has, and what happened.
 
-import {h} from './preact.js';
+import {h} from '../preact.js';
 import {Actions, DemoActions} from './actions.js';
 import {Chart} from './charts.js';
-import {draw} from './controls.js';
-import {PageHead, Panel} from './elements.js';
-import {listen} from './events.js';
-import {duration, quantity, timeOfDay} from './format.js';
+import {draw} from '../common/controls.js';
+import {PageHead, Panel} from '../common/elements.js';
+import {listen} from '../common/events.js';
+import {duration, quantity, timeOfDay} from '../common/format.js';
 import {CHART_MS, ClusterHistory, orderReplicas} from './history.js';
 import {strip} from './logs.js';
 import {OrderReplicas, OtherNodes} from './nodes.js';
-import {dataAt} from './purchase.js';
+import {dataAt} from '../common/purchase.js';
 import {headline, Summary} from './summary.js';
-import {ZONE_PHRASE} from './zone.js';
+import {ZONE_PHRASE} from '../common/zone.js';
 
 const MAX_CHANGES = 200;
 

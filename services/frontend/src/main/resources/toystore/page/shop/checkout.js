@@ -4,12 +4,12 @@
 // is safe: a reservation keeps its key and its body, and a checkout ends only once.
 
 import {customer, keepNewReceipt} from './customer.js';
-import {isUndecided, newKey, timeOf} from './purchase.js';
+import {isUndecided, newKey, timeOf} from '../common/purchase.js';
 import {isTimeToAsk, shareAQueue} from './queue.js';
 import {doubtOffers} from './refresh.js';
-import {explain} from './refusals.js';
-import {ask, jittered, onWaking, restMs} from './requests.js';
-import {load, save} from './saved.js';
+import {explain} from '../common/refusals.js';
+import {ask, jittered, onWaking, restMs} from '../common/requests.js';
+import {load, save} from '../common/saved.js';
 
 const TICK_MS = 500;
 const RETRY_MS = 1000;
@@ -25,7 +25,7 @@ const WAIT_ENDED = 'Your place in the queue has ended, and nothing was bought. Y
 /**
  * @typedef {import('./customer.js').Line} Line
  * @typedef {{id: string, state: string, total: number, lines: Line[], expires_in: number, ahead?: number, time: number}} Checkout
- * @typedef {import('./refusals.js').Refusal} Refusal
+ * @typedef {import('../common/refusals.js').Refusal} Refusal
  * @typedef {object} Basket
  * @property {string} key the Idempotency-Key of its reservation
  * @property {Line[]} lines

@@ -1,6 +1,6 @@
 // Values over time, drawn by uPlot (a global variable, because its compact build is no module).
 
-import {Component, h} from './preact.js';
+import {Component, h} from '../preact.js';
 
 const HEIGHT = 130;
 /** The shortest time that a chart shows, in seconds. */

@@ -1,25 +1,25 @@
 // The store's page: products with live stock, a basket, purchases with their receipts, and a look-up of orders.
 
-import {h} from './preact.js';
+import {h} from '../preact.js';
 import {Basket, totalOf} from './basket.js';
 import {addToBasket, basket, isFixed, reserve, watchBasket} from './checkout.js';
-import {announce, Button, draw} from './controls.js';
+import {announce, Button, draw} from '../common/controls.js';
 import {customer, keepNewReceipt} from './customer.js';
-import {PageHead, Panel} from './elements.js';
-import {listen} from './events.js';
-import {cost, counted, price, quantity, sentence} from './format.js';
-import {isValid, wholeNumber} from './numbers.js';
+import {PageHead, Panel} from '../common/elements.js';
+import {listen} from '../common/events.js';
+import {cost, counted, price, quantity, sentence} from '../common/format.js';
+import {isValid, wholeNumber} from '../common/numbers.js';
 import {offerOf} from './offers.js';
 import {OrderSearch, Receipts, updateReceipts, watchOrders} from './orders.js';
 import {headline, tellOfQueue} from './place.js';
 import {pollWithoutStream} from './polling.js';
-import {buy, newKey, pendingPurchases} from './purchase.js';
+import {buy, newKey, pendingPurchases} from '../common/purchase.js';
 import {mustWait, queueOf} from './queue.js';
 import {doubtOffers, rowsChanged, stockChanged, watchOffers} from './refresh.js';
 import {Sale} from './sale.js';
-import {matcher} from './search.js';
+import {matcher} from '../common/search.js';
 import {Stock} from './stock.js';
-import {ZONE_PHRASE} from './zone.js';
+import {ZONE_PHRASE} from '../common/zone.js';
 
 const MAX_ROWS = 100;
 const FILTER_FROM = 15;

@@ -1,12 +1,12 @@
 // Shows the customer's receipts with their refunds, and finds any order by its number.
 
-import {addressOf} from './address.js';
-import {announce} from './controls.js';
+import {addressOf} from '../common/address.js';
+import {announce} from '../common/controls.js';
 import {keepReceipt, receipts} from './customer.js';
-import {h, Panel} from './elements.js';
-import {counted, dateAndTime, duration, price, quantity, sentence} from './format.js';
-import {dataAt, problem} from './purchase.js';
-import {orderNumberIn} from './search.js';
+import {h, Panel} from '../common/elements.js';
+import {counted, dateAndTime, duration, price, quantity, sentence} from '../common/format.js';
+import {dataAt, problem} from '../common/purchase.js';
+import {orderNumberIn} from '../common/search.js';
 
 const READ_MS = 10_000;
 /** The most orders in one request for cancelled units. */
