@@ -30,6 +30,16 @@ final class KeytoolProcess implements AutoCloseable {
   private static final String CREATED = "created";
   private static final int PASSWORD_BYTES = 16;
 
+  /**
+   * Nobody can guess a random password of 128 bits, so the file needs no slow derivation of its
+   * keys, which would take most of the time. The store writes no other key store.
+   */
+  private static final List<String> ITERATIONS =
+      List.of(
+          "keystore.pkcs12.keyPbeIterationCount",
+          "keystore.pkcs12.certPbeIterationCount",
+          "keystore.pkcs12.macIterationCount");
+
   private final Path directory;
   private final Path store;
   private final String password;
@@ -41,6 +51,7 @@ final class KeytoolProcess implements AutoCloseable {
     byte[] random = new byte[PASSWORD_BYTES];
     new SecureRandom().nextBytes(random);
     this.password = HexFormat.of().formatHex(random);
+    ITERATIONS.forEach(property -> System.setProperty(property, "1"));
   }
 
   /**
@@ -98,6 +109,7 @@ final class KeytoolProcess implements AutoCloseable {
                 STORE_TYPE,
                 "-storepass:env",
                 PASSWORD_VARIABLE));
+    ITERATIONS.forEach(property -> command.add("-J-D" + property + "=1"));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put(PASSWORD_VARIABLE, password);
