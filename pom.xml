@@ -95,11 +95,13 @@
     <unverified.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified.jvm>
     <test.limit.seconds>1200</test.limit.seconds>
     <!-- Tags of tests; see the profiles with these names. -->
-    <excluded.tests>slow,long</excluded.tests>
+    <excluded.tests>conventions,slow,long</excluded.tests>
     <!-- The start-up caches cost more time than they save the few stores of the untagged tests. -->
     <train.skip>true</train.skip>
     <!-- -Pslow tests the long training. -Plong begins with the short one, so that it is tested too. -->
     <train.short>false</train.short>
+    <!-- The list of libraries takes 12 s, and only an archive needs it. -->
+    <sbom.phase>none</sbom.phase>
   </properties>
 
   <dependencyManagement>
@@ -153,6 +155,8 @@
           <!-- Tests of the store log with slf4j-jdk14, and have their own version of JUnit. -->
           <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion>
           <exclusion><groupId>org.junit.jupiter</groupId><artifactId>*</artifactId></exclusion>
+          <!-- These 202 MB come with the profiles whose tests open a browser. -->
+          <exclusion><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe.version}</version></dependency>
@@ -270,10 +274,14 @@
     <!-- On a suitable JDK, Maven selects no other one, and compiles all modules in its own JVM.
          The java on PATH can still be older. -->
     <profile><id>own-jdk</id><activation><jdk>[25,)</jdk></activation><properties><java.command>${java.home}/bin/java</java.command></properties></profile>
-    <!-- Only the slow tests, as CONTRIBUTING.md lists them. CI runs them after all other tests. -->
-    <profile><id>slow</id><properties><groups>slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><train.skip>false</train.skip></properties></profile>
-    <!-- The tests of every tag, also those that take too long for CI. -->
-    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><train.skip>false</train.skip><train.short>true</train.short></properties></profile>
+    <profile><id>sbom</id><properties><sbom.phase>package</sbom.phase></properties></profile>
+    <!-- Only the checks of the format, the architecture and the documents. -->
+    <profile><id>conventions</id><properties><groups>conventions</groups><excluded.tests>slow,long</excluded.tests></properties></profile>
+    <!-- Those checks and the slow tests. CI runs them after the quick tests, beside the linter. -->
+    <profile><id>slow</id><properties><groups>conventions,slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><train.skip>false</train.skip></properties></profile>
+    <!-- The tests of every tag, also those that take too long for CI. -Dgroups selects a LongSuite.
+         Without the list of libraries, a test of the archive would build again while stores run. -->
+    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><train.skip>false</train.skip><train.short>true</train.short><sbom.phase>package</sbom.phase></properties></profile>
     <!-- "mvn -Plint" checks all sources with Error Prone and NullAway, which takes four times as long as
          compiling them. The classes have their own directory, so that an ordinary build cannot make an
          unchecked file look up to date. -->
@@ -312,11 +320,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- A build without tests is for running a store, so it creates the start-up caches. -->
+    <!-- A build without tests is for running a store, so it creates the start-up caches and lists the libraries. -->
     <profile>
       <id>distribution</id>
       <activation><property><name>skipTests</name></property></activation>
-      <properties><train.skip>false</train.skip></properties>
+      <properties><train.skip>false</train.skip><sbom.phase>package</sbom.phase></properties>
     </profile>
     <!-- Tests are neither compiled nor run. -->
     <profile>

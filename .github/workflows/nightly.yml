@@ -5,8 +5,12 @@ on:
   workflow_dispatch:
 jobs:
   long:
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [browsers, faults, hosts, manual, models, rescues, upgrades]
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
         with:
@@ -20,10 +24,10 @@ jobs:
       # As root, for the same reasons as in ci.yml.
       - run: >-
           sudo --preserve-env=JAVA_HOME,PATH env "PATH=$PATH"
-          "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash .ci/run long
+          "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bash .ci/run long ${{ matrix.suite }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.suite }}
           path: '**/target/surefire-reports'
       - run: sudo chown -R "$(id -u)" "$HOME/.m2"

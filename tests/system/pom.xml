@@ -98,9 +98,14 @@
     </plugins>
   </build>
   <profiles>
-    <!-- Otherwise a test's "up" would train, and replace the caches while other stores use them. -->
+    <profile>
+      <id>slow</id>
+      <dependencies><dependency><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId><version>${playwright.version}</version><scope>test</scope></dependency></dependencies>
+    </profile>
     <profile>
       <id>long</id>
+      <dependencies><dependency><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId><version>${playwright.version}</version><scope>test</scope></dependency></dependencies>
+      <!-- Otherwise a test's "up" would train, and replace the caches while other stores use them. -->
       <build>
         <plugins>
           <plugin>

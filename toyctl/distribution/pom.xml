@@ -39,6 +39,7 @@
               <filesets>
                 <fileset><directory>${dist}/lib</directory></fileset>
                 <fileset><directory>${dist}/ratis</directory></fileset>
+                <fileset><directory>${dist}</directory><includes><include>bom.json</include></includes></fileset>
               </filesets>
             </configuration>
           </execution>
@@ -99,39 +100,28 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Writes the list of all libraries of the distribution (CycloneDX) to dist/bom.json. -->
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <id>software-bill-of-materials</id>
+            <phase>${sbom.phase}</phase>
+            <goals><goal>makeBom</goal></goals>
+            <configuration>
+              <projectType>application</projectType>
+              <includeTestScope>false</includeTestScope>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <outputFormat>json</outputFormat>
+              <outputDirectory>${dist}</outputDirectory>
+              <outputName>bom</outputName>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
-  <profiles>
-    <!-- Writes the list of all libraries of the distribution (CycloneDX) to dist/bom.json. It takes
-         about 12 s of CPU time, so the quick build of bin/toyctl does it only for an archive. -->
-    <profile>
-      <id>sbom</id>
-      <activation><property><name>!quick</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.3</version>
-            <executions>
-              <execution>
-                <id>software-bill-of-materials</id>
-                <phase>package</phase>
-                <goals><goal>makeBom</goal></goals>
-                <configuration>
-                  <projectType>application</projectType>
-                  <includeTestScope>false</includeTestScope>
-                  <includeBomSerialNumber>false</includeBomSerialNumber>
-                  <outputFormat>json</outputFormat>
-                  <outputDirectory>${dist}</outputDirectory>
-                  <outputName>bom</outputName>
-                  <skipAttach>true</skipAttach>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

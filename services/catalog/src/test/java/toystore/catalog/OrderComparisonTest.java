@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +51,7 @@ import toystore.protocol.message.Hold;
 import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.NodeReply;
 import toystore.protocol.message.OrdersSince;
+import toystore.tests.suites.LongSuite;
 
 /** Uses a log that applies each command at once, and an order log that consists of a list. */
 @Timeout(90)
@@ -300,7 +300,7 @@ class OrderComparisonTest {
 
   /** A file that an older version wrote does not record which orders its stock accounts for. */
   @Test
-  @Tag("long")
+  @LongSuite.Upgrades
   @DisplayName("After an upgrade, the catalog compares only the newest orders with its stock")
   void looksAtTheNewestOrdersAfterAnUpgrade() throws Exception {
     for (int sold = 0; sold < MANY; sold += BATCH) {

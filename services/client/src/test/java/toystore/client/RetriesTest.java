@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -40,6 +41,7 @@ class RetriesTest {
 
   @ParameterizedTest
   @CsvSource({"1,purchase", "2,purchase", "1,report", "2,report"})
+  @Tag("slow")
   @DisplayName("A call outlasts the silent loss of all kept connections")
   void outlastsDroppedConnections(int addresses, String call) throws Exception {
     AtomicInteger arrived = new AtomicInteger();
@@ -84,6 +86,7 @@ class RetriesTest {
     "read, 10, 5000:200 99000:200, done",
     "read, 3600, 9999000:200 0:400, StoreException"
   })
+  @Tag("slow")
   @DisplayName("The only front end keeps its first attempt, also beside a copy with the same key")
   void keepsFirstAttempt(String call, int seconds, String script, String expected)
       throws Exception {

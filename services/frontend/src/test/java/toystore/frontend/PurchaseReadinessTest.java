@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.call.NodeCaller;
 import toystore.config.Role;
@@ -31,6 +32,7 @@ class PurchaseReadinessTest {
   private volatile int threadsPerCore;
 
   @Test
+  @Tag("slow")
   @DisplayName("A front end is not ready while a leader is silent, although followers name it")
   void notReadyWhileALeaderIsSilent() {
     try (PurchaseReadiness readiness =
@@ -45,6 +47,7 @@ class PurchaseReadinessTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A front end in a rush stays ready while its leaders answer late")
   void readyWhileLeadersAreSlow() {
     try (PurchaseReadiness readiness =

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import toystore.tests.models.BreadthFirstSearch;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Explores every sequence of messages, delays, losses, repetitions, commits, crashes and clock
@@ -99,7 +100,7 @@ class CacheProtocolTest {
   }
 
   @ParameterizedTest
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("After any reader has seen a state, no reader sees an older one")
   @EnumSource
   void noReaderSeesAnOlderStateThanAnotherReader(Scenario scenario) {

@@ -14,7 +14,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +23,7 @@ import toystore.config.StoreConfig;
 import toystore.config.Topology;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.message.GroupMembers;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cli.FakeServer.Request;
 import toystore.toyctl.clock.TestClock;
@@ -187,7 +187,7 @@ class ReplicaChangeTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName("A replica without a certificate is not recorded, and gets one before it is added")
   void newReplicaNeedsCertificate() throws IOException {
     Path settings = directory.resolve("settings.yaml");

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import toystore.client.Deadline;
+import toystore.db.log.patience.Patience;
 
 /**
  * The methods that {@link ClockInstaller} puts in place of those with the same names. They use the
@@ -64,6 +65,11 @@ public final class ClockCalls {
   /** The deadline of a status request. */
   public static Deadline in(Duration limit) {
     return Deadline.in(patient(limit));
+  }
+
+  /** On a crowded machine, a limit that a test wants to pass would otherwise become a minute. */
+  public static Duration stretch(Patience patience, Duration limit) {
+    return limit.compareTo(SHORTEST_PROBE) < 0 ? limit : patience.stretch(limit);
   }
 
   private static Duration patient(Duration limit) {

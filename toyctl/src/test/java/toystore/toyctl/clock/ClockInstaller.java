@@ -38,6 +38,7 @@ public final class ClockInstaller implements LauncherSessionListener {
       define(
           "toystore.client.ApiHttpClient", Set.of("CompletableFuture.get", "CountDownLatch.await"));
       define("toystore.cluster.StatusClient", Set.of("Deadline.in"));
+      define("toystore.toyctl.cluster.nodes.NodeClient", Set.of("Patience.stretch"));
       define("toystore.toyctl.cluster.change.RollingRestart", TIME);
       if (Laboratory.find().isEmpty()) {
         return;

@@ -1,19 +1,15 @@
 package toystore.db.log;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.tests.simulation.PlantedFault;
 
-/**
- * Plants the faults that this module had once again, and runs the tests that must find them.
- *
- * <p>This needs {@code -Dmended.faults=true}.
- */
+/** Plants the faults that this module had once again, and runs the tests that must find them. */
+@Tag("slow")
 class MendedLogFaultsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
@@ -25,14 +21,11 @@ class MendedLogFaultsTest {
     // Nobody notices a stalled leader.
     "watch/CommitStallDetector, noProgress =, noProgress = false &&, watch.CommitStallDetector"
   })
-  @DisplayName("A mended fault can be planted again, and with mended.faults a test finds it")
+  @DisplayName("A mended fault can be planted again, and a test finds it")
   void faultIsPlantedAgain(
       String type, String right, String wrong, String test, @TempDir Path directory)
       throws Exception {
     PlantedFault fault = PlantedFault.in("db/log/" + type + ".java", right, wrong);
-    assertThat(fault.changedSources()).hasSize(1);
-    if (Boolean.getBoolean("mended.faults")) {
-      fault.assertFoundBy("toystore.db.log." + test + "Test", directory);
-    }
+    fault.assertFoundBy("toystore.db.log." + test + "Test", directory);
   }
 }

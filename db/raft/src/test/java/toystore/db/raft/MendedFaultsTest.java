@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Plants each {@link MendedFault} again, and runs the test that must find it. This takes some
- * minutes, so it happens only with the system property {@code mended.faults}. Each build checks
- * that the faults can still be planted in the current sources.
+ * minutes, so it is a long test. Each build checks that the faults can still be planted in the
+ * current sources.
  */
 class MendedFaultsTest {
   private static final String ENGINE = "toystore.db.raft.";
@@ -29,7 +29,7 @@ class MendedFaultsTest {
 
   @ParameterizedTest
   @EnumSource
-  @EnabledIfSystemProperty(named = "mended.faults", matches = "true")
+  @LongSuite.Models
   @DisplayName("A test finds each mended fault that is planted again")
   void testFindsPlantedFault(MendedFault fault) throws Exception {
     fault.change.assertFoundBy(ENGINE + fault.test, directory);

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +17,7 @@ import toystore.db.raft.spec.RecordedDecisions;
 import toystore.db.raft.spec.TraceChecker;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Checks the decisions of a {@link RecordedGroup} against the specification.
@@ -25,7 +25,7 @@ import toystore.tests.simulation.ReplacingLoader;
  * <p>These traces have no install, and show only what a member believes to be durable.
  */
 @Timeout(360)
-@Tag("long")
+@LongSuite.Models
 class RecordedGroupTest {
   /** The methods of the class Raft that change the state of a member. */
   private static final List<String> DECISIONS =

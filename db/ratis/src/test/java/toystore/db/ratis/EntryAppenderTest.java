@@ -20,17 +20,17 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.tests.conformance.TestGroup;
 import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.suites.LongSuite;
 
 /** How a leader of Ratis recovers from failures while it sends entries to a follower. */
 @Timeout(180)
-@Tag("long")
+@LongSuite.Faults
 class EntryAppenderTest {
   /** The places at which Ratis runs the code of a test. */
   private static final String SEND = GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST;

@@ -13,8 +13,10 @@ import toystore.tests.conformance.MembershipSuite;
 import toystore.tests.conformance.MissedEntriesSuite;
 import toystore.tests.conformance.NetworkSuite;
 import toystore.tests.conformance.SteadyGroupSuite;
+import toystore.tests.suites.LongSuite;
 
 /** Runs the tests that every engine must pass with Apache Ratis. */
+@Tag("slow")
 class RatisEngineTest {
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
@@ -49,7 +51,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  @Tag("long")
+  @LongSuite.Faults
   class Network extends NetworkSuite {
     Network() {
       super(new RatisLogEngine());
@@ -58,7 +60,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  @Tag("long")
+  @LongSuite.Faults
   class MissedEntries extends MissedEntriesSuite {
     MissedEntries() {
       super(new RatisLogEngine());
@@ -75,7 +77,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  @Tag("long")
+  @LongSuite.Faults
   class Membership extends MembershipSuite {
     Membership() {
       super(new RatisLogEngine());
@@ -84,7 +86,7 @@ class RatisEngineTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  @Tag("long")
+  @LongSuite.Faults
   class MemberRejoin extends MemberRejoinSuite {
     MemberRejoin() {
       super(new RatisLogEngine());

@@ -38,6 +38,7 @@ import toystore.tests.conformance.TestGroup;
 
 /** Plays the leader for one follower of Ratis. */
 @Timeout(180)
+@Tag("slow")
 class RatisFollowerTest {
   @TempDir Path directory;
 
@@ -77,7 +78,6 @@ class RatisFollowerTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("A vote, a new segment and a truncation are durable before the follower answers")
   void namesAreDurableBeforeTheAnswer() throws Exception {
     RequestVoteRequestProto vote =
@@ -123,7 +123,6 @@ class RatisFollowerTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("The members are stored although Ratis ignores that its own write has failed")
   void failedWriteOfMembersIsRepeated() throws IOException {
     Files.createDirectories(current().resolve("raft-meta.conf.tmp/occupied"));

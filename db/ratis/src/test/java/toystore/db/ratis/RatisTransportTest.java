@@ -5,18 +5,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.tests.conformance.TestGroup;
 import toystore.tests.memory.SmallHeap;
+import toystore.tests.suites.LongSuite;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
 import toystore.tls.PeerRole;
 
 class RatisTransportTest {
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("Members encrypt their connections although no native library can be loaded")
   void encryptionNeedsNoNativeLibrary(@TempDir Path directory) throws Exception {
     SmallHeap.run(128, WithoutNativeLibraries.class, directory);

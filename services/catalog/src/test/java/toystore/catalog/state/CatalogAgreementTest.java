@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogPosition;
@@ -27,6 +28,7 @@ import toystore.protocol.checkout.StockMove;
  *
  * <p>{@code -Dhistories=10000} lengthens the run.
  */
+@Tag("slow")
 class CatalogAgreementTest {
   private static final int STEPS = 120;
 

@@ -114,8 +114,7 @@ class PageFilesTest {
   @DisplayName("Every file in the resource folder is served")
   void everyFileIsServed() throws Exception {
     Path folder =
-        Path.of(
-            Objects.requireNonNull(PageFiles.class.getResource("/toystore/page/shop")).toURI());
+        Path.of(Objects.requireNonNull(PageFiles.class.getResource("/toystore/page/shop")).toURI());
     Path root = Objects.requireNonNull(folder.getParent());
     try (Stream<Path> present = Files.walk(root)) {
       assertThat(
@@ -172,7 +171,13 @@ class PageFilesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"/page/", "/page/0000000000000000/shop/store.js", "/page/shop/store.js", "/store.html", ""})
+      strings = {
+        "/page/",
+        "/page/0000000000000000/shop/store.js",
+        "/page/shop/store.js",
+        "/store.html",
+        ""
+      })
   @DisplayName("Other paths and other versions have no file")
   void otherPathsHaveNoFile(String path) {
     assertThat(files.find(path, "gzip")).isNull();

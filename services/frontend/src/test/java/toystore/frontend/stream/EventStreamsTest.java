@@ -22,6 +22,7 @@ import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -347,6 +348,7 @@ class EventStreamsTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A client that does not read is cut off, and the others get everything")
   void slowClientIsCutOff() throws Exception {
     // The operating system buffers some megabytes for the client that does not read.

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ import toystore.tests.http.EventReader;
 /** Many clients request a long history of orders and never read it. */
 @Isolated("it measures the heap")
 @Timeout(120)
+@Tag("slow")
 class StreamMemoryTest {
   /** Each is sent pages of 1 MB, which together are more than twice what the heap may grow. */
   private static final int SILENT_CLIENTS = 24;

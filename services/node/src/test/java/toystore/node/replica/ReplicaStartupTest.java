@@ -262,6 +262,7 @@ class ReplicaStartupTest {
   }
 
   @ParameterizedTest(name = "Raft: {0}; data: {1}; marker: {2}; members: {3} → {4}")
+  @Tag("slow")
   @DisplayName("For each state of the files, a normal start has the expected result")
   @CsvSource(
       delimiter = '|',
@@ -342,6 +343,7 @@ class ReplicaStartupTest {
   }
 
   @ParameterizedTest(name = "Raft: {0}; data: {1}; others: {2} → {3}")
+  @Tag("slow")
   @DisplayName("For each state of the files, a start that heals the node has the expected result")
   @CsvSource(
       delimiter = '|',

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.call.NodeCaller;
 import toystore.protocol.message.NodeReply;
@@ -17,6 +18,7 @@ import toystore.protocol.message.NodeReply;
  * between the arrival of a message and its entry. The production classes make and enforce the
  * stamps.
  */
+@Tag("slow")
 class LateMessageSearchTest {
   private static final int DEPTH = 8;
 

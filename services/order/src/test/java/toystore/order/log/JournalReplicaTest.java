@@ -61,9 +61,11 @@ import toystore.protocol.checkout.QueueRound;
 import toystore.protocol.journal.JournalEntry;
 import toystore.protocol.journal.JournalRecord;
 import toystore.protocol.message.FeatureLevel;
+import toystore.tests.suites.LongSuite;
 
 /** Applies checkouts to real files. The test itself is the replicated log. */
 @Timeout(120)
+@Tag("slow")
 class JournalReplicaTest {
   private static final long NOW = 1_800_000_000_000L;
 
@@ -186,7 +188,7 @@ class JournalReplicaTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("The same holds if the journal alone needs several pages")
   void longInterruptedCatchUpConverges() {
     interruptCatchUps(100, 200);

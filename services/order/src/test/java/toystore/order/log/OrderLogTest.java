@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +57,7 @@ import toystore.protocol.api.Uuids;
 import toystore.protocol.codec.RunningHash;
 import toystore.protocol.message.Hold;
 import toystore.protocol.message.LoggedOrder;
+import toystore.tests.suites.LongSuite;
 
 class OrderLogTest {
   private static final long NOW = 1_800_000_000_000L;
@@ -721,7 +721,7 @@ class OrderLogTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("100,000 missed orders, and only those, are installed")
   void installs100000MissedOrders() throws IOException {
     int missed = 100_000;

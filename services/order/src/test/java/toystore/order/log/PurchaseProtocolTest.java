@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +14,7 @@ import toystore.order.log.PurchaseModel.Fault;
 import toystore.order.log.PurchaseModel.Setup;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.models.LongHashSet;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Explores every sequence of messages, crashes, delays, repetitions and losses of a purchase,
@@ -39,7 +39,7 @@ class PurchaseProtocolTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("No sequence of messages violates an invariant, with two units in stock")
   void noOrderOfMessagesViolatesAnInvariantWithTwoUnits() {
     assertNoViolation(2);
@@ -80,7 +80,7 @@ class PurchaseProtocolTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("A refused purchase never becomes an order, with two holds for each leader")
   void refusalsAreFinalWithTwoHolds() {
     assertRefusalsAreFinal(2);

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.order.checkout.CheckoutBook;
@@ -35,6 +36,7 @@ import toystore.protocol.message.LoggedOrder;
  *
  * <p>{@code -Dhistories=10000} lengthens the run.
  */
+@Tag("slow")
 class ReplicaAgreementTest {
   private static final int STEPS = 50;
 

@@ -26,6 +26,7 @@ import toystore.db.log.LogStorageException;
 import toystore.db.log.NotLeaderException;
 import toystore.db.log.ReplicatedLog;
 import toystore.tests.polling.SkippedAfterPause;
+import toystore.tests.suites.LongSuite;
 import toystore.tls.CertificateAuthority;
 import toystore.tls.CertificateFiles;
 import toystore.tls.PeerRole;
@@ -66,7 +67,7 @@ public abstract class GroupSuite {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("Members with certificates replicate, and refuse a node with another role")
   void membersWithCertificates() throws Exception {
     CertificateFiles files = new CertificateFiles(directory.resolve("certificates"));

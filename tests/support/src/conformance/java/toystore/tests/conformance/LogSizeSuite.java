@@ -2,16 +2,16 @@ package toystore.tests.conformance;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.db.log.LogEngine;
 import toystore.tests.conformance.LongLog.Scenario;
 import toystore.tests.memory.SmallHeap;
 import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
 
 /** Logs that do not fit into the heap. Each test runs a scenario of {@link LongLog}. */
-@Tag("long")
+@LongSuite.Faults
 public abstract class LogSizeSuite {
   private final LogEngine engine;
 

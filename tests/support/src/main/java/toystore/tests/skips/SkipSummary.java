@@ -58,10 +58,15 @@ final class SkipSummary {
           lines.add("  " + reason);
           tests.forEach(test -> lines.add("    " + test));
         });
-    for (String tag : List.of("slow", "long")) {
-      if (excludedTags.contains(tag)) {
-        lines.add("The " + tag + " tests did not run: mvn verify -P" + tag);
-      }
+    if (excludedTags.contains("conventions")) {
+      lines.add(
+          "The format, the architecture and the documents are unchecked: mvn verify -Pconventions");
+    }
+    if (excludedTags.contains("slow")) {
+      lines.add("The slow tests did not run: mvn verify -Pslow");
+    }
+    if (excludedTags.contains("long")) {
+      lines.add("The long tests did not run: .ci/run long SUITE");
     }
     return lines;
   }

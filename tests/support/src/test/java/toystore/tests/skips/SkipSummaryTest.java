@@ -77,7 +77,7 @@ class SkipSummaryTest {
             "  needs root",
             "    Methods.mounts",
             "The slow tests did not run: mvn verify -Pslow",
-            "The long tests did not run: mvn verify -Plong");
+            "The long tests did not run: .ci/run long SUITE");
   }
 
   @Test

@@ -11,15 +11,15 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Lets Fray search the interleavings of each {@link RaceScenario}. The system property {@code
  * fray.seed} chooses other interleavings, and {@code fray.factor} multiplies their number.
  *
- * <p>Each operation must end before any timer is due, so a lost wake-up is a finding. CI omits this
- * search, because one scenario does not repeat exactly. It needs Linux on x86-64, and takes about
- * three minutes: {@code mvn verify -Pinterleavings -Dtest=FrayTest
- * -Dsurefire.failIfNoSpecifiedTests=false}.
+ * <p>Each operation must end before any timer is due, so a lost wake-up is a finding. The search
+ * needs Linux on x86-64, and the profile {@code interleavings}. One scenario does not repeat
+ * exactly.
  *
  * <p>Fray samples interleavings, and does not switch at plain fields. The scenarios have no crash,
  * install, member change or full socket buffer.
@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
     value = OS.LINUX,
     architectures = "amd64",
     disabledReason = "the build contains the native agent of Fray only for Linux on x86-64")
+@LongSuite.Models
 class FrayTest {
   private static final long SEED = Long.getLong("fray.seed", 1);
   private static final int FACTOR = Integer.getInteger("fray.factor", 1);

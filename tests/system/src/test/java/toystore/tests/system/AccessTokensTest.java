@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +28,7 @@ import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
 import toystore.protocol.codec.Json;
 import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
 import toystore.tls.AccessToken;
 import toystore.toyctl.cluster.ParallelTasks;
 
@@ -102,7 +102,7 @@ class AccessTokensTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Rescues
   @DisplayName("All front ends follow the log's tokens and roles, whatever the files say")
   void frontEndsFollowTheLog() throws Exception {
     Path file = temp.resolve("certificates/tokens");
@@ -255,7 +255,7 @@ class AccessTokensTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Rescues
   @DisplayName("Tokens survive a cut, a stop, a heal, another engine and a restore")
   void surviveEveryTask() throws Exception {
     String early = run("token create early --role=buy");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the alerts in config/prometheus-rules.yml and their tests. */
@@ -38,6 +39,7 @@ class AlertRulesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("The tests of the alerts succeed")
   void testsOfAlertsSucceed() throws Exception {
     assumeTrue(

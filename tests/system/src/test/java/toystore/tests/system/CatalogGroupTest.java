@@ -31,18 +31,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.api.Draw;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Uses three catalog nodes and two front ends. If a catalog node is killed or loses all its data,
  * clients wait but see no errors. The test checks the promises P1 to P4 of
  * docs/internals/correctness.md, and P5 across front ends.
  */
-@Tag("long")
+@LongSuite.Faults
 class CatalogGroupTest {
   private static final int CLIENTS = 8;
   private static final long PAUSE_NANOS = 10_000_000;

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.ReplacingLoader;
+import toystore.tests.suites.LongSuite;
 
 /** Explores every state of the {@link CheckoutModel}, with and without planted faults. */
 class CheckoutProtocolTest {
@@ -46,7 +46,7 @@ class CheckoutProtocolTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("No longer sequence breaks a promise of pools")
   void noLongerSequenceBreaksAPromise() {
     for (CheckoutModel.Setup setup : CheckoutModel.LONG_SETUPS) {
@@ -133,7 +133,7 @@ class CheckoutProtocolTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("The search finds each fault that is planted in the production rules")
   void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
       throws Exception {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ class CommandLineTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A node that is stopped logs that it stops")
   void stoppedNodeLogsItsStop(TestStore store) throws IOException {
     store.toyctl().run("restart", "order-1").succeeded();
@@ -140,6 +142,7 @@ class CommandLineTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A store that is not running gives exit code 3, and the message suggests toyctl up")
   void stoppedStoreIsExitCode3WithAdvice() {
     ToyctlProcess toyctl =
@@ -152,6 +155,7 @@ class CommandLineTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("toyctl load reads every order back, and its report has all documented fields")
   void loadReportsDocumentedFieldsAndVerifies(TestStore store) {
     ToyctlProcess.Outcome outcome =
@@ -169,6 +173,7 @@ class CommandLineTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("toyctl order why tells where an order came from, and which orders do not exist")
   void orderWhyTellsTheOrigin(TestStore store) {
     long number = store.buy("Fox", 1);
@@ -219,6 +224,7 @@ class CommandLineTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName(
       "Leadership moves on request, and returns if a change of the leader is not completed")
   void leadershipMovesAndReturns(TestStore store) {
@@ -243,6 +249,7 @@ class CommandLineTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A product that is sold out is restocked")
   void soldOutProductIsRestocked(TestStore store) {
     long left = store.product("Giraffe").json().at("/data/quantity").asLong();

@@ -10,14 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.codec.Json;
+import toystore.tests.suites.LongSuite;
 
 /** Runs the root file system of the container image, without a container engine. */
-@Tag("long")
+@LongSuite.Manual
 class ContainerImageTest {
   /** The limit for one script on a busy computer. */
   private static final long LIMIT_SECONDS = 600;

@@ -23,12 +23,14 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.toyctl.cluster.logs.StoreEvent;
 
 /** Checks the dependencies between the classes of the distribution. */
+@Tag("conventions")
 class ConventionsTest {
   private static final Path HOME = Path.of(System.getProperty("toyctl.home"));
   private static final List<String> SERVICES =

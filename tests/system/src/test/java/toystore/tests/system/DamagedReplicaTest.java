@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cluster.ExitCode;
 
 /**
@@ -87,7 +88,7 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Rescues
   @DisplayName("A replica is not healed while another replica is down")
   void doesNotHealWhileAnotherReplicaIsDown() throws IOException {
     store().kill(NODE);
@@ -104,7 +105,7 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Rescues
   @DisplayName("A running node is not healed")
   void doesNotHealRunningNode() {
     ToyctlProcess.Outcome refused = store().toyctl().run("heal", "order-1");
@@ -114,7 +115,7 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Rescues
   @DisplayName("The supervisor restarts a node that was killed, but not a node that was stopped")
   void restartsKilledButNotStoppedNodes() {
     long pid = store().status("order-1").get("pid").asLong();
@@ -134,7 +135,7 @@ class DamagedReplicaTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Rescues
   @DisplayName(
       "A replica on a full disk halts, reports the reason, and recovers when the disk has space")
   void haltsOnFullDiskAndRecovers() throws IOException {

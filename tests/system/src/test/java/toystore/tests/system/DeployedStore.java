@@ -1,6 +1,7 @@
 package toystore.tests.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -11,15 +12,23 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import toystore.client.StoreAccess;
+import toystore.client.StoreException;
 import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.tls.CertificateAuthority;
+import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** A store with the settings of {@code config init --hosts}, and an operator's commands for it. */
 final class DeployedStore {
+  static final Basket BASKET = Basket.of(new Basket.Line("Tux", 1));
+  static final List<String> TUX = List.of("Tux");
+  static final Duration PAUSE = Duration.ofMillis(400);
   static final Duration SOON = Duration.ofSeconds(90);
 
   final DeployedHosts hosts;
@@ -73,19 +82,20 @@ final class DeployedStore {
     shell(1, "echo '%s' >>'%s'".formatted(line, settings));
   }
 
-  /** The processes of these nodes. */
-  Set<Long> pids(int host, List<String> nodes) {
+  /** The processes of a host's nodes. */
+  Set<Long> pids(int host) {
     return on(host, "status", "-o", "json")
-        .succeeded()
         .json()
         .get("nodes")
         .valueStream()
-        .filter(node -> nodes.contains(node.get("node").asText()))
+        .filter(node -> nodesOf(host).contains(node.get("node").asText()))
         .map(node -> node.get("pid").asLong())
+        .filter(pid -> pid > 0)
         .collect(Collectors.toSet());
   }
 
-  private void shell(int host, String script) throws IOException, InterruptedException {
+  /** Runs a script on a host. It must succeed. */
+  void shell(int host, String script) throws IOException, InterruptedException {
     ProcessBuilder shell = new ProcessBuilder(new ArrayList<>(hosts.entry(host)));
     shell.command().addAll(List.of("sh", "-c", script));
     assertThat(shell.start().waitFor()).as(script).isZero();
@@ -109,20 +119,25 @@ final class DeployedStore {
 
   /** Installs the other hosts, and starts all three. The store sells only Tux. */
   void start(Path program) throws IOException, InterruptedException {
-    Path products =
-        Files.writeString(temp.resolve("products.csv"), "name,price,quantity\nTux,1,1000000000\n");
+    Files.writeString(temp.resolve("products.csv"), "name,price,quantity\nTux,1,1000000000\n");
     install(2);
     install(3);
-    var _ =
-        ParallelTasks.forEach(
-            List.of(1, 2, 3),
-            host -> {
-              List<String> up = new ArrayList<>(List.of("up", "--catalog=" + products));
-              up.addAll(List.of("--skip-cache", "--wait-timeout=300"));
-              up.addAll(hosts.upOptions(host));
-              return on(host, program, up.toArray(String[]::new)).succeeded();
-            });
+    var _ = ParallelTasks.forEach(List.of(1, 2, 3), host -> up(host, program));
     note("the store runs");
+  }
+
+  /** Starts the nodes of a host. */
+  ToyctlProcess.Outcome up(int host, Path program) {
+    List<String> up = new ArrayList<>(List.of("up", "--catalog=" + temp.resolve("products.csv")));
+    up.addAll(List.of("--skip-cache", "--wait-timeout=300"));
+    up.addAll(hosts.upOptions(host));
+    return on(host, program, up.toArray(String[]::new)).succeeded();
+  }
+
+  /** The names and addresses in a certificate that the first host has issued. */
+  List<String> certifiedHosts(String node) throws IOException, InterruptedException {
+    shell(1, "cp '%s/certificates/%s.pem' '%s'".formatted(hosts.directory(), node, temp));
+    return new CertificateAuthority(new CertificateFiles(temp), "toy-store").hostsOf(node);
   }
 
   /** A client of the front ends on these hosts, which begins with the first. */
@@ -155,7 +170,7 @@ final class DeployedStore {
   }
 
   /** Requires three equal replicas with this number of orders, and exact stock. */
-  void verify(int host, int orders) {
+  JsonNode verify(int host, int orders) {
     JsonNode verified = on(host, "verify", "-o", "json").succeeded().json();
     assertThat(verified.get("result").asText()).isEqualTo("equal");
     assertThat(verified.findValues("exact")).isNotEmpty().allMatch(JsonNode::asBoolean);
@@ -163,6 +178,7 @@ final class DeployedStore {
         .hasSize(3)
         .allSatisfy(replica -> assertThat(replica.get("orders").asInt()).isEqualTo(orders));
     note("verified " + orders + " orders");
+    return verified;
   }
 
   /** Waits for further purchases, and prints the longest wait of a client since the last step. */
@@ -174,5 +190,72 @@ final class DeployedStore {
   void note(String text) {
     System.out.println(
         Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds() + " s: " + text);
+  }
+
+  /** Reads the product, so that it is cached, and buys it. Two units go through a checkout. */
+  static Buyers.Shop shop(ToyStore client, boolean checkouts) {
+    return (name, quantity) -> {
+      assertThat(client.product(name)).isPresent();
+      if (!checkouts || quantity != 2) {
+        return client.buy(name, quantity).orderNumber();
+      }
+      Basket basket = Basket.of(new Basket.Line(name, quantity));
+      String id = client.sales().create(basket, UUID.randomUUID().toString()).id();
+      Long number = client.sales().confirm(id, false).lines().getFirst().orderNumber();
+      assertThat(number).isNotNull();
+      return number;
+    };
+  }
+
+  void awaitRefusal(String secret, int host) throws Exception {
+    try (ToyStore client = client(secret, host)) {
+      Awaitility.await("host " + host + " refuses the token")
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> client.product("Tux"))
+                      .isInstanceOfSatisfying(
+                          StoreException.class, e -> assertThat(e.status()).isEqualTo(401)));
+      assertThatThrownBy(() -> client.buy("Tux", 1)).isInstanceOf(StoreException.class);
+    }
+  }
+
+  void awaitAcceptance(String secret, int host) throws Exception {
+    try (ToyStore client = client(secret, host)) {
+      Awaitility.await("host " + host + " accepts the token")
+          .atMost(SOON)
+          .ignoreExceptionsInstanceOf(StoreException.class)
+          .until(() -> client.product("Tux").isPresent());
+    }
+  }
+
+  /** The first host's catalog and front end have no number in their names. */
+  private static List<String> nodesOf(int host) {
+    String number = host == 1 ? "" : "-" + host;
+    return List.of("order-" + host, "catalog" + number, "frontend" + number);
+  }
+
+  /** Reads the command lines of the nodes. {@link PreviousRelease#home} would appear in them. */
+  void assertAllNodesRunThePresentVersion() throws IOException, InterruptedException {
+    for (int host = 1; host <= 3; host++) {
+      Set<Long> pids = pids(host);
+      assertThat(pids).hasSize(3);
+      for (long pid : pids) {
+        shell(
+            host,
+            "grep -q toystore /proc/%1$d/cmdline && ! grep -q /previous- /proc/%1$d/cmdline"
+                .formatted(pid));
+      }
+    }
+  }
+
+  /** Waits until these processes of a host have ended by themselves. */
+  void awaitEnd(int host, Set<Long> pids) {
+    assertThat(pids).isNotEmpty();
+    for (long pid : pids) {
+      Awaitility.await("the nodes of host " + host + " end")
+          .atMost(SOON)
+          .untilAsserted(() -> shell(host, "! grep -qs java /proc/" + pid + "/cmdline"));
+    }
   }
 }

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Repairs {@code diverged-1.1.0.zip}, a data directory of that release. Its catalog was restored
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * one left, and {@code order-1} was restarted. So its record of the next draw counts no entries,
  * and that of the other replicas counts six.
  */
-@Tag("long")
+@LongSuite.Rescues
 class DivergedReplicaTest {
   @Test
   @DisplayName(

@@ -14,9 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the links of the documents, and the pointers from other files to documents. */
+@Tag("conventions")
 class DocumentLinksTest {
   /** The entries of the repository that {@code toyctl build --archive} packs. */
   static final Set<String> IN_ARCHIVE =

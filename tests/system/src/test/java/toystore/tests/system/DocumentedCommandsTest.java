@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Runs the commands in the code blocks of the documents, in the order of each document, on a store
@@ -164,7 +165,7 @@ class DocumentedCommandsTest {
 
   @TestFactory
   @DisplayName("So do those of all other documents")
-  @Tag("long")
+  @LongSuite.Manual
   Stream<DynamicTest> commandsOfLongDocumentsSucceed() {
     return testsOf(documents().filter(document -> !IN_CI.contains(document)));
   }
@@ -299,6 +300,7 @@ class DocumentedCommandsTest {
   }
 
   @Test
+  @Tag("conventions")
   @DisplayName("This test runs every code block that contains a toyctl command")
   void noCommandIsInABlockThatIsNotRun() throws IOException {
     for (Path document : documents().toList()) {
@@ -313,6 +315,7 @@ class DocumentedCommandsTest {
   }
 
   @Test
+  @Tag("conventions")
   @DisplayName("Sentences and blocks in documents mention only commands and options that exist")
   void namedCommandsAndOptionsExist() throws IOException {
     Map<String, String> help = new TreeMap<>();

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -26,12 +25,13 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.ApiHttpClient;
 import toystore.client.StoreAccess;
 import toystore.protocol.codec.Json;
+import toystore.tests.suites.LongSuite;
 
 /**
  * The door in a real browser, at two front ends with certificates. Each test admits at an evening
  * of its own.
  */
-@Tag("long")
+@LongSuite.Browsers
 @ResourceLock(ToyctlInTest.CERTIFICATE)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)

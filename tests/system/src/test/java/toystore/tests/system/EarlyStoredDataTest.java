@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import toystore.client.Tickets;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Ticket;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Opens the data of the releases without a journal. {@link StoredDataTest} opens that of later
@@ -101,7 +102,7 @@ class EarlyStoredDataTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Upgrades
   @DisplayName("A killed store of c94a95a4 on Apache Ratis has all its data too")
   void killedRatisStoreOpens(@TempDir Path copy) throws IOException {
     assertKilledStoreOpens("ratis", copy);

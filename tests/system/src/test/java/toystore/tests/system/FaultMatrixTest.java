@@ -44,6 +44,7 @@ import toystore.lab.faults.PowerLossFault;
 import toystore.lab.faults.ResourceLimitFault;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Injects every kind of fault into one store under load, and checks every promise after each fault
@@ -173,7 +174,7 @@ class FaultMatrixTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("A follower is killed")
   void followerIsKilled() throws Exception {
     injectUntilServed(kill(follower()));
@@ -192,7 +193,7 @@ class FaultMatrixTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("All nodes are killed at once")
   void allNodesAreKilledAtOnce() throws Exception {
     experiment.inject(new KillFault(store, store.names()), () -> {});
@@ -338,7 +339,7 @@ class FaultMatrixTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("The leader runs out of memory")
   void leaderRunsOutOfMemory() throws Exception {
     assumeThat(ResourceLimitFault.isSupported()).as("needs prlimit").isTrue();
@@ -367,7 +368,7 @@ class FaultMatrixTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("A node loses power after a failed sync has dropped data")
   void nodeLosesPowerAfterAFailedSyncHasDroppedData() throws Exception {
     assumeThat(store.loopDisks()).as("needs root and loop devices").isNotEmpty();

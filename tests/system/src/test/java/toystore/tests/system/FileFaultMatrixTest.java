@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import toystore.db.log.StoredFiles;
 import toystore.lab.faults.LoopDisk;
 import toystore.protocol.api.Restore;
+import toystore.tests.suites.LongSuite;
 import toystore.tests.system.DamagedStore.Contents;
 
 /**
@@ -148,7 +149,7 @@ class FileFaultMatrixTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("cases")
-  @Tag("long")
+  @LongSuite.Rescues
   @DisplayName("The hints lead to a verified store, with all data or with an announced loss")
   void endsWithAllDataOrAnAnnouncedLoss(Case tested) throws Exception {
     try {

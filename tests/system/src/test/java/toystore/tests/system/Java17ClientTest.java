@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Uses the Java client as a shop does: with its own jars only, and on Java 17. */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
+@Tag("slow")
 class Java17ClientTest {
   private static final int JAVA_17_CLASS_FILE = 61;
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```$");

@@ -41,6 +41,7 @@ import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
 import toystore.protocol.message.MessageFrames;
 import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
 import toystore.tls.CertificateFiles;
 import toystore.toyctl.cluster.ParallelTasks;
 import toystore.toyctl.cluster.datadir.RunFiles;
@@ -173,7 +174,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName("With the built-in engine, the last host keeps all that it has acknowledged too")
   void builtinKeepsEverything() throws IOException, InterruptedException {
     keepEverything("builtin");
@@ -261,7 +262,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName(
       "Two hosts go silent while clients buy; the store recovers, and grows to three hosts again")
   void ratisRecoversAndGrows() throws IOException, InterruptedException {
@@ -269,7 +270,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName("With the built-in engine, the store recovers under load and grows too")
   void builtinRecoversAndGrows() throws IOException, InterruptedException {
     recoverAndGrow("builtin");
@@ -383,7 +384,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName(
       "A catalog that is ahead of the orders returns the units of lost orders, and says so")
   void catalogAhead() throws IOException, InterruptedException {
@@ -405,7 +406,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName(
       "A stopped host gives a backup and stays unchanged, also if its catalog is behind the orders")
   void backupOfStoppedHost() throws IOException, InterruptedException {
@@ -435,7 +436,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName(
       "A catalog that lacks a pool gets it from the journal, closed, and the waiting checkouts expire")
   void catalogLacksPool() throws Exception {
@@ -463,7 +464,7 @@ class LastHostTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Hosts
   @DisplayName("Of several stopped replicas on one host, a backup uses the one with the latest log")
   void backupUsesLatestReplica() throws IOException {
     ToyctlInTest toyctl =

@@ -25,6 +25,7 @@ import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.Checkout;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /**
@@ -55,7 +56,7 @@ class LateMessageTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Faults
   @DisplayName("With Apache Ratis, a request that got status 409 never becomes an order either")
   void refusalIsFinalWithRatis() throws Exception {
     assertRefusalIsFinal("ratis");

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import toystore.tests.suites.LongSuite;
 
 /** Runs {@code bin/toyctl} in unusual environments, from other directories, and as a copy. */
 @Tag("slow")
@@ -80,7 +81,7 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @Tag("long")
+  @LongSuite.Manual
   @DisplayName(
       "Environment variables for locale, shell and Java do not change what toyctl reads and prints")
   @MethodSource("environments")
@@ -229,7 +230,7 @@ class LauncherTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Manual
   @DisplayName("A copied checkout uses its start-up caches, or toyctl says that it cannot use them")
   void startUpCachesOfACopyAreUsed() throws Exception {
     Path home = copy("copy");
@@ -252,7 +253,7 @@ class LauncherTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Manual
   @DisplayName("If only the owner of the files can make the start-up caches usable, toyctl says so")
   void ownerOfACopyIsNeededForItsCaches() throws Exception {
     assumeTrue(System.getProperty("user.name").equals("root"), "only root can change the owner");

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Clients buy while the leader is repeatedly killed and restarted (P1, P2, P3, P6), first on the
@@ -26,13 +26,13 @@ import org.junit.jupiter.api.TestMethodOrder;
  * starting a store takes much CPU time. Therefore they also test the move from one engine to the
  * other.
  *
- * <p>{@code -Dleader.kills=100} lengthens the run.
+ * <p>{@code -Drepetitions=30} lengthens the run.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@LongSuite.Faults
 class LeaderKillTest {
   private static final int CLIENTS = 3;
-  private static final int KILLS = Integer.getInteger("leader.kills", 3);
+  private static final int KILLS = LongSuite.repetitions(3);
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
 

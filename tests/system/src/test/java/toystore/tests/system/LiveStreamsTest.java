@@ -14,15 +14,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.protocol.codec.Json;
 import toystore.tests.http.EventReader;
+import toystore.tests.suites.LongSuite;
 
 /** A client listens to all orders while its front end is killed and clients buy. */
 @Timeout(300)
-@Tag("long")
+@LongSuite.Browsers
 class LiveStreamsTest {
   private static final int CLIENTS = 4;
   private static final int ORDERS_BETWEEN = 20;

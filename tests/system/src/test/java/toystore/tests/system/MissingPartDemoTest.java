@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import toystore.lab.faults.LoopDisk;
+import toystore.tests.suites.LongSuite;
 
 /** Runs {@code toyctl demo broken}. */
-@Tag("long")
+@LongSuite.Faults
 class MissingPartDemoTest {
   private static ToyctlProcess.Outcome runWithout(String part) {
     return new ToyctlProcess("-o", "json").run("demo", "broken", "--without", part).succeeded();

@@ -6,27 +6,26 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Starts new stores on Ratis, on three hosts with certificates, while other threads keep the
  * processors busy. The members then start in any order, and their first requests are slow. The
- * system property {@code ratis.starts} sets the number of stores, and {@code ratis.busy-threads}
- * the number of these threads.
+ * system property {@code ratis.busy-threads} sets the number of these threads.
  */
-@Tag("long")
+@LongSuite.Hosts
 @Isolated("nine starting nodes and a busy thread would starve another store")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class NewRatisStoreTest {
   private volatile boolean ended;
 
   static IntStream starts() {
-    return IntStream.rangeClosed(1, Integer.getInteger("ratis.starts", 5));
+    return IntStream.rangeClosed(1, LongSuite.repetitions(2));
   }
 
   @BeforeEach

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.protocol.codec.Json;
+import toystore.tests.suites.LongSuite;
 import toystore.tls.CertificateFiles;
 
 /**
@@ -84,6 +84,7 @@ abstract class OfficeSuite {
   private final CertificateFiles files;
   private final String store;
   private final String apiUrl;
+  private FakeCamera camera;
   private TestBrowser browser;
   private TokenApi api;
   private String clerk;
@@ -98,9 +99,9 @@ abstract class OfficeSuite {
   }
 
   @BeforeAll
-  void start() throws Exception {
-    // The browser does not know the store's authority.
-    browser = TestBrowser.launch("--ignore-certificate-errors");
+  void start(@TempDir Path pictures) throws Exception {
+    camera = new FakeCamera(pictures);
+    browser = camera.launch();
     api = new TokenApi(toyctl, files, apiUrl);
     clerk = api.token("clerk", "sell");
     manager = api.token("manager", "operate");
@@ -193,6 +194,10 @@ abstract class OfficeSuite {
 
   static Locator button(Page page, String name) {
     return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+  }
+
+  static Locator field(Page page, String label) {
+    return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
   }
 
   static Locator link(Page page, String name) {
@@ -396,6 +401,38 @@ abstract class OfficeSuite {
     page.reload();
     assertThat(page.locator(".outcome")).containsText("now belongs to another sale");
     assertThat(refunded(order)).isEqualTo(2);
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE - 1)
+  @DisplayName("Of two tickets from the counter, one gets in once, and the refunded one does not")
+  void counterTicketsMeetTheDoor() throws IOException {
+    change("'action':'add-pool','name':'Premiere','quantity':5");
+    post("/product-changes", Map.of("changes", List.of(product("Gala", "12.50", 5, "Premiere"))));
+    BigDecimal before = api.reported(manager, "net");
+    Page page = open(clerk, "sell");
+    field(page, "Find a product").fill("Gala");
+    page.getByLabel("Add Gala").click();
+    page.getByLabel("Number of Gala").fill("2");
+    field(page, "Cash").check();
+    page.locator(".basket button[type=submit]").click();
+    assertThat(page.locator(".outcome")).containsText("Collect \u20ac25.00");
+    assertThat(page.locator(".ticket")).hasCount(2);
+    List<String> codes = page.locator(".ticket .code").allTextContents();
+
+    go(page, "order?number=" + tile(page, "Order").textContent());
+    field(page, "Ticket 2").check();
+    button(page, "Review the refund").click();
+    button(page, "Refund \u20ac12.50").click();
+    assertThat(page.locator(".outcome")).containsText("Hand over \u20ac12.50");
+    assertThat(api.reported(manager, "net").subtract(before)).isEqualByComparingTo("12.50");
+
+    DoorPage door =
+        DoorPage.open(browser, camera, store + "/door?at=Premiere", api.token("north", "door"));
+    assertThat(door.scan(codes.getFirst().replaceAll("\\W", ""))).startsWith("Admitted");
+    assertThat(door.type(codes.getLast())).startsWith("Cancelled");
+    assertThat(door.type(codes.getFirst())).contains("Already in");
+    door.awaitCount("1 person in");
   }
 
   @Test
@@ -689,7 +726,7 @@ abstract class OfficeSuite {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName(
       "The page says when the store does not answer, and shows nothing after a token is revoked")
   void pageNoticesLosses() throws IOException {
@@ -705,7 +742,7 @@ abstract class OfficeSuite {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @Order(Integer.MAX_VALUE)
   @DisplayName(
       "After archiving, the door list, its file, the sums and the report say what they lack")

@@ -12,13 +12,13 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.tests.suites.LongSuite;
 
 /** Follows {@code docs/operating/one-server.md} and {@code docs/operating/growing.md}. */
-@Tag("long")
+@LongSuite.Manual
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Order(Integer.MAX_VALUE)
 class OneServerTest {

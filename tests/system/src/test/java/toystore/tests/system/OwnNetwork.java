@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cluster.process.Distribution;
 
 /**
@@ -36,6 +37,7 @@ final class OwnNetwork {
         .addAll(
             List.of(
                 "-D" + Distribution.HOME + "=" + SourceTree.HOME,
+                "-D" + LongSuite.REPETITIONS + "=" + LongSuite.repetitions(1),
                 "-cp",
                 System.getProperty("java.class.path"),
                 OwnNetwork.class.getName(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that the bugs of {@link PlantedBugsTest} can still be planted in the sources. {@link
  * PlantedBugsTest} runs rarely, so it would detect a conflicting change of the sources late.
  */
+@Tag("conventions")
 class PlantedBugSourcesTest {
   @TempDir private Path directory = Path.of("");
 

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,13 +27,14 @@ import toystore.lab.faults.PauseFault;
 import toystore.lab.faults.PowerLossFault;
 import toystore.lab.store.ThrowawayStore;
 import toystore.lab.store.ThrowawayStorePlan;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cluster.ToyctlException;
 
 /**
  * Tests the checkers. The test plants each bug in the real processes, and the checkers must find
  * the bug. Without a bug, the same checkers must find no violation.
  */
-@Tag("long")
+@LongSuite.Faults
 class PlantedBugsTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
   private static final int CLIENTS = 6;

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import toystore.tests.suites.LongSuite;
 
 /**
  * The rules of pools, sale times and queues in docs/reference/api.md, as a shop sees them over
@@ -127,7 +127,7 @@ class PoolRulesTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName(
       "Units return to the pools that gave them, a limit spans products, and verify agrees")
   void unitsReturnAndLimitsHold(TestStore store) {
@@ -164,7 +164,7 @@ class PoolRulesTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName("Units are taken only between the opening and the close, also by a late payment")
   void timesAreChecked() {
     shop.change(
@@ -226,7 +226,7 @@ class PoolRulesTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName(
       "A queue refuses at entry what could never have a turn, and gives a customer one place")
   void entryIsChecked() {
@@ -322,7 +322,7 @@ class PoolRulesTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName(
       "Free units go to the first checkout that fits, at the pace of the pool, and nobody passes")
   void turnsKeepTheirOrder() {
@@ -358,7 +358,7 @@ class PoolRulesTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName("A waiting checkout expires for good when it can no longer have its turn")
   void waitingEnds() {
     shop.change(

@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import toystore.tests.suites.LongSuite;
 
-@Tag("long")
+@LongSuite.Browsers
 class ProductImportTest {
   private static ToyctlProcess.Outcome run(TestStore store, String command) {
     return store.toyctl().run(command.split(" ", -1)).succeeded();

@@ -6,12 +6,12 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.client.StoreClient;
+import toystore.tests.suites.LongSuite;
 
 /** Every product name that the catalog accepts works in the public API, the metrics and toyctl. */
-@Tag("long")
+@LongSuite.Browsers
 class ProductNamesTest {
   private static final List<String> NAMES =
       List.of(

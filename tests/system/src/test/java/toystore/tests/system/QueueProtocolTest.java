@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.simulation.PlantedFault;
+import toystore.tests.suites.LongSuite;
 
 /** Explores every state of the {@link QueueModel}, with and without planted faults. */
 class QueueProtocolTest {
@@ -31,7 +31,7 @@ class QueueProtocolTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("No longer sequence makes a turn unfair")
   void noLongerSequenceIsUnfair() {
     assertThat(explore(QueueModel.LONG_SETUPS)).contains("Turn");
@@ -60,7 +60,7 @@ class QueueProtocolTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("The search finds a leader that goes on after a denied hold")
   void findsATurnAfterADeniedHold() {
     assertThat(QueueModel.search(QueueModel.Fault.TURN_AFTER_DENIED_HOLD))
@@ -98,7 +98,7 @@ class QueueProtocolTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("The search finds each fault that is planted in the production rules")
   void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
       throws Exception {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -33,6 +34,7 @@ import toystore.tests.http.RawHttp;
  */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
+@Tag("slow")
 class RandomRequestsTest {
   /** One request in ten is a valid purchase, and the test needs at least one. */
   private static final int REQUESTS_TO_THE_API = 200;

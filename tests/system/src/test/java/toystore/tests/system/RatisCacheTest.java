@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import toystore.db.log.files.DurableFiles;
+import toystore.tests.suites.LongSuite;
 
 /** Creates the start-up cache of the engine ratis, which takes a minute. */
-@Tag("long")
+@LongSuite.Manual
 @Isolated("the training needs both cores, and other stores use the cache that this test deletes")
 class RatisCacheTest {
   private static final Path CACHE =

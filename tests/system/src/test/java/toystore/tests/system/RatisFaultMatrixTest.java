@@ -1,10 +1,10 @@
 package toystore.tests.system;
 
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
+import toystore.tests.suites.LongSuite;
 
 /** Injects the faults of {@link FaultMatrixTest} into a store that uses Apache Ratis. */
-@Tag("long")
+@LongSuite.Faults
 class RatisFaultMatrixTest extends FaultMatrixTest {
   RatisFaultMatrixTest() throws IOException, InterruptedException {}
 

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Runs {@code toyctl demo recorded}, which repeats a recorded experiment with the reference system,
@@ -32,7 +32,7 @@ class RecordedExperimentTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Manual
   @DisplayName("With Apache Ratis, the repeated experiment gives the recorded result too")
   void ratisGivesTheRecordedResult() throws IOException {
     repeatOn("ratis");

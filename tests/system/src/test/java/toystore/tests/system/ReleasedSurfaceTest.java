@@ -230,6 +230,7 @@ class ReleasedSurfaceTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A running store has the released routes, bodies, exit codes and JSON fields")
   void runningStoreIsKept() throws IOException {
     try (TestStore store = prepare()) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ class ReleasedVariablesTest {
 
   @ParameterizedTest
   @MethodSource("releases")
+  @Tag("slow")
   @DisplayName("Each environment variable of a release sets its setting, or causes a warning")
   void variablesAreRead(Path file, @TempDir Path data) throws IOException {
     Map<String, String> released = new TreeMap<>();

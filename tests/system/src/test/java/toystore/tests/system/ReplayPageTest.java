@@ -14,14 +14,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import toystore.tests.suites.LongSuite;
 
 /** The page of {@code toyctl simulate} in a real browser, opened as a file. */
-@Tag("long")
+@LongSuite.Browsers
 class ReplayPageTest {
   private static final int SEED = 23;
 

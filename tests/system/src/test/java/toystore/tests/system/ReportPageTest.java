@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.lab.check.AcknowledgementTimes.Step;
 import toystore.lab.report.LineChart;
 import toystore.lab.report.PurchaseChart;
 import toystore.lab.report.ReportPage;
+import toystore.tests.suites.LongSuite;
 
 /** The charts of a report in a real browser, opened as a file. */
-@Tag("long")
+@LongSuite.Browsers
 class ReportPageTest {
   private static final String MARKUP = "'></script><img src=x>";
 

@@ -11,16 +11,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.client.Sales;
 import toystore.client.ToyStore;
 import toystore.protocol.api.Basket;
 import toystore.protocol.api.PoolUse;
 import toystore.protocol.api.SaleState;
+import toystore.tests.suites.LongSuite;
 
 /** Replaces the catalog with an older copy or a backup (P3). */
-@Tag("long")
+@LongSuite.Rescues
 class RestoredCatalogTest {
   @Test
   @DisplayName(

@@ -21,7 +21,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import toystore.client.StoreAccess;
@@ -30,10 +29,11 @@ import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Basket;
 import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cluster.process.DetachedProcess;
 
 /** Runs the manual's configuration of nginx before two front ends with certificates. */
-@Tag("long")
+@LongSuite.Browsers
 @ResourceLock(ToyctlInTest.CERTIFICATE)
 class ReverseProxyTest {
   private static final Pattern CONFIGURATION = Pattern.compile("(?s)```nginx\n(.*?)```");

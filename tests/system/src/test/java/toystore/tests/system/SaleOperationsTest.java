@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,10 +41,11 @@ import toystore.protocol.api.SalesRow;
 import toystore.protocol.api.Ticket;
 import toystore.tests.http.EventReader;
 import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cluster.ParallelTasks;
 
 /** Takes checkouts through the tasks of an operator. */
-@Tag("long")
+@LongSuite.Rescues
 @Timeout(600)
 @Order(3)
 @ResourceLock(ToyctlInTest.CERTIFICATE)

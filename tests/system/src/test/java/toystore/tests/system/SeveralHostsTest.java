@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Follows {@code docs/operating/three-hosts.md} on three hosts, with the archive of the
  * distribution.
  */
-@Tag("long")
+@LongSuite.Manual
 @Isolated("nine nodes need both cores")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class SeveralHostsTest {

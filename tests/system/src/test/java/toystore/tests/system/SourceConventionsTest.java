@@ -14,18 +14,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import toystore.tests.suites.LongSuite;
 
 /** Checks the layout, names and format of the source files. */
 @Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("conventions")
 class SourceConventionsTest {
   /** The visible entries of the repository's top-level directory. */
   private static final Set<String> TOP_LEVEL =
@@ -49,26 +54,28 @@ class SourceConventionsTest {
   SourceConventionsTest() throws IOException {}
 
   @Test
-  @DisplayName("The table of long tests in CONTRIBUTING.md names exactly the classes that have any")
-  void longTestsAreListed() throws IOException {
-    Set<String> tagged = new TreeSet<>();
+  @DisplayName("Each long test is in a suite that runs every night")
+  void longTestsAreInSuites() throws IOException {
     for (Path file : SourceTree.files()) {
-      if (Files.readString(file, UTF_8).contains("@Tag(\"long\")")) {
-        tagged.add(String.valueOf(file.getFileName()).replace(".java", ""));
-      }
+      assertThat(Files.readString(file, UTF_8).contains("@Tag(\"long\")"))
+          .as("%s has the tag long instead of a LongSuite", SourceTree.relative(file))
+          .isEqualTo(file.endsWith("LongSuite.java"));
     }
-    String section =
-        Files.readString(SourceTree.HOME.resolve("CONTRIBUTING.md"), UTF_8)
-            .split("### Long tests\n", 2)[1]
-            .split("\n#", 2)[0];
+    List<String> suites =
+        Stream.of(LongSuite.class.getClasses())
+            .map(suite -> suite.getSimpleName().toLowerCase(Locale.ROOT))
+            .sorted()
+            .toList();
 
-    assertThat(
-            section
-                .lines()
-                .filter(line -> line.startsWith("|"))
-                .flatMap(row -> Pattern.compile("`(\\w+(?:Test|Suite))`").matcher(row).results())
-                .map(name -> name.group(1)))
-        .hasSameElementsAs(tagged);
+    assertThat(SourceTree.HOME.resolve(".ci/run"))
+        .content(UTF_8)
+        .contains("suites=(" + String.join(" ", suites) + ")");
+    assertThat(SourceTree.HOME.resolve(".github/workflows/nightly.yml"))
+        .content(UTF_8)
+        .contains("suite: " + suites);
+    assertThat(SourceTree.HOME.resolve("CONTRIBUTING.md"))
+        .content(UTF_8)
+        .contains(suites.stream().map(suite -> "| `" + suite + "` |").toList());
   }
 
   @Test
@@ -146,11 +153,7 @@ class SourceConventionsTest {
       }
     }
     if (!fix) {
-      assertThat(different)
-          .as(
-              "to format: mvn verify -Dformat.fix -Dtest=SourceConventionsTest"
-                  + " -Dsurefire.failIfNoSpecifiedTests=false")
-          .isEmpty();
+      assertThat(different).as("to format: mvn verify -Pconventions -Dformat.fix").isEmpty();
     }
   }
 

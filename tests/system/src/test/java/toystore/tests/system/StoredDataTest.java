@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.protocol.codec.Json;
+import toystore.tests.suites.LongSuite;
 import toystore.tests.system.Transcript.Request;
 
 /** Opens the stores that {@link StoredDataRecorder} has written with each release. */
@@ -147,7 +148,7 @@ class StoredDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"builtin", "ratis"})
-  @Tag("long")
+  @LongSuite.Upgrades
   @DisplayName("A killed store of the release without pools opens too")
   void killedStoreWithoutPoolsOpens(String engine, @TempDir Path copy) throws IOException {
     killedStoreOpens(ReleaseFiles.DIRECTORY.resolve("sale-" + engine + "-ad13d045.zip"), copy);

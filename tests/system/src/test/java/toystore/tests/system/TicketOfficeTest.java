@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static toystore.tests.system.OfficeSuite.button;
 import static toystore.tests.system.OfficeSuite.csv;
 import static toystore.tests.system.OfficeSuite.euros;
+import static toystore.tests.system.OfficeSuite.field;
 import static toystore.tests.system.OfficeSuite.link;
 import static toystore.tests.system.OfficeSuite.loseAnswers;
 import static toystore.tests.system.OfficeSuite.row;
@@ -32,18 +33,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import toystore.tests.suites.LongSuite;
 import toystore.tls.CertificateFiles;
 
 /**
  * The daily work of a box office, in a real browser and a new store with certificates. After each
  * test, the report must have grown by what the pages told the sellers to collect and to pay back.
  */
-@Tag("long")
+@LongSuite.Browsers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
@@ -139,10 +140,6 @@ class TicketOfficeTest {
 
   private void go(Page page, String view) {
     page.navigate(store + "/office#/" + view);
-  }
-
-  private static Locator field(Page page, String label) {
-    return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
   }
 
   private static Locator effects(Page page) {

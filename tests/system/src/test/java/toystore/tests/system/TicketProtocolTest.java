@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import toystore.lab.check.ExpectedOrder;
 import toystore.tests.models.BreadthFirstSearch;
 import toystore.tests.simulation.PlantedFault;
+import toystore.tests.suites.LongSuite;
 
 /** Explores every state of the {@link TicketModel}, with and without planted faults. */
 class TicketProtocolTest {
@@ -76,7 +76,7 @@ class TicketProtocolTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("The search finds each fault that is planted in the production rules")
   void findsAPlantedFault(PlantedFault fault, String violation, @TempDir Path directory)
       throws Exception {

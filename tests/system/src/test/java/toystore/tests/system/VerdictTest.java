@@ -14,17 +14,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.client.ApiHttpClient;
 import toystore.client.Deadline;
 import toystore.client.StoreClient;
 import toystore.client.StoreResult;
+import toystore.tests.suites.LongSuite;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
 /** Compares the answer of each view to "can people buy?" with a real purchase. */
-@Tag("long")
+@LongSuite.Faults
 class VerdictTest {
   /** A walk through all sets changes the first nodes most often. */
   private static final List<String> NODES =

@@ -47,6 +47,7 @@ import toystore.node.http.NodeRoutes;
 import toystore.node.http.NodeServer;
 import toystore.protocol.api.ApiException;
 import toystore.tests.ports.TestPorts;
+import toystore.tests.suites.LongSuite;
 
 /** The store's page and the console, in a real browser and with one running store. */
 @Isolated("the pages have time limits of their own, so the browser needs its share of the cores")
@@ -573,7 +574,7 @@ class WebPagesTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName("Of 100,000 products without pools, the page reads only those that it shows")
   void largeStoreIsReadInPart() {
     Page page = browser.open(store.frontEnd() + "/", TestBrowser.View.LIGHT, OWN_STREAM);
@@ -1059,7 +1060,7 @@ class WebPagesTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Browsers
   @DisplayName("In a rush, the console and toyctl status say busy, and the store is healthy")
   void rushIsShownAsBusy() {
     Page console = open("/console");

@@ -13,18 +13,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.client.ToyStore;
+import toystore.tests.suites.LongSuite;
 
 /** Sets the wall clocks of running nodes forward and back while clients buy (P2, P3, P6). */
 @EnabledIf(
     value = "toystore.lab.faults.PreloadedLibrary#isSupported",
     disabledReason = "needs Linux with gcc")
-@Tag("long")
+@LongSuite.Faults
 @Order(Integer.MAX_VALUE)
 class WrongClockTest {
   private static final List<String> NODES =
@@ -122,7 +122,7 @@ class WrongClockTest {
     }
   }
 
-  /** Restarts each kind of node with each wrong time, so this test takes many minutes. */
+  /** A round has 12 restarts. In eight rounds, each kind of node meets each wrong time. */
   @Test
   @Timeout(value = 60, unit = TimeUnit.MINUTES)
   @DisplayName(
@@ -136,12 +136,16 @@ class WrongClockTest {
                 PRODUCTS,
                 CLIENTS,
                 PAUSE)) {
-      for (int i = 0; i < STEPS.size(); i++) {
-        Duration step = STEPS.get(i);
+      for (int round = 0; round < LongSuite.repetitions(1); round++) {
         // The order replicas are alike, so they take turns.
-        for (List<String> group :
+        List<List<String>> groups =
             List.of(
-                List.of("catalog"), List.of("order-" + (i % 3 + 1)), List.of("frontend"), NODES)) {
+                List.of("catalog"),
+                List.of("order-" + (round % 3 + 1)),
+                List.of("frontend"),
+                NODES);
+        for (List<String> group : groups) {
+          Duration step = STEPS.reversed().get((round + groups.indexOf(group)) % STEPS.size());
           String when = group + " by " + step;
           set(group, step);
           buyers.awaitMore(PURCHASES, when);

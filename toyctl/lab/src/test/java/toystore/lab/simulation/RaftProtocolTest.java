@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import toystore.db.raft.core.Raft;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Runs {@link Raft} in random simulations with network faults and crashes. The system property
@@ -82,7 +83,7 @@ class RaftProtocolTest {
   /** The seeds are fixed, so that only a change of the code can make this test miss a mistake. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("The simulation detects planted mistakes")
   void simulationDetectsPlantedMistakes(RaftSimulation.Mistake mistake) {
     // Few simulations reveal these two mistakes, so the search begins at one that does.

@@ -28,6 +28,7 @@ import javax.tools.ToolProvider;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,7 @@ class HintsTest {
   }
 
   @Test
+  @Tag("conventions")
   @DisplayName("Every command in a message of the sources exists, and is printed with the store")
   void everySuggestionOfTheSourcesWorks() throws IOException {
     CommandLine toyctl = ToyctlMain.commandLine(invocation, name -> true);

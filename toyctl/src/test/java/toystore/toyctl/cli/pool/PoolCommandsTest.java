@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,6 +181,7 @@ class PoolCommandsTest {
   }
 
   @ParameterizedTest(name = "{0}")
+  @Tag("slow")
   @DisplayName("A command warns if nobody can buy a product under the settings that it leaves")
   @ValueSource(
       strings = {

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class RaftDirectoryTest {
   // - A member cuts a damaged log and continues to vote.
   //   https://github.com/nats-io/nats-server/pull/7587
   @Test
+  @Tag("slow")
   @DisplayName("After a member has stopped, every flipped bit and every truncation is detected")
   void flippedBitsAndTruncationAreDetected() throws IOException {
     long seed = System.nanoTime();

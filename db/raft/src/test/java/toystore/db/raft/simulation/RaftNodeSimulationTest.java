@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import toystore.tests.simulation.PlantedFault;
 import toystore.tests.simulation.Simulation;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Runs {@link World}s. These system properties change what the test with random worlds does:
@@ -58,7 +59,7 @@ class RaftNodeSimulationTest {
   }
 
   @Test
-  @Tag("long")
+  @LongSuite.Models
   @DisplayName("The same seed repeats the same run to the letter")
   void sameSeedSameRun() {
     Worlds first = new Worlds(World.class, UNCHANGED, Map.of());

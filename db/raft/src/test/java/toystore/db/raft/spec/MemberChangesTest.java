@@ -7,19 +7,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Checks the rules for changes of the members with the model checker TLC. With {@code
  * -Dspec.large}, the group has four possible members instead of three.
  */
 @Order(5)
-@Tag("long")
+@LongSuite.Models
 class MemberChangesTest {
   private static final boolean LARGE = System.getProperty("spec.large") != null;
   private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -9,20 +9,20 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import toystore.tests.suites.LongSuite;
 
 /**
  * Checks the specification in {@code db/raft/spec} with the model checker TLC. With {@code
  * -Dspec.large}, the bounds are larger, and the searches take much longer.
  */
 @Order(2)
-@Tag("long")
+@LongSuite.Models
 class SpecificationTest {
   private static final boolean LARGE = System.getProperty("spec.large") != null;
   private static final Duration LIMIT = Duration.ofMinutes(LARGE ? 600 : 3);

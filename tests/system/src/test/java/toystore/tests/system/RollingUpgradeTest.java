@@ -1,0 +1,260 @@
+package toystore.tests.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static toystore.tests.system.DeployedStore.BASKET;
+import static toystore.tests.system.DeployedStore.PAUSE;
+import static toystore.tests.system.DeployedStore.TUX;
+import static toystore.tests.system.DeployedStore.shop;
+import static toystore.tests.system.RandomCheckoutsTest.expect;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import toystore.client.ToyStore;
+import toystore.protocol.api.Basket;
+import toystore.protocol.api.Checkout;
+import toystore.protocol.api.Ticket;
+import toystore.tests.suites.LongSuite;
+
+/**
+ * Upgrades each release on the three hosts of {@link DeployedStoreTest}, while clients buy. No
+ * client may see an error.
+ */
+@Isolated("nine nodes need both cores")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class RollingUpgradeTest {
+  @TempDir private Path temp = Path.of("");
+
+  @Test
+  @Tag("slow")
+  @DisplayName("A store of the last release on three hosts sells baskets during its upgrade")
+  void sellsDuringTheUpgrade() throws Exception {
+    PreviousRelease.LAST.build();
+    OwnNetwork.run(Upgrade.class, "builtin", temp);
+  }
+
+  @Test
+  @Tag("slow")
+  @DisplayName("A store of the last release on Ratis sells baskets during its upgrade too")
+  void sellsDuringTheUpgradeOnRatis() throws Exception {
+    PreviousRelease.LAST.build();
+    OwnNetwork.run(Upgrade.class, "ratis", temp);
+  }
+
+  @Test
+  @LongSuite.Upgrades
+  @DisplayName("A store without tickets sells during its upgrade, and has tickets after it")
+  void sellsDuringTheUpgradeToTickets() throws Exception {
+    PreviousRelease.WITHOUT_TICKETS.build();
+    OwnNetwork.run(UpgradeToTickets.class, "ratis", temp);
+  }
+
+  @Test
+  @LongSuite.Upgrades
+  @DisplayName("A store without pools sells during its upgrade, and has pools after it")
+  void sellsDuringTheUpgradeToPools() throws Exception {
+    PreviousRelease.WITHOUT_POOLS.build();
+    OwnNetwork.run(UpgradeToPools.class, "builtin", temp);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"builtin", "ratis"})
+  @LongSuite.Upgrades
+  @DisplayName("A store without a journal sells during its upgrade, and keeps its tokens and keys")
+  void sellsDuringTheUpgradeToTheJournal(String engine) throws Exception {
+    PreviousRelease.WITHOUT_JOURNAL.build();
+    OwnNetwork.run(UpgradeToTheJournal.class, engine, temp);
+  }
+
+  /**
+   * The leaders are on the third host, so they first serve new nodes, and then become new. Its
+   * front end is the last old node.
+   */
+  static class Upgrade implements OwnNetwork.Scenario {
+    PreviousRelease release() {
+      return PreviousRelease.LAST;
+    }
+
+    /** The replicas of the third host, in the order of their upgrades. */
+    List<String> lastReplicas() {
+      return List.of("order-3", "catalog-3");
+    }
+
+    @Override
+    public void run(DeployedStore store) throws Exception {
+      Path previous = release().toyctl();
+      store.configure(previous);
+      String secret =
+          store.on(1, previous, "token", "create", "shop", "--role=sell").succeeded().out().strip();
+      String operator =
+          store
+              .on(1, previous, "token", "create", "ops", "--role=operate")
+              .succeeded()
+              .out()
+              .strip();
+      String leaked = store.createToken(1, previous, "leaked");
+      store.start(previous);
+      try (ToyStore client = store.client(secret, 1, 2);
+          ToyStore atThirdHost = store.client(secret, 3);
+          PoolUpgrade pools = store.poolUpgrade(release(), operator);
+          Buyers buyers = new Buyers(shop(client, true), TUX, 4, PAUSE)) {
+        store.finishStep(buyers, "first purchases");
+        long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
+        TicketUpgrade tickets = pools.tickets();
+        for (int host = 1; host <= 3; host++) {
+          Basket basket = BASKET.forCustomer("buyer " + host);
+          String reserved = client.sales().create(basket, "cart " + host).id();
+          if (host < 3) {
+            store.on(host, "restart", "--rolling").succeeded();
+            pools.assertMixedReplicasWork();
+            tickets.assertMixedReplicasWork();
+          } else {
+            // One whole group is new, and new features still wait for the other.
+            store.on(host, "restart", "--rolling", lastReplicas().getFirst()).succeeded();
+            pools.assertMixedReplicasWork();
+            tickets.assertMixedReplicasWork();
+            store.on(host, "restart", "--rolling", lastReplicas().getLast()).succeeded();
+            pools.assertOldFrontEndObeys();
+            String code = tickets.assertOldFrontEndCopes();
+            pools.assertReleasedClientWorks();
+            upgradeLastFrontEndBesideADoor(store, code);
+          }
+          store.finishStep(buyers, "upgrade of host " + host);
+          assertThat(client.buy("Tux", 3, "before the upgrade").orderNumber()).isEqualTo(first);
+          assertThat(client.sales().create(basket, "cart " + host).id()).isEqualTo(reserved);
+          assertThat(atThirdHost.sales().confirm(reserved, false).state())
+              .isEqualTo(Checkout.State.CONFIRMED);
+          assertThat(client.sales().cancel(first, 1, true, null, "refund " + host).remaining())
+              .isEqualTo(3 - host);
+          if (host == 1) {
+            store.on(1, "token", "revoke", "leaked").succeeded();
+            store.awaitRefusal(leaked, 3);
+          }
+          store.awaitRefusal(leaked, host);
+        }
+        int orders = buyers.finish().size() + 4 + pools.orders() + tickets.orders();
+        assertThat(store.verify(3, orders).get("pools")).hasSize(release().hasPools() ? 5 : 2);
+      }
+    }
+
+    /** A front end without tickets would fail on the role door, and then refuse all tokens. */
+    private void upgradeLastFrontEndBesideADoor(DeployedStore store, String code) throws Exception {
+      String door =
+          store.on(1, "token", "create", "north", "--role=door").succeeded().out().strip();
+      String later = store.createToken(1, store.hosts.program(), "later");
+      store.awaitAcceptance(later, 3);
+      if (release().hasTickets()) {
+        store.awaitAcceptance(door, 3);
+      } else {
+        store.awaitRefusal(door, 3);
+      }
+      store.on(1, "token", "revoke", "later").succeeded();
+      store.awaitRefusal(later, 3);
+
+      store.awaitAcceptance(door, 1);
+      try (ToyStore first = store.client(door, 1);
+          ToyStore last = store.client(door, 3)) {
+        assertThat(first.sales().tickets().admit(code, TicketUpgrade.PRODUCT, "in").admissions())
+            .map(Ticket.Admission::by)
+            .containsExactly("north");
+        expect("403", () -> first.order(0));
+        expect("403", () -> first.buy("Tux", 1));
+        store.on(3, "restart", "--rolling", "frontend-3").succeeded();
+        store.awaitAcceptance(door, 3);
+        expect(
+            "409 already_admitted",
+            () -> last.sales().tickets().admit(code, TicketUpgrade.PRODUCT, "copy"));
+      }
+    }
+  }
+
+  static final class UpgradeToTickets extends Upgrade {
+    @Override
+    PreviousRelease release() {
+      return PreviousRelease.WITHOUT_TICKETS;
+    }
+  }
+
+  static final class UpgradeToPools extends Upgrade {
+    @Override
+    PreviousRelease release() {
+      return PreviousRelease.WITHOUT_POOLS;
+    }
+
+    @Override
+    List<String> lastReplicas() {
+      return super.lastReplicas().reversed();
+    }
+  }
+
+  static final class UpgradeToTheJournal implements OwnNetwork.Scenario {
+    private record Step(int host, String nodes) {}
+
+    private static final List<Step> STEPS =
+        List.of(
+            new Step(1, "frontend"),
+            new Step(1, "order-1 catalog"),
+            new Step(2, "frontend-2 order-2 catalog-2"),
+            new Step(3, "frontend-3 order-3"),
+            new Step(3, "catalog-3"));
+
+    @Override
+    public void run(DeployedStore store) throws Exception {
+      Path previous = PreviousRelease.WITHOUT_JOURNAL.toyctl();
+      store.configure(previous);
+      String secret = store.createToken(1, previous, "shop");
+      String leaked = store.createToken(1, previous, "leaked");
+      store.start(previous);
+      for (int host = 1; host <= 3; host++) {
+        // That release can refuse a valid token while its first request reads the file.
+        try (ToyStore first = store.client(secret, host)) {
+          assertThat(first.product("Tux")).isPresent();
+        }
+      }
+      try (ToyStore client = store.client(secret, 1, 2);
+          Buyers buyers = new Buyers(shop(client, false), TUX, 4, PAUSE)) {
+        store.finishStep(buyers, "first purchases");
+        long first = client.buy("Tux", 1, "before the upgrade").orderNumber();
+        assertThat(store.on(1, "token", "create", "till", "--role=sell").err())
+            .contains("runs an older version");
+        // Checkouts wait while all replicas are old, while some are, and while one catalog is.
+        for (Step step : STEPS) {
+          store.on(step.host(), ("restart --rolling " + step.nodes()).split(" ", -1)).succeeded();
+          store.finishStep(buyers, "upgrade of " + step.nodes());
+          assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
+          if (!step.equals(STEPS.getLast())) {
+            try (ToyStore upgraded = store.client(secret, 1)) {
+              assertThatThrownBy(() -> upgraded.sales().create(BASKET, "early"))
+                  .hasMessageContaining("runs an older version");
+            }
+          }
+        }
+        store.assertAllNodesRunThePresentVersion();
+        assertThat(client.sales().create(BASKET.confirmedAtOnce(), "early").state())
+            .isEqualTo(Checkout.State.CONFIRMED);
+
+        store.on(2, "token", "revoke", "leaked").succeeded();
+        for (int host = 1; host <= 3; host++) {
+          store.awaitRefusal(leaked, host);
+        }
+        store.on(1, "certs", "renew").succeeded();
+        store.install(2, "--certificates-only");
+        store.install(3, "--certificates-only");
+        store.finishStep(buyers, "new certificates");
+        store.on(3, "restart", "--rolling").succeeded();
+        store.finishStep(buyers, "rolling restart of the leaders' host");
+        assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
+        store.verify(3, buyers.finish().size() + 2);
+      }
+    }
+  }
+}
