@@ -1,5 +1,7 @@
 package toystore.tests.system;
 
+import static toystore.tests.system.TestHosts.name;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +10,7 @@ import java.util.stream.Stream;
 import toystore.tests.ports.TestPorts;
 import toystore.toyctl.cluster.datadir.RunFiles;
 
-/** Four hosts with the numbers 1 to 4, which the clients of this process can reach. */
+/** Five hosts with the numbers 1 to 5, which the clients of this process can reach. */
 sealed interface DeployedHosts extends AutoCloseable {
   String address(int host);
 
@@ -49,10 +51,6 @@ sealed interface DeployedHosts extends AutoCloseable {
           "mkdir /srv/toystore; cp -a '%s'/{bin,config,toyctl/target/dist/*} /srv/toystore"
               .formatted(SourceTree.HOME));
       return created;
-    }
-
-    private static String name(int host) {
-      return host > TestHosts.NAMES.size() ? TestHosts.SPARE : TestHosts.NAMES.get(host - 1);
     }
 
     private void shell(int host, String script) {
@@ -107,7 +105,7 @@ sealed interface DeployedHosts extends AutoCloseable {
 
     @Override
     public void close() throws IOException {
-      for (int host = 1; host <= 4; host++) {
+      for (int host = 1; host <= 5; host++) {
         shell(host, "cp -r /srv/toystore/data/logs '" + temp.resolve("logs-" + host) + "' || :");
       }
       hosts.close();
@@ -166,7 +164,7 @@ sealed interface DeployedHosts extends AutoCloseable {
 
     @Override
     public void close() throws IOException {
-      for (int host = 1; host <= 4; host++) {
+      for (int host = 1; host <= 5; host++) {
         for (ProcessHandle node : processes(host).toList()) {
           node.destroyForcibly();
           var _ = node.onExit().join();

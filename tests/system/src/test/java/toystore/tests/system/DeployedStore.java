@@ -134,6 +134,22 @@ final class DeployedStore {
     return on(host, program, up.toArray(String[]::new)).succeeded();
   }
 
+  /** Lets an installed host take the place of another, and waits at most so many seconds. */
+  ToyctlProcess.Outcome replace(int old, int host, int seconds) {
+    return on(
+        host,
+        "member",
+        "replace",
+        hosts.address(old),
+        hosts.address(host),
+        "--wait-timeout=" + seconds);
+  }
+
+  void assertReplaces(int old, int host) {
+    assertThat(replace(old, host, 600).succeeded().out())
+        .contains(String.join(", ", nodesOf(host)));
+  }
+
   /** The names and addresses in a certificate that the first host has issued. */
   List<String> certifiedHosts(String node) throws IOException, InterruptedException {
     shell(1, "cp '%s/certificates/%s.pem' '%s'".formatted(hosts.directory(), node, temp));
@@ -142,9 +158,13 @@ final class DeployedStore {
 
   /** A client of the front ends on these hosts, which begins with the first. */
   ToyStore client(String secret, int... frontEnds) throws IOException {
+    return client(Duration.ofSeconds(30), secret, frontEnds);
+  }
+
+  ToyStore client(Duration limit, String secret, int... frontEnds) throws IOException {
     return new ToyStore(
         Arrays.stream(frontEnds).mapToObj(this::frontEnd).toList(),
-        Duration.ofSeconds(30),
+        limit,
         new StoreAccess(temp.resolve("ca.pem"), secret));
   }
 

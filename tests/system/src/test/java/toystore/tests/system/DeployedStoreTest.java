@@ -47,18 +47,12 @@ class DeployedStoreTest {
     OwnNetwork.run(Tasks.class, "ratis", temp);
   }
 
-  @Test
-  @LongSuite.Hosts
-  @DisplayName("With the built-in engine, the store sells through these tasks too")
-  void sellsDuringAReplacementOnTheBuiltInEngine() throws Exception {
-    OwnNetwork.run(Tasks.class, "builtin", temp);
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"builtin", "ratis"})
   @LongSuite.Hosts
   @DisplayName(
       "Clients see no error in silent losses of the leaders' host, nor while it is replaced")
+  @Timeout(value = 60, unit = TimeUnit.MINUTES)
   void survivesSilentLosses(String engine) throws Exception {
     OwnNetwork.run(SilentLosses.class, engine, temp);
   }
@@ -78,17 +72,6 @@ class DeployedStoreTest {
     String secret = store.createToken(1, present, "shop");
     store.start(present);
     return secret;
-  }
-
-  /** Lets the fourth host take the place of the third. */
-  private static ToyctlProcess.Outcome replace(DeployedStore store, int seconds) {
-    DeployedHosts hosts = store.hosts;
-    return store.on(
-        4, "member", "replace", hosts.address(3), hosts.address(4), "--wait-timeout=" + seconds);
-  }
-
-  private static void assertReplaces(DeployedStore store) {
-    assertThat(replace(store, 300).succeeded().out()).contains("order-4, catalog-4, frontend-4");
   }
 
   static final class Tasks implements OwnNetwork.Scenario {
@@ -121,14 +104,8 @@ class DeployedStoreTest {
         store.finishStep(buyers, "revocation, and return of the host");
 
         store.install(4, "--replaces=" + hosts.address(3));
-        Set<Long> replaced = store.pids(3);
-        assertThat(replace(store, 1).exitCode())
-            .as("an incomplete replacement")
-            .isEqualTo(ExitCode.TIMED_OUT);
-        assertReplaces(store);
-        store.awaitEnd(3, replaced);
+        store.assertReplaces(3, 4);
         store.finishStep(buyers, "replacement of the leaders' host");
-        assertReplaces(store);
         store.awaitRefusal(leaked, 4);
         try (ToyStore moved = store.client(secret, 4)) {
           assertThat(moved.buy("Tux", 1, "before the loss").orderNumber()).isEqualTo(first);
@@ -208,45 +185,57 @@ class DeployedStoreTest {
       store.note("gap at the front end of the lost host: " + summary(atLostHost));
       store.awaitLeadersOnThirdHost();
       store.verify(1, orders);
-      orders += replaceLostHost(store, secret);
+      orders += replaceHosts(store, secret);
 
       store.up(1, store.hosts.program());
       store.verify(2, orders);
-      assertThat(store.certifiedHosts("frontend-4"))
-          .containsExactly(store.hosts.address(4), "shop.example");
+      assertThat(store.certifiedHosts("frontend-5"))
+          .containsExactly(store.hosts.address(5), "shop.example");
       assertThat(
               store
                   .on(2, "member", "list", "--catalog", "-o", "json")
                   .json()
                   .findValuesAsText("node"))
-          .containsExactly("catalog", "catalog-2", "catalog-4");
+          .containsExactly("catalog", "catalog-2", "catalog-5");
       Awaitility.await("a healthy store")
           .atMost(DeployedStore.SOON)
           .untilAsserted(
-              () -> assertThat(store.on(4, "status").succeeded().out()).doesNotContain("settings"));
+              () -> assertThat(store.on(5, "status").succeeded().out()).doesNotContain("settings"));
     }
 
-    /** Leaves the first host stopped. Returns the number of new orders. */
-    private static int replaceLostHost(DeployedStore store, String secret) throws Exception {
+    /**
+     * Replaces a lost and a running host, and stops the first. Returns the number of new orders.
+     */
+    private static int replaceHosts(DeployedStore store, String secret) throws Exception {
       DeployedHosts hosts = store.hosts;
       Set<Long> lost = store.pids(3);
-      try (ToyStore client = store.client(secret, 1, 4);
+      try (ToyStore client = store.client(secret, 1, 5);
           Buyers buyers = new Buyers(shop(client, false), TUX, 4, PAUSE)) {
         hosts.setSilent(3, true);
         store.finishStep(buyers, "lasting loss of the leaders' host");
         store.install(4, "--replaces=" + hosts.address(3));
         String certificate = "'" + hosts.directory().resolve("certificates/order-4.pem") + "'";
         store.shell(4, "mv %1$s %1$s.hidden".formatted(certificate));
-        assertThat(replace(store, 300).err())
+        assertThat(store.replace(3, 4, 600).err())
             .contains("config pack " + hosts.address(4) + " --replaces " + hosts.address(3));
         store.shell(4, "mv %1$s.hidden %1$s".formatted(certificate));
-        assertReplaces(store);
+        store.assertReplaces(3, 4);
         store.finishStep(buyers, "replacement of the lost host");
 
         hosts.setSilent(3, false);
         store.awaitEnd(3, lost);
         assertThat(store.on(3, "start", "order-3").err()).contains("no node 'order-3' any more");
         store.finishStep(buyers, "return of the lost host");
+
+        Set<Long> running = store.pids(4);
+        store.install(5, "--replaces=" + hosts.address(4));
+        assertThat(store.replace(4, 5, 1).exitCode())
+            .as("an incomplete replacement")
+            .isEqualTo(ExitCode.TIMED_OUT);
+        store.assertReplaces(4, 5);
+        store.awaitEnd(4, running);
+        store.finishStep(buyers, "replacement of the leaders' running host");
+        store.assertReplaces(4, 5);
 
         // The new host is now part of each majority, and has the clients' only front end.
         store.on(1, "down").succeeded();

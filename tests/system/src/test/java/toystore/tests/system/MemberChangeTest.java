@@ -56,6 +56,9 @@ class MemberChangeTest {
       buyers.awaitMore(20, "with three replicas");
       System.out.println("the longest wait was " + buyers.takeSlowest().toMillis() + " ms");
 
+      store.toyctl().run("restart", "--rolling", "catalog", "catalog-2", "catalog-3").succeeded();
+      buyers.awaitMore(20, "after a rolling restart");
+
       store.kill("catalog");
       buyers.awaitMore(20, "without the first replica");
       store.startNode("catalog");
@@ -96,6 +99,10 @@ class MemberChangeTest {
       buyers.awaitMore(20, "two replicas were removed");
       assertThat(store.data().resolve("order-5")).doesNotExist();
       assertThat(members(store)).doesNotContain("order-1", "order-5");
+
+      store.toyctl().run("restart", "--rolling", "order-2", "order-3", "order-4").succeeded();
+      store.toyctl().run("restart", store.awaitLeader()).succeeded();
+      buyers.awaitMore(20, "after a rolling restart, and a restart of the leader");
 
       Map<Long, String> orders = buyers.finish();
       store.assertExact();

@@ -2,6 +2,7 @@ package toystore.tests.system;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Download;
@@ -407,6 +408,7 @@ abstract class OfficeSuite {
   @Order(Integer.MAX_VALUE - 1)
   @DisplayName("Of two tickets from the counter, one gets in once, and the refunded one does not")
   void counterTicketsMeetTheDoor() throws IOException {
+    assumeThat(getClass().getResource("/toystore/qr/decode.js")).as("a build with npm").isNotNull();
     change("'action':'add-pool','name':'Premiere','quantity':5");
     post("/product-changes", Map.of("changes", List.of(product("Gala", "12.50", 5, "Premiere"))));
     BigDecimal before = api.reported(manager, "net");

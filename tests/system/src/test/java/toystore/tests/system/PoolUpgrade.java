@@ -180,6 +180,11 @@ final class PoolUpgrade implements AutoCloseable {
     }
   }
 
+  /** The number of pools after all checks: the hall, the box, and one for each queue. */
+  int pools() {
+    return 2 + queues;
+  }
+
   private void assertQueueDrawsAndServes() throws IOException {
     String pool = "Gig " + ++queues;
     old.data(

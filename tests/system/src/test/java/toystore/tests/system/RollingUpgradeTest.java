@@ -9,8 +9,11 @@ import static toystore.tests.system.DeployedStore.shop;
 import static toystore.tests.system.RandomCheckoutsTest.expect;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,12 +61,13 @@ class RollingUpgradeTest {
     OwnNetwork.run(UpgradeToTickets.class, "ratis", temp);
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(classes = {UpgradeToPools.class, UpgradeToPoolsWithOrdersLast.class})
   @LongSuite.Upgrades
   @DisplayName("A store without pools sells during its upgrade, and has pools after it")
-  void sellsDuringTheUpgradeToPools() throws Exception {
+  void sellsDuringTheUpgradeToPools(Class<? extends Upgrade> upgrade) throws Exception {
     PreviousRelease.WITHOUT_POOLS.build();
-    OwnNetwork.run(UpgradeToPools.class, "builtin", temp);
+    OwnNetwork.run(upgrade, "builtin", temp);
   }
 
   @ParameterizedTest
@@ -75,6 +79,10 @@ class RollingUpgradeTest {
     OwnNetwork.run(UpgradeToTheJournal.class, engine, temp);
   }
 
+  private static void upgrade(DeployedStore store, int host, String nodes) {
+    store.on(host, ("restart --rolling " + nodes).split(" ", -1)).succeeded();
+  }
+
   /**
    * The leaders are on the third host, so they first serve new nodes, and then become new. Its
    * front end is the last old node.
@@ -84,9 +92,9 @@ class RollingUpgradeTest {
       return PreviousRelease.LAST;
     }
 
-    /** The replicas of the third host, in the order of their upgrades. */
-    List<String> lastReplicas() {
-      return List.of("order-3", "catalog-3");
+    /** The last old replica. Until its upgrade, new features wait although one group is new. */
+    String lastReplica() {
+      return "catalog-3";
     }
 
     @Override
@@ -110,6 +118,12 @@ class RollingUpgradeTest {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 3, "before the upgrade").orderNumber();
         TicketUpgrade tickets = pools.tickets();
+        boolean gainsFeatures = !release().hasTickets();
+        if (gainsFeatures) {
+          upgrade(store, 1, "frontend");
+          pools.assertMixedReplicasWork();
+          tickets.assertMixedReplicasWork();
+        }
         for (int host = 1; host <= 3; host++) {
           Basket basket = BASKET.forCustomer("buyer " + host);
           String reserved = client.sales().create(basket, "cart " + host).id();
@@ -118,11 +132,15 @@ class RollingUpgradeTest {
             pools.assertMixedReplicasWork();
             tickets.assertMixedReplicasWork();
           } else {
-            // One whole group is new, and new features still wait for the other.
-            store.on(host, "restart", "--rolling", lastReplicas().getFirst()).succeeded();
-            pools.assertMixedReplicasWork();
-            tickets.assertMixedReplicasWork();
-            store.on(host, "restart", "--rolling", lastReplicas().getLast()).succeeded();
+            List<String> replicas = new ArrayList<>(List.of("order-3", "catalog-3"));
+            if (gainsFeatures) {
+              replicas.remove(lastReplica());
+              upgrade(store, host, replicas.removeFirst());
+              pools.assertMixedReplicasWork();
+              tickets.assertMixedReplicasWork();
+              replicas.add(lastReplica());
+            }
+            upgrade(store, host, String.join(" ", replicas));
             pools.assertOldFrontEndObeys();
             String code = tickets.assertOldFrontEndCopes();
             pools.assertReleasedClientWorks();
@@ -142,7 +160,7 @@ class RollingUpgradeTest {
           store.awaitRefusal(leaked, host);
         }
         int orders = buyers.finish().size() + 4 + pools.orders() + tickets.orders();
-        assertThat(store.verify(3, orders).get("pools")).hasSize(release().hasPools() ? 5 : 2);
+        assertThat(store.verify(3, orders).get("pools")).hasSize(pools.pools());
       }
     }
 
@@ -184,15 +202,17 @@ class RollingUpgradeTest {
     }
   }
 
-  static final class UpgradeToPools extends Upgrade {
+  static class UpgradeToPools extends Upgrade {
     @Override
     PreviousRelease release() {
       return PreviousRelease.WITHOUT_POOLS;
     }
+  }
 
+  static final class UpgradeToPoolsWithOrdersLast extends UpgradeToPools {
     @Override
-    List<String> lastReplicas() {
-      return super.lastReplicas().reversed();
+    String lastReplica() {
+      return "order-3";
     }
   }
 
@@ -220,21 +240,26 @@ class RollingUpgradeTest {
           assertThat(first.product("Tux")).isPresent();
         }
       }
-      try (ToyStore client = store.client(secret, 1, 2);
+      try (ToyStore client = store.client(Duration.ofSeconds(15), secret, 1, 2);
           Buyers buyers = new Buyers(shop(client, false), TUX, 4, PAUSE)) {
         store.finishStep(buyers, "first purchases");
         long first = client.buy("Tux", 1, "before the upgrade").orderNumber();
+        store.up(1, store.hosts.program());
         assertThat(store.on(1, "token", "create", "till", "--role=sell").err())
             .contains("runs an older version");
         // Checkouts wait while all replicas are old, while some are, and while one catalog is.
         for (Step step : STEPS) {
-          store.on(step.host(), ("restart --rolling " + step.nodes()).split(" ", -1)).succeeded();
+          upgrade(store, step.host(), step.nodes());
           store.finishStep(buyers, "upgrade of " + step.nodes());
           assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
           if (!step.equals(STEPS.getLast())) {
-            try (ToyStore upgraded = store.client(secret, 1)) {
-              assertThatThrownBy(() -> upgraded.sales().create(BASKET, "early"))
-                  .hasMessageContaining("runs an older version");
+            // A client repeats a request after status 503 until its time is over.
+            try (ToyStore hasty = store.client(Duration.ofSeconds(2), secret, 1)) {
+              Awaitility.await()
+                  .untilAsserted(
+                      () ->
+                          assertThatThrownBy(() -> hasty.sales().create(BASKET, "early"))
+                              .hasMessageContaining("runs an older version"));
             }
           }
         }
@@ -250,10 +275,11 @@ class RollingUpgradeTest {
         store.install(2, "--certificates-only");
         store.install(3, "--certificates-only");
         store.finishStep(buyers, "new certificates");
-        store.on(3, "restart", "--rolling").succeeded();
-        store.finishStep(buyers, "rolling restart of the leaders' host");
+        store.install(4, "--replaces=" + store.hosts.address(3));
+        store.assertReplaces(3, 4);
+        store.finishStep(buyers, "replacement of the leaders' host");
         assertThat(client.buy("Tux", 1, "before the upgrade").orderNumber()).isEqualTo(first);
-        store.verify(3, buyers.finish().size() + 2);
+        store.verify(4, buyers.finish().size() + 2);
       }
     }
   }

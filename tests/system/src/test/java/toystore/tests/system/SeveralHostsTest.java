@@ -78,9 +78,7 @@ class SeveralHostsTest {
       return hosts.run(host, line, empty);
     }
     Path copied = temp.resolve("copied");
-    int number = Integer.parseInt(copy.group(2));
-    String target =
-        number > TestHosts.NAMES.size() ? TestHosts.SPARE : TestHosts.NAMES.get(number - 1);
+    String target = TestHosts.name(Integer.parseInt(copy.group(2)));
     return hosts.run(host, copy.group(1) + " >'" + copied + "'", empty)
         + hosts.run(target, copy.group(3), copied);
   }

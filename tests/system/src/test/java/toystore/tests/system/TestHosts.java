@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Four hosts on this computer, made of Linux namespaces. Each host has an address, processes and a
+ * Five hosts on this computer, made of Linux namespaces. Each host has an address, processes and a
  * directory {@code /srv} of its own. All other files belong to this computer. Closing this object
  * ends all processes of the hosts. Only root can create hosts.
  */
@@ -20,8 +20,8 @@ final class TestHosts implements AutoCloseable {
   /** The hosts of a new store. Their addresses are 10.0.0.1, 10.0.0.2 and 10.0.0.3. */
   static final List<String> NAMES = List.of("one", "two", "three");
 
-  /** The host that can replace another one. Its address is 10.0.0.4. */
-  static final String SPARE = "four";
+  /** The hosts that can replace others. Their addresses are 10.0.0.4 and 10.0.0.5. */
+  private static final List<String> SPARES = List.of("four", "five");
 
   private static final long LIMIT_SECONDS = 400;
 
@@ -36,7 +36,7 @@ final class TestHosts implements AutoCloseable {
       # The program unshare ignores the signal TERM.
       trap 'kill -KILL $(jobs -p)' EXIT
       declare -A pid
-      for host in bridge one two three four; do
+      for host in bridge one two three four five; do
         unshare --fork --kill-child --pid --mount-proc --net --uts --mount bash -c "
           hostname $host && mount -t tmpfs tmpfs /srv && ip link set lo up && touch /srv/ready
           while sleep 1; do :; done" </dev/null >/dev/null &
@@ -47,7 +47,7 @@ final class TestHosts implements AutoCloseable {
       on bridge ip link add hosts type bridge
       on bridge ip link set hosts up
       number=1
-      for host in one two three four; do
+      for host in one two three four five; do
         on bridge ip link add "$host" type veth peer name eth0 netns "${pid[$host]}"
         on bridge ip link set "$host" master hosts up
         on "$host" ip address add "10.0.0.$((number++))/24" dev eth0
@@ -81,6 +81,11 @@ final class TestHosts implements AutoCloseable {
       String[] host = line.split(" ", 2);
       pids.put(host[0], host[1]);
     }
+  }
+
+  /** The name of the host whose address ends with this number. */
+  static String name(int host) {
+    return host > NAMES.size() ? SPARES.get(host - NAMES.size() - 1) : NAMES.get(host - 1);
   }
 
   /** Whether the user of this process can create hosts. */

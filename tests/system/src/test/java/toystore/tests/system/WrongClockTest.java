@@ -141,7 +141,7 @@ class WrongClockTest {
         List<List<String>> groups =
             List.of(
                 List.of("catalog"),
-                List.of("order-" + (round % 3 + 1)),
+                List.of("order-" + (3 - round % 3)),
                 List.of("frontend"),
                 NODES);
         for (List<String> group : groups) {
