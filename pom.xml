@@ -90,7 +90,9 @@
     <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <!-- For tests that compute for long: a young generation in which most objects die, and a second
          compiler that compiles only the hottest methods. -->
-    <computing.jvm>-XX:+UseSerialGC -Xmn192m -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000</computing.jvm>
+    <searching.jvm>-XX:+UseSerialGC -Xmn192m -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1200 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000</searching.jvm>
+    <!-- The quick tests of those modules are too short for it, so only the profiles select it. -->
+    <computing.jvm>-XX:+UseSerialGC -Xmn192m -XX:TieredStopAtLevel=1</computing.jvm>
     <!-- A JVM that does not verify its classes starts with a fifth less CPU time. -->
     <unverified.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified.jvm>
     <test.limit.seconds>1200</test.limit.seconds>
@@ -278,10 +280,10 @@
     <!-- Only the checks of the format, the architecture and the documents. -->
     <profile><id>conventions</id><properties><groups>conventions</groups><excluded.tests>slow,long</excluded.tests></properties></profile>
     <!-- Those checks and the slow tests. CI runs them after the quick tests, beside the linter. -->
-    <profile><id>slow</id><properties><groups>conventions,slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><train.skip>false</train.skip></properties></profile>
+    <profile><id>slow</id><properties><groups>conventions,slow</groups><excluded.tests>long</excluded.tests><test.limit.seconds>3300</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip></properties></profile>
     <!-- The tests of every tag, also those that take too long for CI. -Dgroups selects a LongSuite.
          Without the list of libraries, a test of the archive would build again while stores run. -->
-    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><train.skip>false</train.skip><train.short>true</train.short><sbom.phase>package</sbom.phase></properties></profile>
+    <profile><id>long</id><properties><excluded.tests/><test.limit.seconds>10800</test.limit.seconds><computing.jvm>${searching.jvm}</computing.jvm><train.skip>false</train.skip><train.short>true</train.short><sbom.phase>package</sbom.phase></properties></profile>
     <!-- "mvn -Plint" checks all sources with Error Prone and NullAway, which takes four times as long as
          compiling them. The classes have their own directory, so that an ordinary build cannot make an
          unchecked file look up to date. -->

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,6 +129,7 @@ class BackupDamageTest extends FakeBackupSource {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName(
       "Text that imitates the files of a backup survives an archive, a backup and its reuse")
   void imitations() throws Exception {

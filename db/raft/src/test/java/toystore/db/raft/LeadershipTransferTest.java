@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import toystore.db.log.LogGroup;
@@ -92,6 +93,7 @@ class LeadershipTransferTest {
   // - After an interrupted transfer, a leader that is elected again rejects all commands.
   //   https://github.com/hashicorp/raft/issues/696
   @Test
+  @Tag("slow")
   @DisplayName(
       "A leader that lost an election during a transfer accepts commands when it leads again")
   void leaderIsElectedAgainAfterAnInterruptedTransfer() throws IOException {

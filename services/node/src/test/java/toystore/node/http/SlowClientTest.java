@@ -26,6 +26,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ import toystore.protocol.message.MessageCodec;
 import toystore.protocol.message.MessageFrames;
 
 /** Clients that stop during a request or a response, but keep their connections open. */
+@Tag("slow")
 class SlowClientTest {
   private static final Duration SHORT = Duration.ofMillis(400);
 

@@ -42,6 +42,7 @@ import toystore.node.start.NewGroupCheck;
 
 /** Has tables of all cases of a start and of a heal (docs/internals/design/node.md). */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ReplicaStartupTest {
   private static final Migrations MIGRATIONS =
       new Migrations(ReplicaStartupTest.class, List.of("member.sql"));
@@ -262,7 +263,6 @@ class ReplicaStartupTest {
   }
 
   @ParameterizedTest(name = "Raft: {0}; data: {1}; marker: {2}; members: {3} → {4}")
-  @Tag("slow")
   @DisplayName("For each state of the files, a normal start has the expected result")
   @CsvSource(
       delimiter = '|',
@@ -343,7 +343,6 @@ class ReplicaStartupTest {
   }
 
   @ParameterizedTest(name = "Raft: {0}; data: {1}; others: {2} → {3}")
-  @Tag("slow")
   @DisplayName("For each state of the files, a start that heals the node has the expected result")
   @CsvSource(
       delimiter = '|',
@@ -601,7 +600,6 @@ class ReplicaStartupTest {
 
   /** The heap dump of the last process shows that a single allocation was too large. */
   @ParameterizedTest
-  @Tag("slow")
   @DisplayName("A file is replaced only if its content made the last process run out of memory")
   @CsvSource({
     "2c0000000000000000, 56000000, starts after -1, replaced",

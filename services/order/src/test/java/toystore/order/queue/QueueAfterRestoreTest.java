@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toystore.order.queue.RandomHistory.Step;
@@ -27,6 +28,7 @@ import toystore.protocol.journal.PoolDrawn;
  *
  * <p>{@code -Dhistories=1000} lengthens the run.
  */
+@Tag("slow")
 class QueueAfterRestoreTest {
   private static final int STEPS = 60;
 
