@@ -119,7 +119,7 @@
                 <configuration>
                   <skip>${train.skip}</skip>
                   <executable>${java.command}</executable>
-                  <commandlineArgs>-XX:TieredStopAtLevel=1 "-Dtoyctl.home=${maven.multiModuleProjectDirectory}" -cp "${maven.multiModuleProjectDirectory}/toyctl/target/dist/lib/*" toystore.toyctl.cli.ToyctlMain -q --config src/test/resources/ratis.yaml train</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 "-Dtoyctl.home=${maven.multiModuleProjectDirectory}" -cp "${maven.multiModuleProjectDirectory}/toyctl/target/dist/lib/*:target/test-classes" toystore.tests.system.TrainedCaches -q --config src/test/resources/ratis.yaml train</commandlineArgs>
                 </configuration>
               </execution>
             </executions>
