@@ -461,7 +461,8 @@ class ProcessesTest {
         cli.run("start", "order-1", "--config", config.toString(), "--wait-timeout", "120");
 
     assertThat(start.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(start.err()).contains("order-1: the process of this node has ended");
+    assertThat(start.err())
+        .contains("order-1: the process of this node has ended", "try: toyctl up");
   }
 
   @Test

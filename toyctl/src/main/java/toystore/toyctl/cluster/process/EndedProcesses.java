@@ -32,7 +32,8 @@ final class EndedProcesses {
           "the process of this node has ended (log: "
               + NodeLog.path(data, node.name()).toAbsolutePath()
               + ")",
-          "toyctl start " + node.name());
+          // A failed start also stops what it has started, so this node alone may lack a majority.
+          "toyctl up");
     }
   }
 }
