@@ -35,8 +35,8 @@ public final class MissingPartDemo {
   private static final int ATTEMPTS = 8;
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
 
-  /** Longer than an election. */
-  private static final Duration ELECTION = Duration.ofSeconds(2);
+  /** How long clients can buy from a leader that is cut off. */
+  private static final Duration SHORTEST_CUT = Duration.ofSeconds(2);
 
   /** How long clients read from a front end that is cut off. */
   private static final Duration STALE_READS = Duration.ofSeconds(1);
@@ -183,11 +183,16 @@ public final class MissingPartDemo {
   private static void cutOffOrderLeader(ChaosExperiment experiment)
       throws IOException, InterruptedException {
     ThrowawayStore store = experiment.store();
+    String leader = store.awaitLeader(null, ELECTION_TIMEOUT);
     cutOff(
         experiment,
-        store.awaitLeader(null, ELECTION_TIMEOUT),
+        leader,
         store.names(Role.ORDER),
-        FaultAction.waitFor(ELECTION));
+        () -> {
+          Thread.sleep(SHORTEST_CUT);
+          // Without a successor, the old leader would replicate its orders after the cut.
+          var _ = store.awaitLeader(leader, ELECTION_TIMEOUT);
+        });
   }
 
   /** The front end still reaches the order replicas, but the catalog cannot send invalidations. */
