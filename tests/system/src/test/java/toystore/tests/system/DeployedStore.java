@@ -85,12 +85,12 @@ final class DeployedStore {
   /** The processes of a host's nodes. */
   Set<Long> pids(int host) {
     return on(host, "status", "-o", "json")
+        .succeeded()
         .json()
         .get("nodes")
         .valueStream()
         .filter(node -> nodesOf(host).contains(node.get("node").asText()))
         .map(node -> node.get("pid").asLong())
-        .filter(pid -> pid > 0)
         .collect(Collectors.toSet());
   }
 
@@ -257,6 +257,7 @@ final class DeployedStore {
 
   /** Reads the command lines of the nodes. {@link PreviousRelease#home} would appear in them. */
   void assertAllNodesRunThePresentVersion() throws IOException, InterruptedException {
+    awaitLeadersOnThirdHost();
     for (int host = 1; host <= 3; host++) {
       Set<Long> pids = pids(host);
       assertThat(pids).hasSize(3);

@@ -227,6 +227,7 @@ class DeployedStoreTest {
         assertThat(store.on(3, "start", "order-3").err()).contains("no node 'order-3' any more");
         store.finishStep(buyers, "return of the lost host");
 
+        Awaitility.await("a healthy store").until(() -> store.on(4, "status").exitCode() == 0);
         Set<Long> running = store.pids(4);
         store.install(5, "--replaces=" + hosts.address(4));
         assertThat(store.replace(4, 5, 1).exitCode())
