@@ -8,7 +8,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [browsers, faults, hosts, manual, models, rescues, upgrades]
+        suite: [browsers, faults, hosts, manual, members, models, rescues, upgrades]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

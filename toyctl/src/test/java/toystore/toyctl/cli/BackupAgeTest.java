@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import toystore.toyctl.cluster.backup.BackupNotes;
 import toystore.toyctl.cluster.datadir.ClusterFile;
 
 /** What {@code status} and {@code doctor} say about backups. */
+@Tag("slow")
 class BackupAgeTest extends FakeBackupSource {
   @BeforeEach
   void claimDirectory() throws IOException {

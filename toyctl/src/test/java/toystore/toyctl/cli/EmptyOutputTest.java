@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import toystore.protocol.api.Checkout;
 import toystore.toyctl.cli.FakeServer.Reply;
 
 /** Output without rows keeps its form. */
+@Tag("slow")
 class EmptyOutputTest {
   private static final String CHECKOUT = "id,state,customer,reference,expires_in,total,lines";
 

@@ -173,6 +173,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A store remembers its name and nodes, and rejects settings that contradict them")
   void nodesAndNameAreRemembered() throws IOException {
     String nodes =
@@ -400,6 +401,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("A node that does not stop in time is reported, and can be killed")
   void nodeThatDoesNotStopCanBeKilled() throws IOException {
     Path config = config("jvm:\n  catalog: -Dfake.stubborn=true\n");
@@ -419,6 +421,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("slow")
   @DisplayName("Each kind of restart kills a node that does not stop in time, and starts it again")
   void restartAlwaysStartsTheNode() throws IOException {
     String config = config("jvm:\n  catalog: -Dfake.stubborn=true\n").toString();

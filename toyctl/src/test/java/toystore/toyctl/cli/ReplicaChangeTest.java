@@ -187,7 +187,7 @@ class ReplicaChangeTest {
   }
 
   @Test
-  @LongSuite.Hosts
+  @LongSuite.Members
   @DisplayName("A replica without a certificate is not recorded, and gets one before it is added")
   void newReplicaNeedsCertificate() throws IOException {
     Path settings = directory.resolve("settings.yaml");

@@ -36,12 +36,19 @@ public final class LongSuite {
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Faults {}
 
-  /** Several hosts, changes of the members, and Apache Ratis. */
+  /** Losses of one or two of three hosts. */
   @Tag("long")
   @Tag("hosts")
   @Inherited
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Hosts {}
+
+  /** New groups, and changes of the members, also in a store that was just upgraded. */
+  @Tag("long")
+  @Tag("members")
+  @Inherited
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface Members {}
 
   /** Rolling upgrades from older releases, and their stored data. */
   @Tag("long")

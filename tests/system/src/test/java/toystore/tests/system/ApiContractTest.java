@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -31,6 +32,7 @@ import toystore.tests.http.EventReader;
 /** A running front end behaves as its OpenAPI document says, and the document omits nothing. */
 @ExtendWith(SharedStore.class)
 @ResourceLock(SharedStore.NAME)
+@Tag("slow")
 class ApiContractTest {
   /** The pages for a browser, which are not a part of the API. */
   private static final Set<String> PAGES =

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import toystore.tests.suites.LongSuite;
 
 /** Replicas are added to a store and removed from it while clients buy. */
-@LongSuite.Hosts
+@LongSuite.Members
 class MemberChangeTest {
   private static final List<String> PRODUCTS = List.of("Tux", "Fox", "Lego");
 

@@ -18,7 +18,7 @@ import toystore.tests.suites.LongSuite;
  * processors busy. The members then start in any order, and their first requests are slow. The
  * system property {@code ratis.busy-threads} sets the number of these threads.
  */
-@LongSuite.Hosts
+@LongSuite.Members
 @Isolated("nine starting nodes and a busy thread would starve another store")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class NewRatisStoreTest {

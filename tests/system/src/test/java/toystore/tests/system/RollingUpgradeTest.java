@@ -72,7 +72,7 @@ class RollingUpgradeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"builtin", "ratis"})
-  @LongSuite.Upgrades
+  @LongSuite.Members
   @DisplayName("A store without a journal sells during its upgrade, and keeps its tokens and keys")
   void sellsDuringTheUpgradeToTheJournal(String engine) throws Exception {
     PreviousRelease.WITHOUT_JOURNAL.build();

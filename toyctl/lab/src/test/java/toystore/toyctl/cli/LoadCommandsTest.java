@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import toystore.protocol.api.ApiPaths;
 import toystore.protocol.api.Order;
@@ -15,6 +16,7 @@ import toystore.toyctl.cli.FakeServer.Reply;
 import toystore.toyctl.cluster.ExitCode;
 
 /** Tests {@code load} and {@code bench}. */
+@Tag("slow")
 class LoadCommandsTest extends FakeStoreFixture {
   @Test
   @DisplayName("If a front end is down, load uses the next one")
