@@ -58,6 +58,7 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
+    <aws.version>2.59.7</aws.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
